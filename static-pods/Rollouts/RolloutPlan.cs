@@ -1,12 +1,13 @@
+using System.Globalization;
 using Cpctl.Etcd.Membership;
 using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Decides the next step of a rollout. Invariants: at most one serving node is between two revisions; a revision that failed on one node is
-/// assigned to no other; deleting a revision never moves a node to an older one; an unreachable node delays only itself; a node begins only
-/// if <see cref="DisruptionGate"/> currently allows it.
+/// Rolls a revision out by <see cref="WavePlan"/>, one node at a time, and adds what only the control plane needs: a joining node gets a
+/// proven revision at once; deleting a revision never moves a node to an older one; a node begins only if <see cref="DisruptionGate"/>
+/// currently allows it. Pure.
 /// </summary>
 internal static class RolloutPlan
 {
@@ -19,7 +20,7 @@ internal static class RolloutPlan
         if (state.Latest == 0)
             return new RolloutStep.Wait("there is no revision yet");
 
-        return Joining(state) ?? Failure(state) ?? Finished(state) ?? Obstacle(state) ?? state.UpdateDelay ?? Advance(state);
+        return Joining(state) ?? Wave(state);
     }
 
     /// <summary>
@@ -41,71 +42,56 @@ internal static class RolloutPlan
             ?? (failed.Contains(state.Latest) ? null : state.Latest);
     }
 
-    /// <summary>
-    /// Stops the rollout if the latest revision failed, unless it failed on a new node and works on others: that fault is the node's.
-    /// </summary>
-    private static RolloutStep.Stopped? Failure(RolloutState state)
+    private static RolloutStep Wave(RolloutState state)
     {
-        var proved = state.Nodes.Any(node => node.LastGood == state.Latest);
-        var failed = state.Nodes.FirstOrDefault(node =>
-            node.Target == state.Latest && node.Failed == state.Latest && !(node.IsNew && proved)
-        );
-        return failed is null
-            ? null
-            : new(
+        var (latest, hold) = (state.Latest, state.Paused ? WaveHold.Pause : null);
+        var step = WavePlan.Next(Id(latest), 1, hold, [.. state.Nodes.Select(node => Member(node, state))]);
+        RolloutNode[] nodes = [.. step.Subjects.Select(member => state.Nodes.First(node => node.Name == member.Name))];
+        return step switch
+        {
+            WaveStep.Settled => new RolloutStep.Settled(),
+            WaveStep.Stopped { Subjects: [var failed] } => new RolloutStep.Stopped(
                 failed.Name,
-                state.Latest,
-                $"revision {state.Latest} failed on {failed.Name}: {failed.FailureReason ?? "no reason was given"}",
-                failed.MissingImage
-            );
+                latest,
+                $"revision {latest} failed on {failed.Name}: {failed.Failure}",
+                nodes[0].MissingImage
+            ),
+            WaveStep.Paused => new RolloutStep.Paused($"{WaveHold.Pause.Reason}; {Names(state.Outdated)} would get revision {latest} next"),
+            WaveStep.Give => state.UpdateDelay ?? Advance(state, nodes),
+            _ when !state.Outdated.Any() => new RolloutStep.Wait(Finishing([.. state.Nodes.Where(node => node.IsBusy)], latest)),
+            _ when nodes.MaxBy(node => (node.IsBusy, node.Reachable)) is { } awaited => new RolloutStep.Wait(Awaiting(awaited)),
+            _ => state.UpdateDelay ?? new RolloutStep.Wait(Unable(state.Outdated, latest)),
+        };
     }
 
-    private static RolloutStep? Finished(RolloutState state)
+    private static WaveMember Member(RolloutNode node, RolloutState state)
     {
-        if (state.Outdated.Any())
-            return null;
+        // If a revision fails on a joining node and works on others, the fault is that node's.
+        var isProved = state.Nodes.Any(other => other.LastGood == state.Latest);
+        var hasFailed = node.Target == state.Latest && node.Failed == state.Latest && !(node.IsNew && isProved);
+        var given = Id(node.IsNew ? state.Latest : node.Target);
+        var failure = hasFailed ? node.FailureReason ?? "no reason was given" : null;
 
-        var busy = state.Nodes.Where(node => node.IsBusy).ToArray();
-        var working = busy.Where(node => !node.IsHeldUp).ToArray();
-        return busy.Length == 0 ? new RolloutStep.Settled()
-            : working.Length == 0 ? new RolloutStep.Wait($"{Unable(busy)}; revision {state.Latest} waits there")
-            : new RolloutStep.Wait($"{Names(working)} applies revision {state.Latest}");
+        // A node that went silent while it applied an unproven revision is awaited, because the revision may be the cause. An outdated node
+        // that is silent gets its target when it returns; otherwise it could start at any time, alongside another node.
+        var isAwaited = node.IsBusy ? !node.IsHeldUp && (node.Reachable || (node.SawTarget && !isProved)) : node.Reachable;
+        return new(node.Name, IsControlPlane: false, given, node.IsBusy || hasFailed ? null : given, node.Ready, node.Reachable, failure)
+        {
+            IsSkipped = node.IsNew || !(node.Target == state.Latest ? isAwaited : node.CanBegin),
+            Rank = (node.IsBroken ? 0 : 2) + (node.LeadsEtcd ? 1 : 0),
+        };
     }
 
-    private static RolloutStep? Obstacle(RolloutState state)
+    /// <summary>Assigns the revision to the first of these nodes that the gate admits.</summary>
+    private static RolloutStep Advance(RolloutState state, RolloutNode[] able)
     {
-        if (state.Paused)
-            return new RolloutStep.Paused($"the rollout is paused; {Names(state.Outdated)} would get revision {state.Latest} next");
-
-        var told = state.Nodes.Where(node => !node.IsNew && node.Target == state.Latest).ToArray();
-        if (told.FirstOrDefault(node => node.IsBusy && node.Reachable && !node.IsHeldUp) is { } busy)
-            return new RolloutStep.Wait($"{busy.Name} applies revision {state.Latest}");
-
-        // The node went silent while applying an unproven revision, so the revision may be the cause.
-        var proved = told.Any(node => node.IsCommitted);
-        if (!proved && told.FirstOrDefault(node => node.IsBusy && node.SawTarget && !node.IsHeldUp) is { } silent)
-            return new RolloutStep.Wait($"{silent.Name} has not reported since it started to apply revision {state.Latest}");
-
-        return told.FirstOrDefault(node => node.IsCommitted && node.Reachable && !node.Ready) is { } unready
-            ? new RolloutStep.Wait($"{unready.Name} runs revision {state.Latest} but is not ready")
-            : null;
-    }
-
-    private static RolloutStep Advance(RolloutState state)
-    {
-        // A node that is silent or has no kubelet gets its target when it returns. Otherwise it could start at any time, alongside another
-        // node.
-        var able = state.Outdated.Where(node => node.CanBegin).ToArray();
-        if (able.Length == 0)
-            return new RolloutStep.Wait($"{Unable(state.Outdated)}; revision {state.Latest} waits there");
-
         // A node that is applying an older revision is redirected to this one; no other node may start meanwhile.
         var underWay = able.Where(node => node.IsBusy).ToArray();
         if (underWay.Length > 1)
             return new RolloutStep.Wait($"{Names(underWay)} are applying older revisions; one of them was unreachable before");
 
         RolloutStep.Wait? refusal = null;
-        foreach (var node in underWay.Length > 0 ? underWay : InOrder(able))
+        foreach (var node in underWay.Length > 0 ? underWay : able)
         {
             var claim = node.RolloutTo(state.Latest, state.RestartsEtcd(node));
             if (claim.StopsEtcd && state.LatestEtcd is { } release && !state.Gate.View.IsReadableBy(release))
@@ -127,16 +113,26 @@ internal static class RolloutPlan
         return refusal!;
     }
 
-    private static IEnumerable<RolloutNode> InOrder(IEnumerable<RolloutNode> nodes) =>
-        nodes.OrderByDescending(node => node.IsBroken).ThenBy(node => node.LeadsEtcd).ThenBy(node => node.Name, StringComparer.Ordinal);
+    private static string Id(long revision) => revision.ToString(CultureInfo.InvariantCulture);
 
-    private static string Unable(IEnumerable<RolloutNode> nodes) =>
+    private static string Finishing(RolloutNode[] busy, long revision) =>
+        busy.Where(node => !node.IsHeldUp).ToArray() is { Length: > 0 } working
+            ? $"{Names(working)} applies revision {revision}"
+            : Unable(busy, revision);
+
+    private static string Awaiting(RolloutNode node) =>
+        !node.IsBusy ? $"{node.Name} runs revision {node.Target} but is not ready"
+        : node.Reachable ? $"{node.Name} applies revision {node.Target}"
+        : $"{node.Name} has not reported since it started to apply revision {node.Target}";
+
+    private static string Unable(IEnumerable<RolloutNode> nodes, long revision) =>
         string.Join(
             "; ",
             nodes
                 .GroupBy(node => node.Reachable && node.IsObserved)
                 .OrderBy(group => group.Key)
                 .Select(group => group.Key ? $"the kubelet of {Names(group)} is down" : $"{Names(group)} cannot be reached")
+                .Append($"revision {revision} waits there")
         );
 
     private static string Names(IEnumerable<RolloutNode> nodes) =>

@@ -6,6 +6,8 @@ namespace Cpctl.StaticPods.Rollouts;
 /// <summary>Decides whether an invalid spec or a pause stops all batched rollouts (<see cref="WavePlan"/>). Pure.</summary>
 public static class WaveHold
 {
+    internal static WaveStep Pause { get; } = new WaveStep.Paused("the rollout is paused");
+
     /// <summary>
     /// The step that stops a rollout of settings from the ControlPlane's spec; null if the spec is valid and nothing is paused.
     /// </summary>
@@ -22,7 +24,7 @@ public static class WaveHold
     /// they may be what makes a refused spec valid.
     /// </summary>
     public static WaveStep? OfPause(ControlPlane controlPlane) =>
-        PauseAnnotation.IsRolloutPaused(controlPlane) ? new WaveStep.Paused("the rollout is paused") : null;
+        PauseAnnotation.IsRolloutPaused(controlPlane) ? Pause : null;
 
     /// <summary>The status of the condition SpecValid; null unless it describes the present spec.</summary>
     public static string? Judgement(ControlPlane controlPlane) =>

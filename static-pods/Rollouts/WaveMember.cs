@@ -18,6 +18,12 @@ public sealed record WaveMember(string Name, bool IsControlPlane, string? Given,
     /// <summary>The node is applying another rollout's change, and counts as unavailable in this rollout too.</summary>
     public bool IsOccupied { get; init; }
 
+    /// <summary>The node can't act now, through no fault of the change. It neither begins nor holds up other nodes.</summary>
+    public bool IsSkipped { get; init; }
+
+    /// <summary>Nodes of a lower rank change first.</summary>
+    public int Rank { get; init; }
+
     /// <summary>Whether the node was assigned these settings and runs them.</summary>
     public bool Has(string? settings) => Given == settings && Runs == settings;
 }
@@ -25,6 +31,9 @@ public sealed record WaveMember(string Name, bool IsControlPlane, string? Given,
 /// <summary>The next step of a change that reaches many nodes. The reason is shown to users.</summary>
 public abstract record WaveStep(string Reason)
 {
+    /// <summary>The nodes behind the decision: the one that failed, those that are awaited, or all that could begin, in order.</summary>
+    internal IReadOnlyList<WaveMember> Subjects { get; init; } = [];
+
     /// <summary>Every node has the settings.</summary>
     public sealed record Settled() : WaveStep("every node has the settings");
 

@@ -4,10 +4,10 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Decides which nodes get a change next: a pool's kubelets or machines, the workers' settings, kube-proxy or DNS. Invariants: no node
-/// begins while the change is held; no other node changes until the first runs the settings and is ready; no more change at once than is
-/// allowed; settings that failed on one node go to no other; a node that is off delays only itself. Control-plane nodes whose change comes
-/// with a revision are assigned first and together, because <see cref="RolloutPlan"/> updates them one at a time. Pure.
+/// Decides which nodes get a change next, for every change that reaches more than one node. Invariants: no node begins while the change is
+/// held; no other node changes until the first runs the settings and is ready; no more change at once than is allowed; settings that failed
+/// on one node go to no other; a node that is off delays only itself. Control-plane nodes whose change comes with a revision are assigned
+/// first and together, because the revision then reaches them one at a time. Pure.
 /// </summary>
 public static class WavePlan
 {
@@ -25,7 +25,7 @@ public static class WavePlan
         var outdated = members.Where(node => node.Given != wanted).ToArray();
         var given = members.Where(node => node.Given == wanted).ToArray();
         if (given.FirstOrDefault(node => node.Runs != wanted && node.Failure is not null) is { } failed)
-            return new WaveStep.Stopped($"{failed.Name} went back to its previous settings: {failed.Failure}");
+            return new WaveStep.Stopped($"{failed.Name} went back to its previous settings: {failed.Failure}") { Subjects = [failed] };
 
         if (outdated.Length == 0 && given.All(node => node.Has(wanted)))
             return new WaveStep.Settled();
@@ -33,7 +33,7 @@ public static class WavePlan
             return hold with { Reason = $"{hold.Reason}; {Names(outdated)} would change next" };
         if (outdated.Where(node => node.IsControlPlane).ToArray() is { Length: > 0 } controlPlane)
             return Give(controlPlane);
-        var busy = given.Where(node => !node.Has(wanted) || !node.IsReady).ToArray();
+        var busy = given.Where(node => !node.IsSkipped && (!node.Has(wanted) || !node.IsReady)).ToArray();
         var isProved = given.Any(node => node.Has(wanted) && node.IsReady);
         if (busy.Where(node => node.IsControlPlane && (node.IsReady || !isProved)).ToArray() is { Length: > 0 } first)
             return new WaveStep.Wait($"{Names(first)} changes first");
@@ -46,14 +46,15 @@ public static class WavePlan
         // proved settings go last: they may have another fault and would block the others.
         var able = outdated
             .Except(busy)
-            .Where(node => node.IsReady || node.Answers || node.Given != node.Runs)
-            .OrderByDescending(node => node.Given != node.Runs)
+            .Where(node => !node.IsSkipped && (node.IsReady || node.Answers || node.Given != node.Runs))
+            .OrderBy(node => node.Rank)
+            .ThenByDescending(node => node.Given != node.Runs)
             .ThenByDescending(node => node.IsCordoned)
             .ThenByDescending(node => node.IsReady)
             .ThenBy(node => node.Name, StringComparer.Ordinal)
             .ToArray();
-        return room > 0 && able.Length > 0 ? Give(able.Take(room))
-            : busy.Length > 0 ? new WaveStep.Wait($"{Names(busy)} changes, or is not Ready")
+        return room > 0 && able.Length > 0 ? Give(able.Take(room)) with { Subjects = able }
+            : busy.Length > 0 ? new WaveStep.Wait($"{Names(busy)} changes, or is not Ready") { Subjects = busy }
             : new WaveStep.Wait($"{Names(outdated)} is not Ready, and changes when it is");
     }
 

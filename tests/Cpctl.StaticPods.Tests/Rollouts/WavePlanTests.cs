@@ -52,6 +52,7 @@ public sealed class WavePlanTests
     [InlineData("the first control-plane node is not back yet", 1, "cp1 new/- off; cp2 new/old; w1 old/old", "Wait")]
     [InlineData("a node that another wave changes takes a place", 1, "w1 new/new; w2 old/old occupied; w3 old/old", "Wait")]
     [InlineData("and is not given a second change", 2, "w1 new/new; w2 old/old occupied; w3 old/old", "Give w3")]
+    [InlineData("a skipped node neither takes a place nor begins", 1, "w1 new/- skipped; w2 old/old skipped; w3 old/old", "Give w3")]
     [InlineData("all have them", 1, "cp1 new/new; w1 new/new off", "Settled")]
     [InlineData("an empty pool", 1, "", "Settled")]
     public void Next_Pool_IsTheRightStep(string why, int maxUnavailable, string nodes, string expected) =>
@@ -90,6 +91,7 @@ public sealed class WavePlanTests
         )
         {
             IsOccupied = parts.Contains("occupied"),
+            IsSkipped = parts.Contains("skipped"),
         };
     }
 
