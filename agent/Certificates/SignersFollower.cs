@@ -69,7 +69,7 @@ internal sealed class SignersFollower(
 
         return own.Generation >= atLeast
             ? own
-            : throw new IOException(
+            : throw new KeysPendingException(
                 $"this revision needs generation {atLeast} of the signers; the copy sealed to {node.Name} has generation {own.Generation}"
             );
     }

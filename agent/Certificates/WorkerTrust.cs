@@ -21,7 +21,7 @@ internal sealed class WorkerTrust(IKubernetesClient client, NodePaths paths)
         var info = await client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);
         return ClusterInfo.AuthoritiesOf(info) is { } published && IsFor(wanted, published)
             ? published
-            : throw new IOException(
+            : throw new KeysPendingException(
                 $"this revision needs other CAs than ConfigMap {ClusterInfo.Namespace}/{ClusterInfo.Name} currently contains"
             );
     }

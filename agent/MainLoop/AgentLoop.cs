@@ -44,9 +44,6 @@ internal sealed class AgentLoop(
     /// <summary>The pause after a registry has rate-limited a pull. Rejected requests also count against its limit.</summary>
     private static readonly TimeSpan RateLimited = TimeSpan.FromMinutes(1);
 
-    /// <summary>The time limit of work that waits for the operator or for a container, or moves a database.</summary>
-    private static readonly TimeSpan LongLimit = TimeSpan.FromMinutes(2);
-
     private readonly StepGrants _grants = new(parts, logger);
     private readonly WaitClock _clock = new(time);
     private readonly CertificateSchedule _certificates = new(time);
@@ -139,7 +136,7 @@ internal sealed class AgentLoop(
             cancellationToken
         );
         var now = time.GetUtcNow();
-        node = node with { ObservedAt = now, IsPullBackingOff = node.ImageProblem?.RetryAt > now };
+        node = node with { ObservedAt = now, IsPullBackingOff = node.ImageProblem?.RetryAt > now, FailingStep = _clock.FailingStep };
         Remember(node);
         if (IsRemoved(node))
         {
@@ -156,12 +153,13 @@ internal sealed class AgentLoop(
     {
         var step = _step!;
         _clock.WaitFor((step as ApplyStep.Wait)?.Key);
-        var outcome = await new Attempt("changing the node", LimitOf(step), time) { Step = step.IsAction ? step.Text : null }.RunAsync(
+        var outcome = await new Attempt("changing the node", StepLimits.Of(step), time) { Step = step.IsAction ? step.Text : null }.RunAsync(
             token => ExecuteAsync(step, node, token),
             cancellationToken
         );
         statusReporter.Done(step, node.Target.Number);
         _failures = 0;
+        _clock.Succeeded();
         return (
             outcome,
             outcome switch
@@ -174,15 +172,6 @@ internal sealed class AgentLoop(
             }
         );
     }
-
-    private static TimeSpan LimitOf(ApplyStep step) =>
-        step switch
-        {
-            ApplyStep.PullImage => TimeSpan.FromMinutes(11),
-            ApplyStep.Stop stop => stop.Grace + Attempt.DefaultLimit,
-            ApplyStep.Prepare or ApplyStep.Restart or ApplyStep.ArchiveEtcd or ApplyStep.ArchiveBootstrapData => LongLimit,
-            _ => Attempt.DefaultLimit,
-        };
 
     private async Task<StepOutcome> ExecuteAsync(ApplyStep step, NodeObservation node, CancellationToken cancellationToken)
     {
@@ -295,7 +284,7 @@ internal sealed class AgentLoop(
         try
         {
             _certificates.HasFailed = false;
-            await new Attempt("renewing certificates", LongLimit, time).RunAsync(RenewAsync, cancellationToken);
+            await new Attempt("renewing certificates", StepLimits.Slow, time).RunAsync(RenewAsync, cancellationToken);
             statusReporter.CertificatesChecked();
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
@@ -333,6 +322,7 @@ internal sealed class AgentLoop(
             AgentLog.StepFailed(logger, "tell what failed", $"{error.Message}; {e.Message}");
         }
 
+        _clock.Failed(_step, error);
         var pause = Backoff.Delay(_failures++, FirstRetry, LastRetry);
         if (error is ImagePullException or ImageContentException && parts.Memory.ImageProblem is { } problem)
         {

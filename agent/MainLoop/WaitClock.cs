@@ -12,8 +12,24 @@ internal sealed class WaitClock(TimeProvider time)
     private long? _target;
     private string? _current;
     private long _since;
+    private long _failingSince;
 
     public IReadOnlyDictionary<string, TimeSpan> Waited => _waited;
+
+    public FailingStep? FailingStep { get; private set; }
+
+    /// <summary>Records a failed turn. Only consecutive failures of the same step add up.</summary>
+    /// <param name="step">Null if the turn failed before a step was planned.</param>
+    public void Failed(ApplyStep? step, Exception error)
+    {
+        if (step?.Text != FailingStep?.Text)
+            _failingSince = _since;
+
+        var duration = time.GetElapsedTime(_failingSince, _since);
+        FailingStep = step is not null && StepLimits.Counts(step, error) ? new(step.Text, error.Message, duration) : null;
+    }
+
+    public void Succeeded() => FailingStep = null;
 
     /// <summary>Adds the time since the last call to the condition that was being awaited.</summary>
     public void Advance(long target)
@@ -23,6 +39,7 @@ internal sealed class WaitClock(TimeProvider time)
         {
             _waited.Clear();
             _current = null;
+            FailingStep = null;
             _target = target;
         }
 

@@ -29,10 +29,18 @@ internal static class ApplyPlan
             ?? Applying(node)
             ?? Finishing(node);
         step = Prerequisites.Obstacle(step, node) ?? step;
-        return step is not ApplyStep.Wait wait ? step
+        return step is not ApplyStep.Wait wait ? GivingUp(step, node) ?? step
             : FallBackReason(wait, node) is { } reason ? new ApplyStep.FallBack(node.Target.Number, wait.Component, reason)
             : StartBackOff.End(wait, node) ?? step;
     }
+
+    /// <summary>Falls back from a revision on trial if its next step has failed for the whole of spec.rollout.verifyTimeout.</summary>
+    private static ApplyStep.FallBack? GivingUp(ApplyStep step, NodeObservation node) =>
+        node is { LastGood: not null, IsCommitted: false, FailingStep: { } failing }
+        && failing.Text == step.Text
+        && failing.Duration >= node.Settings.VerifyTimeout
+            ? new(node.Target.Number, null, $"the step \"{step.Text}\" failed for {failing.Duration.TotalSeconds:0} s: {failing.Error}")
+            : null;
 
     private static ApplyStep? Preparing(NodeObservation node)
     {

@@ -52,6 +52,9 @@ internal sealed record NodeObservation
     /// <summary>The last failure to pull one of the missing images; null if there was none.</summary>
     public ImageProblem? ImageProblem { get; init; }
 
+    /// <summary>The step whose last attempt failed; null if it succeeded.</summary>
+    public FailingStep? FailingStep { get; init; }
+
     /// <summary>Whether it is too early to retry the failed image pull.</summary>
     public bool IsPullBackingOff { get; init; }
 

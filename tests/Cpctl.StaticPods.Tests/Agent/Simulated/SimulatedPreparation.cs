@@ -8,7 +8,11 @@ internal sealed class SimulatedPreparation : INodePreparation
 {
     public IReadOnlyList<CertificateStatus> Certificates { get; set; } = [];
 
-    public Task PrepareAsync(TargetRevision target, CancellationToken cancellationToken) => Task.CompletedTask;
+    /// <summary>The error with which the preparation of a revision fails, by the revision's number.</summary>
+    public Dictionary<long, Exception> Errors { get; } = [];
+
+    public Task PrepareAsync(TargetRevision target, CancellationToken cancellationToken) =>
+        Errors.TryGetValue(target.Number, out var error) ? Task.FromException(error) : Task.CompletedTask;
 
     /// <summary>Requests to renew certificates, as they came.</summary>
     public List<CertificateRenewal> Asked { get; } = [];
