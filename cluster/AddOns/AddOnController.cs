@@ -75,10 +75,10 @@ public sealed class AddOnController : ControlPlaneController
         foreach (var pod in decisions.SelectMany(decision => decision.Replace))
             await ReplaceAsync(pod, cancellationToken);
 
-        var onTrial = decisions.Where(decision => decision.IsOnTrial).ToArray();
+        var open = decisions.Where(decision => decision.IsOnTrial || decision.LacksRoom).ToArray();
         return ReconcileResult.After(
-            onTrial.Length == 0 ? ResyncInterval
-            : Array.TrueForAll(onTrial, decision => decision.Line?.Phase == RolloutLine.Paused) ? PausedInterval
+            open.Length == 0 ? ResyncInterval
+            : Array.TrueForAll(open, decision => decision.LacksRoom || decision.Line?.Phase == RolloutLine.Paused) ? PausedInterval
             : PollInterval
         );
     }

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Cluster.Dns;
 using Cpctl.Cluster.Manifests;
 using Cpctl.StaticPods.Rollouts;
 
@@ -54,7 +55,8 @@ public sealed class AddOnRollouts(
         if (set is null || WaveHold.Judgement(cluster) == ConditionStatus.False)
             return new(OwnSets.Loaded(addOn.Set, null), Line(new WaveStep.Wait("it waits for a valid spec and its revision"), 0, 0));
 
-        var wanted = AddOnState.Rendered(set.Objects.Single(obj => (string?)obj["kind"] == addOn.Kind));
+        var rendered = set.Objects.Single(obj => (string?)obj["kind"] == addOn.Kind);
+        var wanted = AddOnState.Rendered(rendered);
         var present = live is null ? null : AddOnState.Live(live);
         var isOnTrial = present?.Previous is not null && present.Id == wanted.Id;
         var pods = isOnTrial
@@ -67,6 +69,10 @@ public sealed class AddOnRollouts(
             _withoutPod = withoutPod;
         var members = isOnTrial ? AddOnMembers.Of(wanted.Id!, pods, all, withoutPod, limit, now) : [];
         var (state, step) = AddOnPlan.Next(addOn, cluster, wanted, live, members);
+        var surges = !addOn.IsDaemonSet && present is { Previous: null } && state.Previous is not null;
+        var obstacle = surges ? await DnsRoom.ObstacleAsync(client, live!, rendered, all, cancellationToken) : null;
+        if (obstacle is not null)
+            (state, step) = (present!, new WaveStep.Wait(obstacle));
 
         var total = isOnTrial ? members.Count : (live is null ? null : WorkloadPods.Of(live))?.Desired ?? 0;
         var updated = step is WaveStep.Settled ? total : members.Count(member => member.Has(wanted.Id));
@@ -82,6 +88,7 @@ public sealed class AddOnRollouts(
         {
             Unapplied = state.Key == present?.Key ? null : $"{addOn.Name} {state.Key}",
             IsOnTrial = state.Previous is not null,
+            LacksRoom = obstacle is not null,
             Replace =
                 addOn.IsDaemonSet && step is WaveStep.Give give && IsObserved(live!)
                     ? [.. pods.Where(pod => give.Nodes.Contains(pod.Spec?.NodeName, StringComparer.Ordinal))]
@@ -117,6 +124,9 @@ internal sealed record AddOnDecision(IReadOnlyList<LoadedManifestSet> Sets, Roll
     public string? Unapplied { get; init; }
 
     public bool IsOnTrial { get; init; }
+
+    /// <summary>Whether the change waits for room on the nodes, which no watch reports.</summary>
+    public bool LacksRoom { get; init; }
 
     /// <summary>The pods whose turn it is to be replaced.</summary>
     public IReadOnlyList<Pod> Replace { get; init; } = [];

@@ -69,7 +69,7 @@ internal static class DnsManifests
     /// Whether CoreDNS can be scheduled on the node. Kubernetes' own taints (cordoned, not ready) are ignored, because the disruption
     /// budget must keep holding while they are set.
     /// </summary>
-    private static bool CanRunPod(KubeNode node) =>
+    public static bool CanRunPod(KubeNode node) =>
         node.Metadata.Labels?.GetValueOrDefault("kubernetes.io/os") is null or "linux"
         && (node.Spec?.Taints ?? []).All(taint =>
             taint.Effect == "PreferNoSchedule"

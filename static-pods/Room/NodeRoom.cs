@@ -77,8 +77,9 @@ public sealed record NodeRoom(Amounts Capacity, Amounts Free)
             && isIgnored(name[..^suffix.Length]);
     }
 
-    private static async Task<NodeRoom?> ReadAsync(
-        KubernetesClient client,
+    /// <summary>Reads a node's free resources with the given client; null if the node is not registered.</summary>
+    public static async Task<NodeRoom?> ReadAsync(
+        IKubernetesClient client,
         string node,
         Func<string, bool> isIgnored,
         CancellationToken cancellationToken

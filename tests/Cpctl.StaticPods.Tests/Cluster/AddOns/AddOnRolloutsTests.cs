@@ -20,6 +20,7 @@ public sealed class AddOnRolloutsTests
     private readonly KubeNode[] _nodes = [Waves.Node("n1"), Waves.Node("n2"), Waves.Node("n3")];
     private AddOnRollouts? _rollouts;
     private AddOnDefinition _addOn = AddOnDefinition.KubeProxy;
+    private string _authorities = "CA";
     private JsonObject _workload = [];
     private JsonObject _configMap = [];
 
@@ -144,6 +145,44 @@ public sealed class AddOnRolloutsTests
         Assert.Equal((Good, null), (Image, _workload["spec"]!["paused"]));
     }
 
+    [Fact]
+    public async Task Decide_TooFewNodesHaveRoomForDns_KeepsItsPodsUntilEnoughHave()
+    {
+        _addOn = AddOnDefinition.Dns;
+        await InstallAsync();
+        PutLoad("n1", "960m");
+        PutLoad("n2", "1");
+
+        Assert.Equal(("rollingOut", Good), (await StepAsync(Cluster(Next)), Image));
+        var decision = await DecideAsync(Cluster(Next));
+        Assert.True(decision.LacksRoom);
+        Assert.Contains("n1 lacks 60m of CPU", decision.Line!.Message, StringComparison.Ordinal);
+
+        PutLoad("n2", "900m");
+        Assert.Equal(("rollingOut", Next), (await StepAsync(Cluster(Next)), Image));
+    }
+
+    [Fact]
+    public async Task Decide_NodesAreFullInARotation_DnsGetsTheNewAuthority()
+    {
+        _addOn = AddOnDefinition.Dns;
+        await InstallAsync();
+        Array.ForEach(_nodes, node => PutLoad(node.Metadata.Name!, "1"));
+        _authorities = "rotated";
+
+        await StepAsync(Cluster(Good));
+
+        Assert.Contains("rotated", _workload["spec"]!.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    /// <summary>Gives the node one core, and a user's pod that requests <paramref name="cpu"/>.</summary>
+    private void PutLoad(string node, string cpu)
+    {
+        _kubernetes.Raw[$"/api/v1/nodes/{node}"] = """{"status":{"allocatable":{"cpu":"1","memory":"1Gi","pods":"110"}}}""";
+        _kubernetes.Raw[$"/api/v1/pods?fieldSelector=spec.nodeName%3D{node}&resourceVersion=0"] =
+            $$"""{"items":[{"spec":{"containers":[{"resources":{"requests":{"cpu":"{{cpu}}"} } }]} }]}""";
+    }
+
     private static ControlPlane Cluster(string image, string state = "proven")
     {
         var cluster = Waves.Cluster(state);
@@ -156,6 +195,7 @@ public sealed class AddOnRolloutsTests
     {
         Assert.Equal("complete", await StepAsync(Cluster(Good)));
         Array.ForEach(_nodes, node => PutPod(node.Metadata.Name!));
+        Array.ForEach(_nodes, node => PutLoad(node.Metadata.Name!, "0"));
     }
 
     private async Task<AddOnDecision> DecideAsync(ControlPlane cluster)
@@ -164,7 +204,7 @@ public sealed class AddOnRolloutsTests
             _kubernetes.For(AddOnController.Declaration),
             () => _nodes,
             (one, _) => Task.FromResult(KubeProxyManifests.Render(one.Spec, new("api:6443", "CA", [Waves.Version], [Waves.Version]))),
-            spec => DnsManifests.Render(spec, new("CA", [Waves.Version], _nodes)),
+            spec => DnsManifests.Render(spec, new(_authorities, [Waves.Version], _nodes)),
             _time
         );
         return (await _rollouts.DecideAsync(cluster, TestContext.Current.CancellationToken))[_addOn.IsDaemonSet ? 0 : 1];
