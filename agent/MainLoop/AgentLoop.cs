@@ -45,6 +45,7 @@ internal sealed class AgentLoop(
     private static readonly TimeSpan RateLimited = TimeSpan.FromMinutes(1);
 
     private readonly StepGrants _grants = new(parts, logger);
+    private readonly RegistryTurns _registries = new(parts, api, time);
     private readonly WaitClock _clock = new(time);
     private readonly CertificateSchedule _certificates = new(time);
     private int _failures;
@@ -102,9 +103,7 @@ internal sealed class AgentLoop(
         if (api.Node?.Spec.RegisterNode is { } request && request != parts.Memory.State.RegisteredNode)
             executor.RegisterNode(request);
 
-        if (api.Registries is { } registries && await parts.Registries.KeepAsync(registries, cancellationToken))
-            parts.Memory.ImageProblem = null;
-
+        await _registries.FollowAsync(cancellationToken);
         return false;
     }
 
@@ -145,6 +144,7 @@ internal sealed class AgentLoop(
         }
 
         node = await parts.Checks.RunAsync(node, cancellationToken);
+        _registries.Observed(node);
         statusReporter.Observed(node, _step = await _grants.CheckAsync(ApplyPlan.Next(node), node, cancellationToken));
         return node;
     }

@@ -7,6 +7,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Cluster.Status;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rollouts;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.MainLoop;
@@ -51,7 +52,9 @@ internal sealed class NodeStatusReporter(
         {
             BootId = _bootId,
             Signers = parts.Preparation.Signers,
-            RegistryProblem = parts.Registries.Problem,
+            RegistriesId = RegistryWave.IdOf(parts.Memory.State.Registries),
+            FailedRegistriesId = RegistryWave.IdOf(parts.Memory.FailedRegistries?.Settings),
+            RegistryProblem = parts.Memory.FailedRegistries?.Reason ?? parts.Registries.Problem,
             Operator = agent.Operator(),
             VirtualIP = agent.VirtualIP(),
             Machine = agent.Machine(),

@@ -18,17 +18,19 @@ internal sealed class RegistryHostsKeeper(RegistryHosts hosts, ICri cri, TimePro
 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
 
-    private bool _hasFailed;
     private NodeRegistries? _kept;
     private long _lookedAt;
 
     /// <summary>Why containerd does not use all registry settings; null when it does.</summary>
     public string? Problem { get; private set; }
 
+    /// <summary>Whether the files could not be written.</summary>
+    public bool HasFailed { get; private set; }
+
     /// <returns>Whether the settings changed, so that failed pulls are worth a retry.</returns>
     public async Task<bool> KeepAsync(NodeRegistries wanted, CancellationToken cancellationToken)
     {
-        if (wanted == _kept && time.GetElapsedTime(_lookedAt) < (_hasFailed ? RetryInterval : ResyncInterval))
+        if (wanted == _kept && time.GetElapsedTime(_lookedAt) < (HasFailed ? RetryInterval : ResyncInterval))
             return false;
         (_kept, _lookedAt) = (wanted, time.GetTimestamp());
         var registries = wanted.Merge();
@@ -48,13 +50,13 @@ internal sealed class RegistryHostsKeeper(RegistryHosts hosts, ICri cri, TimePro
         try
         {
             var result = hosts.Apply(registries);
-            _hasFailed = false;
+            HasFailed = false;
             FailureTracker.Current?.Succeeded(Activity);
             return result;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            _hasFailed = true;
+            HasFailed = true;
             FailureTracker.Current?.Failed(Activity, e);
             return new(false, e.Message);
         }

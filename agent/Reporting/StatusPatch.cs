@@ -17,6 +17,7 @@ internal static class StatusPatch
         "failureReason",
         "missingImage",
         "poolKubeletId",
+        "failedRegistriesId",
         "registryProblem",
         "virtualIP",
     ];

@@ -15,6 +15,9 @@ internal sealed class AgentMemory(NodePaths paths)
     /// <summary>The last failed image pull; null when there is none.</summary>
     public ImageProblem? ImageProblem { get; set; }
 
+    /// <summary>The registry settings that the node has given up, the retry in which it did, and why; null if there are none.</summary>
+    public (string Settings, string? Retry, string Reason)? FailedRegistries { get; set; }
+
     /// <summary>Applies and saves a change before it returns. Locks, because the local API also changes the state.</summary>
     public void Update(Func<AgentState, AgentState> change)
     {

@@ -74,6 +74,9 @@ internal sealed record AgentState
     /// <summary>The last observed spec.poolKubelet, from which a worker renders its kubelet's files.</summary>
     public string? PoolKubelet { get; init; }
 
+    /// <summary>The registry settings that the node uses and falls back to, as JSON; null before the first are read.</summary>
+    public string? Registries { get; init; }
+
     /// <summary>The last known client URLs of the etcd members, for finding them while no API is up.</summary>
     public IReadOnlyList<string> EtcdEndpoints { get; set; } = [];
 

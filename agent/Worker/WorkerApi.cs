@@ -81,6 +81,7 @@ internal sealed class WorkerApi : IAgentApi
         _latest is { } latest
             ? new ControlPlaneNode
             {
+                Metadata = new ObjectMeta { Name = _node.Name },
                 Spec = new ControlPlaneNodeSpec
                 {
                     TargetRevision = latest.Number,
@@ -97,9 +98,7 @@ internal sealed class WorkerApi : IAgentApi
     public ControlPlane? ControlPlane => _controlPlanes.Get(null, ControlPlane.OnlyName);
 
     /// <summary>
-    /// The node's registry settings. They are applied without waiting for the control plane's rollout, because containerd falls back to the
-    /// registry when a mirror fails. Null before the first status response, so that the pool's registries are not removed and then
-    /// restored.
+    /// The node's desired registries. Null before the first status response, so that the pool's are not removed and then restored.
     /// </summary>
     public NodeRegistries? Registries =>
         _hasAnswer && ControlPlane is { } cluster && !WaveHold.HoldsAgents(cluster) ? new(cluster.Spec.Registries, _poolRegistries) : null;

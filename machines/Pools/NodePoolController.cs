@@ -138,6 +138,8 @@ public sealed partial class NodePoolController : ControlPlaneController
                 await ReportAsync(view.Pool, status, cancellationToken);
         }
 
+        if (RegistryWave.Line(controlPlane, nodes, _time.GetUtcNow()) is { } registries)
+            lines.Add(registries);
         _board.Publish(WaveSource.Nodes, lines);
         return ReconcileResult.After(ResyncInterval);
     }
@@ -170,7 +172,7 @@ public sealed partial class NodePoolController : ControlPlaneController
     private static bool HasLeftovers(ControlPlaneNode node) =>
         node.Spec is { Pool: null } and ({ PoolRegistries: not null } or { PoolLabels: not null } or { PoolTaints: not null });
 
-    /// <summary>Assigns the pool's registries. They do not affect running pods, so all nodes get them at once.</summary>
+    /// <summary>Assigns the pool's registries. The agent applies them when <see cref="RegistryWave"/> names its node.</summary>
     private async Task<ControlPlaneNode> GiveRegistriesAsync(
         ControlPlaneNode node,
         string? registries,
@@ -241,6 +243,8 @@ public sealed partial class NodePoolController : ControlPlaneController
                 node.Status?.PoolKubeletId,
                 node.Status?.WorkerSettingsId,
                 node.Status?.PendingWorkerSettingsId,
+                node.Status?.RegistriesId,
+                node.Status?.FailedRegistriesId,
                 node.Status?.LastGoodRevision,
                 node.Status?.Phase,
                 JsonSerializer.Serialize(node.Status?.Machine ?? new(), ApiJson.Default.MachineStatus),

@@ -8,6 +8,9 @@ namespace Cpctl.StaticPods.NodeObjects;
 /// <param name="Pool">ControlPlaneNode.spec.poolRegistries.</param>
 public sealed record NodeRegistries(IReadOnlyList<RegistrySpec> Cluster, string? Pool)
 {
+    /// <summary>The node's effective registries as JSON, which agents store and rollouts compare.</summary>
+    public string Text => JsonSerializer.Serialize(Merge(), ApiJson.Default.IReadOnlyListRegistrySpec);
+
     /// <summary>The pool's registries. A malformed value counts as none; the operator corrects it.</summary>
     public IReadOnlyList<RegistrySpec> OfPool
     {
@@ -30,6 +33,9 @@ public sealed record NodeRegistries(IReadOnlyList<RegistrySpec> Cluster, string?
         var pool = OfPool;
         return [.. Cluster.ExceptBy(pool.Select(registry => registry.Host), registry => registry.Host, StringComparer.Ordinal), .. pool];
     }
+
+    /// <summary>Reads a stored <see cref="Text"/>.</summary>
+    public static NodeRegistries Read(string text) => new([], text);
 
     /// <summary>Serializes a pool's registries for ControlPlaneNode.spec.poolRegistries; null for none.</summary>
     public static string? Write(IReadOnlyList<RegistrySpec> pool) =>

@@ -29,8 +29,8 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
             .Where(HasFailed)
             .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
             .ToArray();
-        var hasAddOns = await RetryAddOnsAsync(dryRun, cancellationToken);
-        if (failed.Length == 0 && !hasAddOns)
+        var hasOthers = await RetryByAnnotationAsync(dryRun, cancellationToken);
+        if (failed.Length == 0 && !hasOthers)
             await news.WriteLineAsync("nothing to retry: no node failed to apply its target revision");
 
         foreach (var node in failed)
@@ -45,7 +45,7 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
             );
         }
 
-        if ((failed.Length > 0 || hasAddOns) && !dryRun)
+        if ((failed.Length > 0 || hasOthers) && !dryRun)
             await WaitForBeginAsync([.. failed.Select(node => node.Metadata.Name!)], cancellationToken);
     }
 
@@ -54,12 +54,12 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
         node.Status is { FailedRevision: { } revision } status
         && (node.Spec.Role == NodeRoles.Worker ? status.Phase == AgentPhases.Failed : revision == node.Spec.TargetRevision);
 
-    /// <returns>Whether a change of kube-proxy or DNS has failed.</returns>
-    private async Task<bool> RetryAddOnsAsync(bool dryRun, CancellationToken cancellationToken)
+    /// <returns>Whether a change of registries, kube-proxy or DNS has failed.</returns>
+    private async Task<bool> RetryByAnnotationAsync(bool dryRun, CancellationToken cancellationToken)
     {
         var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
         var failed = (controlPlane?.Status?.Rollouts ?? [])
-            .Where(line => line is { Phase: RolloutLine.Failed, Name: RolloutLine.KubeProxy or RolloutLine.Dns })
+            .Where(line => line is { Phase: RolloutLine.Failed, Name: RolloutLine.Registries or RolloutLine.KubeProxy or RolloutLine.Dns })
             .ToArray();
         if (failed.Length > 0 && !dryRun)
         {

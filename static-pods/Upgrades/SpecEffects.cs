@@ -49,7 +49,7 @@ internal static class SpecEffects
         present
             .Where(registry => wanted.All(other => other.Host != registry.Host))
             .Select(registry => Effect.Deletion($"the mirrors and CA of registry {registry.Host}, on nodes whose pool does not name it"))
-            .Append(new("registries: every node uses the new settings for its next pull"));
+            .Append(new("registries: every node gets the new settings, one node first"));
 
     private static IEnumerable<Effect> Backups(BackupSpec? present, BackupSpec? wanted)
     {

@@ -592,6 +592,12 @@ spec:
               bootId:
                 type: string
                 description: Random id of the reporting machine's current boot, as in its `/run/cpctl/boot-id`.
+              registriesId:
+                type: string
+                description: Identifies the mirrors and CAs of registries that the node uses.
+              failedRegistriesId:
+                type: string
+                description: Identifies the mirrors and CAs that the node has given up; `registryProblem` says why.
               registryProblem:
                 type: string
                 description: >-

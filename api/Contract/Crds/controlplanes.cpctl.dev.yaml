@@ -971,7 +971,7 @@ spec:
               registries:
                 type: array
                 description: >-
-                  Mirrors and CAs of registries. Every node's containerd uses them from its next pull on; nothing
+                  Mirrors and CAs of registries. They reach one node first, then the others in batches; nothing
                   restarts. An entry of a NodePool replaces the one with the same host on the pool's nodes.
                 default: []
                 maxItems: 100
@@ -1599,11 +1599,11 @@ spec:
                 description: Progress of the changes that are no part of a revision.
                 items:
                   type: object
-                  description: The workers' settings, one pool, kube-proxy or DNS.
+                  description: The workers' settings, one pool, registries, kube-proxy, DNS or manifests.
                   properties:
                     name:
                       type: string
-                      description: What changes. One of workers, pool/NAME (pool/- for nodes without a pool), kube-proxy and dns.
+                      description: What changes. One of workers, pool/NAME (pool/- for nodes without a pool), registries, kube-proxy, dns and manifests.
                     phase:
                       type: string
                       description: One of rollingOut, paused, failed and complete.

@@ -77,8 +77,8 @@ public sealed record ControlPlaneNodeSpec
     public string? PoolKubelet { get; set; }
 
     /// <summary>
-    /// The pool's registry settings, as a JSON list of <see cref="RegistrySpec"/>. The operator writes them to all nodes at once, because a
-    /// change restarts nothing.
+    /// The pool's registry settings, as a JSON list of <see cref="RegistrySpec"/>. The operator writes them to all nodes at once, and each
+    /// agent applies them when it is its turn.
     /// </summary>
     public string? PoolRegistries { get; set; }
 

@@ -76,6 +76,12 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>The progress of the machine configuration; null when the agent does not report it.</summary>
     public MachineStatus? Machine { get; set; }
 
+    /// <summary>Identifies the registry settings that the node uses; null for an agent that takes them without a turn.</summary>
+    public string? RegistriesId { get; set; }
+
+    /// <summary>Identifies the registry settings that the node has given up; <see cref="RegistryProblem"/> says why.</summary>
+    public string? FailedRegistriesId { get; set; }
+
     /// <summary>Why the container runtime does not use all registry settings; null if it does, or if that is unknown.</summary>
     public string? RegistryProblem { get; set; }
 

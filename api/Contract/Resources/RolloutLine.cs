@@ -1,13 +1,15 @@
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// The progress of one rollout outside the control-plane revisions: the workers' settings, a node pool, kube-proxy or DNS.
+/// The progress of one rollout outside the control-plane revisions: workers, a pool, registries, kube-proxy, DNS or manifests.
 /// </summary>
 public sealed record RolloutLine
 {
     public const string Workers = "workers";
     public const string KubeProxy = "kube-proxy";
     public const string Dns = "dns";
+    public const string Registries = "registries";
+    public const string Manifests = "manifests";
     public const string PoolPrefix = "pool/";
 
     public const string RollingOut = "rollingOut";
@@ -15,10 +17,10 @@ public sealed record RolloutLine
     public const string Failed = "failed";
     public const string Complete = "complete";
 
-    /// <summary>The ControlPlane annotation whose change makes kube-proxy and DNS retry a failed rollout.</summary>
+    /// <summary>The ControlPlane annotation whose change makes registries, kube-proxy and DNS retry a failed rollout.</summary>
     public const string RetryAnnotation = "cpctl.dev/retry-addons";
 
-    /// <summary>What is rolled out: workers, pool/NAME (pool/- for nodes without a pool), kube-proxy or dns.</summary>
+    /// <summary>What is rolled out: workers, pool/NAME (pool/- for nodes without a pool), registries, kube-proxy, dns or manifests.</summary>
     public string Name { get; set; } = "";
 
     /// <summary>The rollout's phase: rollingOut, paused, failed or complete.</summary>

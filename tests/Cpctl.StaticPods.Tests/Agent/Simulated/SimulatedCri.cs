@@ -10,6 +10,11 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
     /// <summary>What a registry says about an image that can't be had.</summary>
     public string Refusal { get; set; } = "not found";
 
+    /// <summary>The images that the runtime lists, by digest.</summary>
+    public List<string> Digests { get; } = [];
+
+    public Func<bool> ReachesRegistry { get; set; } = () => true;
+
     public string? ImageOfSandboxes { get; set; }
 
     public CriSettings Settings { get; set; } = new();
@@ -78,14 +83,14 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
         Task.FromResult(node.AbsentImages.Contains(image) ? null : new CriImage(image, [image], [], 1));
 
     public Task<IReadOnlyList<CriImage>> ListImagesAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<CriImage>>([]);
+        Task.FromResult<IReadOnlyList<CriImage>>([.. Digests.Select(digest => new CriImage(digest, [], [digest], 1))]);
 
     public Task<CriSettings> SettingsAsync(CancellationToken cancellationToken) => Task.FromResult(Settings);
 
     public Task<string> PullImageAsync(string image, RegistryCredentials? credentials, CancellationToken cancellationToken)
     {
         Pulled.Add(image);
-        return node.AbsentImages.Contains(image)
+        return node.AbsentImages.Contains(image) || !ReachesRegistry()
             ? throw new CriException($"{image}: {Refusal}", isUnreachable: false)
             : Task.FromResult(image);
     }

@@ -89,7 +89,7 @@ public sealed class NodePoolControllerTests
     }
 
     [Fact]
-    public async Task Reconcile_Registries_ReachEveryNodeAtOnceAndLeaveWithThePool()
+    public async Task Reconcile_Registries_AreAssignedAndLeaveWithThePool()
     {
         PutPool(null, registry: "registry.example.org");
         await _cluster.ReconcilePoolsAsync();

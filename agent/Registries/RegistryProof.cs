@@ -1,0 +1,65 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Api.Node.Registries;
+using Cpctl.StaticPods.NodeObjects;
+
+namespace Cpctl.Agent.Registries;
+
+/// <summary>
+/// Proves new registry settings: an image that could be pulled before the change can still be pulled. The images are the node's own, named
+/// by digest, so no tag moves.
+/// </summary>
+internal sealed class RegistryProof(ICri cri, ImagePuller puller, TimeProvider time)
+{
+    /// <summary>How many images of a registry are tried. Some need a pod's credentials, or were loaded from an archive.</summary>
+    private const int MostImages = 3;
+
+    /// <summary>The time limit of a pull before the change. A pull after it gets longer, so that a slow registry fails no change.</summary>
+    private static readonly TimeSpan LimitBefore = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan LimitAfter = TimeSpan.FromSeconds(15);
+
+    /// <summary>Finds an image that can be pulled now for each registry whose entry is new or changed.</summary>
+    /// <exception cref="CriException">The runtime does not answer.</exception>
+    public async Task<IReadOnlyList<string>> SamplesAsync(
+        IReadOnlyList<RegistrySpec> present,
+        IReadOnlyList<RegistrySpec> wanted,
+        CancellationToken cancellationToken
+    )
+    {
+        var images = (await cri.ListImagesAsync(cancellationToken))
+            .OrderBy(image => image.SizeBytes)
+            .SelectMany(image => image.Digests)
+            .ToLookup(HostOf, StringComparer.Ordinal);
+        var candidates = wanted
+            .ExceptBy(present.Select(Text), Text, StringComparer.Ordinal)
+            .SelectMany(registry => images[registry.Host].Take(MostImages))
+            .ToArray();
+        var failures = await Task.WhenAll(candidates.Select(image => PullAsync(image, LimitBefore, cancellationToken)));
+        return [.. candidates.Where((_, i) => failures[i] is null).DistinctBy(HostOf, StringComparer.Ordinal)];
+
+        static string? Text(RegistrySpec registry) => NodeRegistries.Write([registry]);
+        static string HostOf(string image) => image.Split('/')[0];
+    }
+
+    /// <summary>Why one of the images can't be pulled; null if all can.</summary>
+    /// <exception cref="CriException">The runtime does not answer.</exception>
+    public async Task<string?> FailureAsync(IReadOnlyList<string> samples, CancellationToken cancellationToken) =>
+        (await Task.WhenAll(samples.Select(image => PullAsync(image, LimitAfter, cancellationToken)))).OfType<string>().FirstOrDefault();
+
+    private async Task<string?> PullAsync(string image, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        using var timeout = new CancellationTokenSource(limit, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        try
+        {
+            await puller.PullAsync(image, linked.Token);
+            return null;
+        }
+        catch (Exception e) when (e is ImagePullException || timeout.IsCancellationRequested)
+        {
+            var why = e is ImagePullException ? e.Message : $"there is no answer within {limit.TotalSeconds:0} s. Check the mirrors.";
+            return $"with the new registries, image {image} can't be pulled any more: {why}";
+        }
+    }
+}

@@ -1,0 +1,68 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.StaticPods.Rollouts;
+
+/// <summary>
+/// Rolls out the registries of the cluster and its pools. Agents read the settings themselves, so the operator only names the nodes whose
+/// turn it is, in status.rollouts. The wave waits for no other rollout, which may need it for an image. Pure.
+/// </summary>
+public static class RegistryWave
+{
+    /// <summary>Identifies a <see cref="NodeRegistries.Text"/> in a node's status.</summary>
+    public static string? IdOf(string? text) => PoolKubelet.IdOf(text);
+
+    /// <summary>The wave's entry in status.rollouts; null if no node has or is to get any registries.</summary>
+    public static RolloutLine? Line(ControlPlane cluster, IReadOnlyList<ControlPlaneNode> nodes, DateTimeOffset now)
+    {
+        // An agent of an earlier release takes no turns, and leaves the id of a later one in the status.
+        var groups = (
+            from node in nodes
+            where node is { Spec.Leave: not true, Status.RegistriesId: not null } && AgentLiveness.DiagnosticsOf(node) is not null
+            group node by node.Spec.PoolRegistries into alike
+            let wanted = IdOf(new NodeRegistries(cluster.Spec.Registries, alike.Key).Text)
+            let members = alike.Select(node => Member(node, wanted, now)).ToArray()
+            let next = WavePlan.Next(wanted, WavePlan.BatchOf(cluster.Spec.Rollout, members.Length), WaveHold.OfSpec(cluster), members)
+            select (Pool: alike.Key, Step: next, Updated: members.Count(member => member.Has(wanted)), Total: members.Length)
+        ).ToArray();
+        if (Array.TrueForAll(groups, one => one is { Pool: null, Step: WaveStep.Settled } && cluster.Spec.Registries.Count == 0))
+            return null;
+
+        // Nodes with other settings have their own first node. One group changes at a time, and a failure stops all.
+        var step = groups
+            .OrderBy(one => one.Pool, StringComparer.Ordinal)
+            .Select(one => one.Step)
+            .MaxBy(one => (one is WaveStep.Stopped, one is WaveStep.Give, one is not WaveStep.Settled))!;
+        var (updated, total) = (groups.Sum(one => one.Updated), groups.Sum(one => one.Total));
+        return WaveBoard.Line(RolloutLine.Registries, cluster, step, updated, total, (step as WaveStep.Give)?.Nodes ?? []);
+    }
+
+    /// <summary>
+    /// Whether a node may apply changed registries now. It needs no turn under an operator of an earlier release, or while no operator
+    /// works, because a mirror may be what the operator's image needs.
+    /// </summary>
+    public static bool IsTurnOf(string node, ControlPlane cluster) =>
+        WaveHold.OfPause(cluster) is null
+        && cluster.Status is { Conditions.Count: > 0 } status
+        && (
+            !status.Conditions.Any(one => one is { Type: ConditionTypes.RolloutsComplete, Reason: not ConditionReasons.OperatorSilent })
+            || (status.Rollouts ?? []).Any(line =>
+                line.Name == RolloutLine.Registries
+                && line.ObservedGeneration == cluster.Metadata.Generation
+                && line.Changing.Contains(node, StringComparer.Ordinal)
+            )
+        );
+
+    private static WaveMember Member(ControlPlaneNode node, string? wanted, DateTimeOffset now)
+    {
+        var (status, answers) = (node.Status!, AgentLiveness.IsObserved(node, now));
+        var failure = status.FailedRegistriesId == wanted ? status.RegistryProblem : null;
+        var given = failure is null ? status.RegistriesId : wanted;
+        return new(node.Metadata.Name!, IsControlPlane: false, given, status.RegistriesId, answers, answers, failure)
+        {
+            IsSkipped = !answers,
+        };
+    }
+}

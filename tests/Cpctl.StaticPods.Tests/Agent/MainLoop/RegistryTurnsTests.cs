@@ -1,0 +1,113 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Node.Cri;
+using Cpctl.StaticPods.Rollouts;
+using Cpctl.StaticPods.Tests.Agent.Simulated;
+using Cpctl.StaticPods.Tests.Rollouts;
+
+namespace Cpctl.StaticPods.Tests.Agent.MainLoop;
+
+/// <summary>The real agent gets another mirror. Its runtime pulls through any mirror but "typo".</summary>
+[Trait("Category", "Unit")]
+public sealed class RegistryTurnsTests : IDisposable
+{
+    private readonly Simulation _node = new();
+
+    private string Mirror =>
+        new Uri(File.ReadAllText(Path.Combine(_node.Paths.RegistryHostsDirectory, "registry.k8s.io/hosts.toml")).Split('"')[1]).Host;
+
+    public void Dispose() => _node.Dispose();
+
+    [Theory]
+    [InlineData("proven", "cp1", "new")]
+    [InlineData("proven", "cp2", "old")]
+    [InlineData("paused", "cp1", "old")]
+    [InlineData("refused", "cp1", "old")]
+    public async Task Mirror_Changed_IsUsedOnlyInTheNodesTurn(string state, string turn, string expected)
+    {
+        await InstallAsync();
+        _node.Kill();
+
+        await OfferAsync("new", turn, state);
+
+        Assert.Equal(expected, Mirror);
+        Assert.Equal(expected == "new" ? 1 : 0, Line().Updated);
+    }
+
+    [Fact]
+    public async Task Mirror_BreaksAPull_IsTakenBackUntilARetry()
+    {
+        await InstallAsync();
+
+        await OfferAsync("typo", "cp1");
+        await OfferAsync("typo", "cp1");
+
+        Assert.Equal(("old", RolloutLine.Failed, 2), (Mirror, Line().Phase, _node.Node.Cri.Pulled.Count));
+        Assert.Contains("pause@sha256:1 can't be pulled any more", Line().Message, StringComparison.Ordinal);
+
+        _node.Node.Cri.ReachesRegistry = () => true;
+        _node.Api.ControlPlane!.Metadata.Annotations = new Dictionary<string, string> { [RolloutLine.RetryAnnotation] = "1" };
+        await _node.TurnAsync();
+        Assert.Equal(("typo", RolloutLine.Complete), (Mirror, Line().Phase));
+    }
+
+    [Fact]
+    public async Task Mirror_NothingCouldBePulledBefore_IsUsed()
+    {
+        await InstallAsync();
+        _node.Node.Cri.ReachesRegistry = () => false;
+
+        await OfferAsync("new", "cp1");
+
+        Assert.Equal("new", Mirror);
+    }
+
+    [Fact]
+    public async Task Mirror_RuntimeStopsDuringTheProof_HasNotPassed()
+    {
+        await InstallAsync();
+        _node.Node.Cri.ReachesRegistry = () => Mirror == "new" ? throw new CriException("no socket", isUnreachable: true) : true;
+
+        await OfferAsync("new", "cp1");
+        _node.Kill();
+        await OfferAsync("new", "cp2");
+
+        Assert.Equal(("old", RolloutLine.RollingOut), (Mirror, Line().Phase));
+    }
+
+    [Fact]
+    public async Task Mirror_RevisionWaitsForAnImage_IsUsedWithoutATurnDespiteAPause()
+    {
+        await InstallAsync();
+        _node.Node.AbsentImages.Add("cpctl:next");
+        _node.Offer(Simulation.Next(Simulation.First, spec => spec, "cpctl:next"));
+        await _node.UntilAsync(() => _node.Report!.Waiting?.Contains("can't be pulled", StringComparison.Ordinal) == true);
+
+        await OfferAsync("new", "cp2", "paused");
+
+        Assert.Equal("new", Mirror);
+        Assert.Equal(["cpctl:next", "cpctl:next"], _node.Node.Cri.Pulled);
+    }
+
+    private async Task InstallAsync()
+    {
+        await _node.AfterFirstRevisionAsync();
+        await OfferAsync("old", "cp2");
+        _node.Node.Cri.Digests.Add("registry.k8s.io/pause@sha256:1");
+        _node.Node.Cri.ReachesRegistry = () => Mirror != "typo";
+    }
+
+    private async Task OfferAsync(string mirror, string turn, string state = "proven")
+    {
+        var cluster = Waves.Cluster(state);
+        cluster.Spec.Registries = [new() { Host = "registry.k8s.io", Mirrors = [$"http://{mirror}"] }];
+        cluster.Status!.Conditions = [.. cluster.Status.Conditions, new() { Type = ConditionTypes.RolloutsComplete }];
+        cluster.Status.Rollouts = [WaveBoard.Line(RolloutLine.Registries, cluster, new WaveStep.Give([turn]), 0, 2, [turn])];
+        _node.Api.ControlPlane = cluster;
+        _node.Api.Node!.Metadata.Name = "cp1";
+        await _node.TurnAsync();
+    }
+
+    /// <summary>The line that the operator derives from the agent's report.</summary>
+    private RolloutLine Line() => RegistryWave.Line(_node.Api.ControlPlane!, [Waves.Observed(_node.Report!.Node)], Waves.Now)!;
+}
