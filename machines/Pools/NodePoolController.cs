@@ -12,9 +12,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Machines.Pools;
 
 /// <summary>
-/// Assigns pools' and the cluster's settings to nodes: kubelet, machine and worker settings as <see cref="NodeChanges"/> decides, the rest
-/// at once. Agents read only their ControlPlaneNode, so a node keeps its settings when its pool is invalid or deleted. Runs in the leading
-/// operator.
+/// Assigns pools' and the cluster's settings to nodes, as <see cref="NodeChanges"/>, <see cref="MarksWave"/> and <see cref="RegistryWave"/>
+/// decide. Agents read no pools, so a node keeps its settings when its pool is invalid or deleted. Runs in the leading operator.
 /// </summary>
 public sealed partial class NodePoolController : ControlPlaneController
 {
@@ -193,7 +192,8 @@ public sealed partial class NodePoolController : ControlPlaneController
             foreach (var node in view.Nodes)
             {
                 var given = await GiveRegistriesAsync(node, NodeRegistries.Write(view.Pool.Spec.Registries), cancellationToken);
-                await MarkAsync(given, PoolLabelsAndTaints.Of(view.Pool.Spec), cancellationToken);
+                if (!view.Marks!.Waiting.Contains(node.Metadata.Name!))
+                    await MarkAsync(given, PoolLabelsAndTaints.Of(view.Pool.Spec), cancellationToken);
             }
 
             return null;

@@ -24,7 +24,7 @@ internal static class PoolVerdict
             return (PoolReasons.MarksRefused, refusal);
         if (DrainProgress.Blocked(pool.Nodes) is { } blocked)
             return (PoolReasons.DrainBlocked, blocked);
-        if (Array.Find([pool.MachineStep, pool.Step], step => step is not WaveStep.Settled) is { } open)
+        if (pool.OpenStep is { } open)
             return (PoolReasons.RollingOut, Some(pool.Nodes.Select(Progress)) ?? open.Reason);
 
         return

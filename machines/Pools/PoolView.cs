@@ -36,6 +36,12 @@ public sealed record PoolView(
     /// </summary>
     public bool AreMachinesChanging => MachineStep is WaveStep.Give || Nodes.Any(MachineProgress.IsUnderWay);
 
+    /// <summary>The rollout of the pool's labels and taints; null for <see cref="Unpooled"/>.</summary>
+    internal MarksWave? Marks { get; private init; }
+
+    /// <summary>The step of the first rollout that is not complete; null if all are.</summary>
+    internal WaveStep? OpenStep => Array.Find([MachineStep, Step, Marks?.Step], step => step is not (null or WaveStep.Settled));
+
     /// <summary>Whether the nodes without a pool (<see cref="Unpooled"/>) have any settings to assign or remove.</summary>
     public static bool IsUnpooledManaged(ControlPlane cluster, IEnumerable<ControlPlaneNode> nodes) =>
         cluster.Spec.Kubelet?.Source is { Type: not KubeletSourceSpec.NoneType }
@@ -89,7 +95,10 @@ public sealed record PoolView(
             kubelet,
             machine,
             Next(machine.Configuration.Id, machines, KubeletSourceSpec.PackageType, changesPackage)
-        );
+        )
+        {
+            Marks = pool == Unpooled ? null : MarksWave.Of(pool.Spec, cluster, nodes, kubeNodes, now),
+        };
 
         // A kubelet from an image comes with the kubelet's settings, one from a package with the machine's. The choice of the program
         // depends on the cluster's spec, so that must be valid.
@@ -120,9 +129,9 @@ public sealed record PoolView(
     /// <param name="status">The result of <see cref="Status"/>.</param>
     internal RolloutLine Line(ControlPlane cluster, NodePoolStatus status)
     {
-        var (condition, open) = (status.Conditions[0], Array.Find([MachineStep, Step], step => step is not WaveStep.Settled));
+        var (condition, open) = (status.Conditions[0], OpenStep);
         var step =
-            condition.Reason is PoolReasons.Invalid or PoolReasons.KubeletFailed or PoolReasons.MachineFailed
+            condition.Reason is PoolReasons.Invalid or PoolReasons.KubeletFailed or PoolReasons.MachineFailed or PoolReasons.MarksRefused
                 ? new WaveStep.Stopped(condition.Message!)
             : open is null ? Step
             : open with { Reason = condition.Message! };
@@ -152,6 +161,7 @@ public sealed record PoolView(
             Nodes = members.Length,
             Updated = Nodes
                 .Zip(members)
+                .Where(node => Marks?.Waiting.Contains(node.Second.Name) != true)
                 .Count(node => node.Second.Has(wanted) && PoolMachine.Member(node.First, node.Second).Has(Machine.Configuration.Id)),
             Ready = members.Count(member => member.IsReady),
             Conditions = [new Verdict(PoolReasons.Condition, status, reason, message).After(before, Pool.Metadata.Generation, now)],

@@ -4,6 +4,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Tests.Cluster.Status;
 using Cpctl.StaticPods.Tests.Rendering;
 using Cpctl.StaticPods.Tests.Rollouts;
 using Cpctl.StaticPods.Tests.Testing;
@@ -74,9 +75,17 @@ public sealed class NodePoolControllerTests
     [Fact]
     public async Task Reconcile_Labels_ComeAndGoWithThePool()
     {
+        await _cluster.WellAsync();
+        await _cluster.ReconcileStatusAsync();
         PutPool(null, label: "site");
         await _cluster.ReconcilePoolsAsync();
         Assert.Equal("yes", Labels("w1")["site"]);
+        Assert.Equal(["own"], Labels("w2").Keys);
+        Assert.Equal("2 1 2 False RollingOut", Status());
+
+        await _cluster.ReconcilePoolsAsync();
+        await _cluster.ReconcilePoolsAsync();
+        Assert.Equal(("yes", "2 2 2 True AsExpected"), (Labels("w2")["site"], Status()));
 
         PutPool(null, label: "zone");
         await _cluster.ReconcilePoolsAsync();

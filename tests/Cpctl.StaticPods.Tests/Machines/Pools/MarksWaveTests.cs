@@ -1,0 +1,38 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Machines.Pools;
+using Cpctl.StaticPods.Tests.Rollouts;
+
+namespace Cpctl.StaticPods.Tests.Machines.Pools;
+
+/// <summary>Each word describes one of the Nodes w1, w2 and so on. Two may change at a time.</summary>
+[Trait("Category", "Unit")]
+public sealed class MarksWaveTests
+{
+    [Theory]
+    [InlineData("proven", "bare bare bare", "Give w2 w3")]
+    [InlineData("proven", "tainted bare bare bare", "Give w4")]
+    [InlineData("proven", "tainted-down bare", "Wait w2")]
+    [InlineData("proven", "tainted-down tainted-down tainted bare", "Give")]
+    [InlineData("proven", "tainted-down bare-down", "Give")]
+    [InlineData("paused", "tainted bare bare-joining", "Paused w2")]
+    [InlineData("refused", "bare bare", "Wait w1 w2")]
+    [InlineData("paused", "tainted tainted-down", "Settled")]
+    public void Of_NewTaint_LeavesTheseNodesWaiting(string state, string nodes, string expected)
+    {
+        var pool = new NodePoolSpec { MaxUnavailable = 2, Taints = [new() { Key = "gpu", Effect = "NoSchedule" }] };
+        KubeNode[] all = [.. nodes.Split(' ').Select(Node)];
+
+        var wave = MarksWave.Of(pool, Waves.Cluster(state), [.. all.Select(node => Waves.Worker(node.Metadata.Name!))], all, Waves.Now);
+
+        Assert.Equal(expected, string.Join(' ', wave.Waiting.Order().Prepend(wave.Step.GetType().Name)));
+    }
+
+    private static KubeNode Node(string text, int index)
+    {
+        var words = text.Split('-');
+        var node = Waves.Node($"w{index + 1}", ready: words.Contains("down") ? ConditionStatus.False : ConditionStatus.True);
+        node.Metadata.CreationTimestamp = words.Contains("joining") ? Waves.Now : Waves.Now.AddDays(-1);
+        node.Spec = new() { Taints = words[0] == "tainted" ? [new() { Key = "gpu", Effect = "NoSchedule" }] : [] };
+        return node;
+    }
+}
