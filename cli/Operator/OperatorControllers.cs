@@ -198,6 +198,7 @@ internal sealed class OperatorControllers(
                 new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.ConfigMaps),
                 work => administrate("manifests", work),
                 addons.ReadSetsAsync,
+                progress.Waves,
                 time,
                 loggers.CreateLogger<ManifestsController>()
             )

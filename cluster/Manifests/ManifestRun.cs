@@ -18,7 +18,13 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
     private readonly List<string> _problems = [];
     private readonly List<string> _kept = [];
     private readonly List<string> _waiting = [];
+    private readonly List<string> _held = [];
+    private readonly List<string> _usersRefusals = [];
+    private int _appliedOfUser;
     private bool _isSilent;
+
+    /// <summary>Whether no object of the user's sets may be added, changed or deleted. Lost objects are still restored.</summary>
+    public bool HoldsChanges { get; init; }
 
     /// <summary>The objects that this run has pruned.</summary>
     public List<string> Deleted { get; } = [];
@@ -33,7 +39,7 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
         CancellationToken cancellationToken
     )
     {
-        var plan = ManifestPlan.Of(sets, stored);
+        var plan = ManifestPlan.Of([.. sets.Select(set => IsHeld(set.Name) ? WithoutNew(set, stored) : set)], stored);
         _problems.AddRange(plan.Problems.Select(problem => problem.Text));
         try
         {
@@ -55,7 +61,7 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
             var evidence = guard.Decide(set, reference, _refused);
             if (evidence == Evidence.InDoubt && sets.All(one => one.Name != set || one.Set is not null))
                 _waiting.Add(reference.ToString());
-            if (evidence is Evidence.GivenUp or Evidence.Unknown && await IsGoneAsync(reference, evidence, cancellationToken))
+            if (evidence is Evidence.GivenUp or Evidence.Unknown && await IsGoneAsync(set, reference, evidence, cancellationToken))
                 gone.Add(reference);
         }
 
@@ -67,7 +73,24 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
             plan.Inventory,
             cancellationToken
         );
-        return new ManifestsReport(sets.Count, _applied.Count, _problems, _kept) { KeptSets = guard.KeptSets, Waiting = _waiting };
+        return new ManifestsReport(sets.Count, _applied.Count, _problems, _kept) { KeptSets = guard.KeptSets, Waiting = _waiting, Held = _held, OfUser = UsersProgress(plan) };
+    }
+
+    private (int Applied, IReadOnlyList<string> Problems) UsersProgress(ManifestPlan plan) =>
+        (_appliedOfUser, [.. plan.Problems.Where(one => !OwnSets.Contains(one.Set)).Select(one => one.Text), .. _usersRefusals]);
+
+    private bool IsHeld(string set) => HoldsChanges && !OwnSets.Contains(set);
+
+    /// <summary>Leaves out the objects that were never applied. In the inventory, the next run would take them for lost ones.</summary>
+    private LoadedManifestSet WithoutNew(LoadedManifestSet loaded, ManifestInventory stored)
+    {
+        if (loaded.Set is not { } set)
+            return loaded;
+
+        var known = stored.Objects.Select(one => one.Object.Identity).ToHashSet();
+        var isKnown = set.Objects.ToLookup(obj => known.Contains(ManifestObjectReference.Of(obj).Identity));
+        _held.AddRange(isKnown[false].Select(obj => ManifestObjectReference.Of(obj).ToString()));
+        return loaded with { Set = set with { Objects = [.. isKnown[true]] } };
     }
 
     private async Task WriteAsync(ManifestInventory inventory, ManifestInventory stored, CancellationToken cancellationToken)
@@ -83,13 +106,19 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
         {
             if (await _kinds.FindAsync(reference, cancellationToken) is { } place)
             {
-                var stored = await SendAsync(
-                    place.Path,
-                    AppliedObject.Of(set, manifest, place.IsNamespaced),
-                    isOwn: OwnSets.Contains(set),
-                    cancellationToken
-                );
-                _applied.Add(stored["metadata"]!["uid"]!.ToString());
+                var obj = AppliedObject.Of(set, manifest, place.IsNamespaced);
+                var stored = IsHeld(set) ? await admin.TryGetAsync(place.Path, cancellationToken) : null;
+                if (stored is not null && AppliedObject.TakesOver(stored, obj))
+                {
+                    _held.Add(reference.ToString());
+                }
+                else
+                {
+                    stored = await SendAsync(place.Path, obj, isOwn: OwnSets.Contains(set), cancellationToken);
+                    _applied.Add(stored["metadata"]!["uid"]!.ToString());
+                    _appliedOfUser += OwnSets.Contains(set) ? 0 : 1;
+                }
+
                 if (WorkloadPods.Of(stored) is { } pods)
                     Workloads[reference] = pods;
                 _isSilent = false;
@@ -114,6 +143,8 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
         {
             _refused.Add((set, reference));
             _problems.Add($"{reference} of set {set}: {why}");
+            if (!OwnSets.Contains(set))
+                _usersRefusals.Add(_problems[^1]);
         }
     }
 
@@ -135,7 +166,7 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
     /// <summary>
     /// Prunes an object that is in no manifest set any more, and returns whether the inventory of applied objects may drop it.
     /// </summary>
-    private async Task<bool> IsGoneAsync(ManifestObjectReference reference, Evidence evidence, CancellationToken cancellationToken)
+    private async Task<bool> IsGoneAsync(string set, ManifestObjectReference reference, Evidence evidence, CancellationToken cancellationToken)
     {
         try
         {
@@ -147,6 +178,9 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
                 case Pruning.Keep:
                 case Pruning.Delete when evidence != Evidence.GivenUp:
                     _kept.Add(reference.ToString());
+                    return false;
+                case Pruning.Delete when IsHeld(set):
+                    _held.Add(reference.ToString());
                     return false;
                 case Pruning.Delete:
                     await admin.DeleteAsync(place.Path, stored!["metadata"]!["uid"]!.ToString(), cancellationToken);

@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Pki.Joining;
+using Cpctl.StaticPods.Rollouts;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cluster.Manifests;
@@ -20,6 +21,7 @@ public sealed partial class ManifestsController : ControlPlaneController
     private readonly IKubernetesClient _client;
     private readonly Func<Func<IObjectClient, Task>, Task> _administrate;
     private readonly Func<ControlPlane, CancellationToken, Task<IReadOnlyList<LoadedManifestSet>>> _ownSets;
+    private readonly WaveBoard _board;
     private readonly StoppedWorkloads _stopped;
     private readonly ILogger _logger;
     private volatile ManifestsReport? _report;
@@ -35,6 +37,7 @@ public sealed partial class ManifestsController : ControlPlaneController
         ManifestCaches caches,
         Func<Func<IObjectClient, Task>, Task> administrate,
         Func<ControlPlane, CancellationToken, Task<IReadOnlyList<LoadedManifestSet>>> ownSets,
+        WaveBoard board,
         TimeProvider time,
         ILogger<ManifestsController> logger
     )
@@ -43,9 +46,10 @@ public sealed partial class ManifestsController : ControlPlaneController
         _client = client;
         _administrate = administrate;
         _ownSets = ownSets;
+        _board = board;
         _stopped = new StoppedWorkloads(() => KubeNode.HaveNoNetworkPlugin(caches.KubeNodes.List()), time);
         _logger = logger;
-        Follow(caches.ControlPlanes, change => ResetBackoffIf(change.Previous?.Metadata.Generation != change.Object.Metadata.Generation));
+        Follow(caches.ControlPlanes, change => ResetBackoffIf(change.Previous is not { } previous || previous.Metadata.Generation != change.Object.Metadata.Generation || WaveHold.OfSpec(previous)?.Reason != WaveHold.OfSpec(change.Object)?.Reason));
         Follow(caches.Nodes, OwnSets.DependOn);
         Follow(caches.KubeNodes, OwnSets.DependOn);
         Follow(caches.ConfigMaps, change =>
@@ -89,6 +93,10 @@ public sealed partial class ManifestsController : ControlPlaneController
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
+        // The other rollouts are reported only together with this one, and must not wait for a slow first run.
+        if (_report is null)
+            Publish(controlPlane);
+
         try
         {
             // Bypass the cache: after a leader change it may lack a set whose objects are already in the inventory, and those would be
@@ -103,6 +111,7 @@ public sealed partial class ManifestsController : ControlPlaneController
             {
                 KeptSets = _report?.KeptSets ?? [],
             };
+            Publish(controlPlane);
             throw;
         }
     }
@@ -122,7 +131,7 @@ public sealed partial class ManifestsController : ControlPlaneController
         {
             await _administrate(async admin =>
             {
-                var run = new ManifestRun(_client, admin);
+                var run = new ManifestRun(_client, admin) { HoldsChanges = ManifestsWave.Hold(controlPlane, inventory) is not null };
                 report = await run.RunAsync(sets, inventory, cancellationToken);
                 report = report with { Stopped = _stopped.Observe(run.Workloads) };
                 // No cache shows the deletion of CoreDNS's ConfigMap, which is in another namespace.
@@ -135,12 +144,15 @@ public sealed partial class ManifestsController : ControlPlaneController
         foreach (var problem in report.Problems.Except(_report?.Problems ?? [], StringComparer.Ordinal))
             LogProblem(_logger, problem);
         _report = report;
+        Publish(controlPlane);
         Applied?.Invoke();
         if (report.Problems.Count > 0)
             return ReconcileResult.After(TimeSpan.FromSeconds(Math.Min(60, 1 << Math.Min(_failures++, 6))));
         _failures = 0;
         return ReconcileResult.After(waits ? PodPollInterval : ResyncInterval);
     }
+
+    private void Publish(ControlPlane controlPlane) => _board.Publish(WaveSource.Manifests, ManifestsWave.Lines(controlPlane, _report));
 
     /// <summary>Resets the back-off on a relevant change, so that a user's fix is not delayed by earlier failures.</summary>
     private bool ResetBackoffIf(bool isIt)

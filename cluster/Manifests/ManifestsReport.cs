@@ -17,6 +17,12 @@ public sealed record ManifestsReport(int Sets, int Applied, IReadOnlyList<string
 
     /// <summary>Objects that are in no set any more, and that stay until the problems are solved.</summary>
     public IReadOnlyList<string> Waiting { get; init; } = [];
+
+    /// <summary>Objects that are added, changed or deleted only when the spec is valid and the rollout is not paused.</summary>
+    public IReadOnlyList<string> Held { get; init; } = [];
+
+    /// <summary>The applied objects and the problems without those of kube-proxy and DNS.</summary>
+    internal (int Applied, IReadOnlyList<string> Problems) OfUser { get; init; } = (Applied, Problems);
 }
 
 /// <summary>A set that has left the spec while its ConfigMap exists.</summary>

@@ -31,7 +31,8 @@ public sealed class ManifestsRule(Func<ManifestsReport?> lastReport) : IConditio
             );
         }
 
-        var applied = $"{report.Applied} objects of {report.Sets} sets are applied";
+        var held = report.Held.Count == 0 ? "" : $" ({report.Held.Count} changes wait; `cpctl rollout status` says why)";
+        var applied = $"{report.Applied} objects of {report.Sets} sets are applied{held}";
         var kept =
             report.Kept.Count == 0
                 ? ""

@@ -16,6 +16,9 @@ internal static class RolloutsRule
         if (lines is null)
             return new(Type, ConditionStatus.Unknown, ConditionReasons.Starting, "the operator has not checked them yet");
 
+        // ManifestsApplied reports a refused manifest, which must not fail a script that waits for the control plane.
+        lines = [.. lines.Where(line => line is not { Name: RolloutLine.Manifests, Phase: RolloutLine.Failed })];
+
         // NodePoolsApplied reports a pool's failure as a problem, so it has a reason of its own here.
         return Of(ConditionReasons.ChangeFailed, line =>
             line.Phase == RolloutLine.Failed && !line.Name.StartsWith(RolloutLine.PoolPrefix, StringComparison.Ordinal)

@@ -64,4 +64,7 @@ public enum WaveSource
 
     /// <summary>The controller that rolls out kube-proxy and DNS.</summary>
     AddOns,
+
+    /// <summary>The controller that applies the user's manifests.</summary>
+    Manifests,
 }

@@ -3,6 +3,8 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Cluster.Manifests;
+using Cpctl.Cluster.Status;
+using Cpctl.StaticPods.Tests.Rollouts;
 using Cpctl.StaticPods.Tests.Testing;
 
 namespace Cpctl.StaticPods.Tests.Cluster.Manifests;
@@ -24,6 +26,7 @@ public class ManifestRunTests
     private const string One = "/api/v1/namespaces/default/configmaps/one";
     private readonly FakeKubernetes _kubernetes = new();
     private readonly FakeObjects _objects = new();
+    private ControlPlane _cluster = Waves.Cluster();
 
     [Fact]
     public async Task Run_DefinitionAndNamespaceInLaterFiles_ComeFirst()
@@ -274,6 +277,55 @@ public class ManifestRunTests
         Assert.Equal(1, report.Applied);
     }
 
+    [Theory]
+    [InlineData("paused", RolloutLine.Paused)]
+    [InlineData("refused", RolloutLine.RollingOut)]
+    [InlineData("unchecked", RolloutLine.RollingOut)]
+    public async Task Run_RolloutIsHeld_OnlyRestoresWhatIsLost(string state, string phase)
+    {
+        await RunAsync(Set("a", Map("one"), Map("changed"), Map("removed")));
+        await DeleteAsync(One);
+        _objects.Writes.Clear();
+        var next = Set("a", Map("one"), Map("changed", value: "2"), Map("added"));
+
+        _cluster = Waves.Cluster(state);
+        await RunAsync(next);
+        Assert.Equal((phase, 1, 4), Progress(await RunAsync(next)));
+        Assert.Equal([$"apply {One}", $"apply {One}"], _objects.Writes);
+
+        _cluster = Waves.Cluster();
+        Assert.Equal((RolloutLine.Complete, 3, 3), Progress(await RunAsync(next)));
+        Assert.Contains("delete /api/v1/namespaces/default/configmaps/removed", _objects.Writes);
+    }
+
+    [Fact]
+    public async Task Run_NewClusterIsPaused_GetsItsFirstManifestsOnly()
+    {
+        _cluster = Waves.Cluster("paused");
+        _cluster.Metadata.Generation = 1;
+
+        Assert.Equal(1, (await RunAsync(Set("a", Map("one")))).Applied);
+        Assert.Single((await RunAsync(Set("a", Map("one", value: "2")))).Held);
+    }
+
+    [Fact]
+    public async Task Run_RefusedObject_FailsItsOwnLineAndNoOtherRollout()
+    {
+        Refuse("one");
+
+        var report = await RunAsync(Set(ManifestsReference.Dns, Map("own")), Set("a", Map("one"), Map("two")));
+
+        Assert.Equal((RolloutLine.Failed, 1, 2), Progress(report));
+        Assert.True(RolloutsRule.Decide(ManifestsWave.Lines(_cluster, report), _cluster.Metadata.Generation).IsTrue);
+    }
+
+    private (string Phase, int Updated, int Total) Progress(ManifestsReport report)
+    {
+        _cluster.Spec.Manifests = [new() { Name = "a", ConfigMap = "of-a" }];
+        var line = Assert.Single(ManifestsWave.Lines(_cluster, report));
+        return (line.Phase, line.Updated, line.Total);
+    }
+
     private ManifestInventory Inventory =>
         ManifestInventory.Of(_kubernetes.Get(ResourceTypes.ConfigMaps, "cpctl-system", ManifestInventory.Name));
 
@@ -285,7 +337,8 @@ public class ManifestRunTests
             ManifestInventory.Name,
             TestContext.Current.CancellationToken
         );
-        return await new ManifestRun(_kubernetes.For(ManifestsController.Declaration), _objects).RunAsync(
+        var isHeld = ManifestsWave.Hold(_cluster, ManifestInventory.Of(stored)) is not null;
+        return await new ManifestRun(_kubernetes.For(ManifestsController.Declaration), _objects) { HoldsChanges = isHeld }.RunAsync(
             sets,
             ManifestInventory.Of(stored),
             TestContext.Current.CancellationToken

@@ -22,6 +22,7 @@ public class ControlPlaneStatusTests
         await _cluster.WellAsync();
         await _cluster.ReconcilePoolsAsync();
         _cluster.Progress.Waves.Publish(WaveSource.AddOns, []);
+        _cluster.Progress.Waves.Publish(WaveSource.Manifests, []);
         await _cluster.ReconcileStatusAsync();
 
         var status = _cluster.ControlPlane.Status!;
