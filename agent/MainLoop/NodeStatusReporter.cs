@@ -95,6 +95,8 @@ internal sealed class NodeStatusReporter(
         news.Waiting(step as ApplyStep.Wait, node);
     }
 
+    public string NodeName => identity.Name;
+
     public void Target(long revision)
     {
         news.Target(revision);

@@ -13,7 +13,7 @@ namespace Cpctl.Agent.MainLoop;
 /// The node's part in <see cref="RegistryWave"/>: it keeps its registries until its turn, then proves the new ones or falls back. A new
 /// node, and one that waits for an image, take them at once.
 /// </summary>
-internal sealed class RegistryTurns(NodeParts parts, IAgentApi api, TimeProvider time)
+internal sealed class RegistryTurns(string nodeName, NodeParts parts, IAgentApi api, TimeProvider time)
 {
     private bool _waitsForImage;
 
@@ -39,7 +39,7 @@ internal sealed class RegistryTurns(NodeParts parts, IAgentApi api, TimeProvider
 
         if (present is not null && !_waitsForImage)
         {
-            if (memory.FailedRegistries is not null || api.Node?.Metadata.Name is not { } name || !RegistryWave.IsTurnOf(name, cluster))
+            if (memory.FailedRegistries is not null || !RegistryWave.IsTurnOf(nodeName, cluster))
                 return;
 
             if (await TryAsync(NodeRegistries.Read(present), NodeRegistries.Read(wanted), cancellationToken) is { } failure)

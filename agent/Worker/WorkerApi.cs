@@ -81,7 +81,6 @@ internal sealed class WorkerApi : IAgentApi
         _latest is { } latest
             ? new ControlPlaneNode
             {
-                Metadata = new ObjectMeta { Name = _node.Name },
                 Spec = new ControlPlaneNodeSpec
                 {
                     TargetRevision = latest.Number,

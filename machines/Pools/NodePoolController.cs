@@ -137,7 +137,7 @@ public sealed partial class NodePoolController : ControlPlaneController
                 await ReportAsync(view.Pool, status, cancellationToken);
         }
 
-        if (RegistryWave.Line(controlPlane, nodes, _time.GetUtcNow()) is { } registries)
+        if (RegistryWave.Line(controlPlane, _nodes.List(), _time.GetUtcNow()) is { } registries)
             lines.Add(registries);
         _board.Publish(WaveSource.Nodes, lines);
         return ReconcileResult.After(ResyncInterval);

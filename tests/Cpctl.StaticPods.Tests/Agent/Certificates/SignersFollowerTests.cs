@@ -114,7 +114,7 @@ public sealed class SignersFollowerTests : IDisposable
     public async Task TakeUp_ARevisionNeedsWhatIsNotToBeHad_DoesNotBegin()
     {
         _own.Save(_paths);
-        var error = await Assert.ThrowsAsync<IOException>(() => _sut.SyncAsync(1, Cancellation));
+        var error = await Assert.ThrowsAsync<KeysPendingException>(() => _sut.SyncAsync(1, Cancellation));
         Assert.Equal("this revision needs generation 1 of the signers; the copy sealed to cp1 has generation 0", error.Message);
     }
 
@@ -130,7 +130,7 @@ public sealed class SignersFollowerTests : IDisposable
         _published = 1;
 
         Assert.Equal(_own.ToJson(), (await _sut.SyncAsync(0, Cancellation))!.ToJson());
-        await Assert.ThrowsAsync<IOException>(() => _sut.SyncAsync(1, Cancellation));
+        await Assert.ThrowsAsync<KeysPendingException>(() => _sut.SyncAsync(1, Cancellation));
         Assert.Equal(0, SignerSet.TryLoad(_paths)!.Generation);
     }
 

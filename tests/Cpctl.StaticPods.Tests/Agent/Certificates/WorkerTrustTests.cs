@@ -51,13 +51,13 @@ public sealed class WorkerTrustTests : IDisposable
     public async Task TakeUp_NothingOrSomethingElseIsPublished_Refuses()
     {
         var wanted = new KeyRingStatus { Active = _next.Fingerprint, Retired = _old.Fingerprint };
-        await Assert.ThrowsAsync<IOException>(() => _sut.SyncAsync(wanted, Cancellation));
+        await Assert.ThrowsAsync<KeysPendingException>(() => _sut.SyncAsync(wanted, Cancellation));
         Publish(_next.CertificatePem);
-        await Assert.ThrowsAsync<IOException>(() => _sut.SyncAsync(wanted, Cancellation));
+        await Assert.ThrowsAsync<KeysPendingException>(() => _sut.SyncAsync(wanted, Cancellation));
 
         // The same authorities, but the old one still signs.
         Publish(_old.CertificatePem + _next.CertificatePem);
-        await Assert.ThrowsAsync<IOException>(() => _sut.SyncAsync(wanted, Cancellation));
+        await Assert.ThrowsAsync<KeysPendingException>(() => _sut.SyncAsync(wanted, Cancellation));
     }
 
     public void Dispose() => _root.Delete(recursive: true);

@@ -104,7 +104,6 @@ public sealed class RegistryTurnsTests : IDisposable
         cluster.Status!.Conditions = [.. cluster.Status.Conditions, new() { Type = ConditionTypes.RolloutsComplete }];
         cluster.Status.Rollouts = [WaveBoard.Line(RolloutLine.Registries, cluster, new WaveStep.Give([turn]), 0, 2, [turn])];
         _node.Api.ControlPlane = cluster;
-        _node.Api.Node!.Metadata.Name = "cp1";
         await _node.TurnAsync();
     }
 
