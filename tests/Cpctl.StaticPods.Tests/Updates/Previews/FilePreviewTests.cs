@@ -52,6 +52,18 @@ public sealed class FilePreviewTests
     }
 
     [Theory]
+    [InlineData("archives: {maxCount: 900}", "", "the nodes' archives beyond")]
+    [InlineData(Backup + ", retention: {last: 900}}", Backup + "}", "the backups that the new retention does not keep")]
+    [InlineData("registries: [{host: a.example.org}]", "", "the mirrors and CA")]
+    public async Task Read_FileThatLacksASetting_DeletesOnlyIfReplacedAndSaysSo(string present, string written, string deletion)
+    {
+        var preview = await PreviewAsync(Cluster(written), present);
+
+        Assert.Empty(preview.Deletions);
+        Assert.StartsWith(deletion, Assert.Single(preview.IfReplaced!.Deletions), StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("", "kubeProxy: {enabled: false}", "deletes DaemonSet kube-system/kube-proxy of set kube-proxy")]
     [InlineData("", "kubeProxy: {mode: ipvs}", "set kube-proxy: replaces the pods of DaemonSet kube-system/kube-proxy")]
     [InlineData("", "dns: {}", "set spec.dns: applies ")]
