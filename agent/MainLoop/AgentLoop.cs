@@ -153,10 +153,10 @@ internal sealed class AgentLoop(
     {
         var step = _step!;
         _clock.WaitFor((step as ApplyStep.Wait)?.Key);
-        var outcome = await new Attempt("changing the node", StepLimits.Of(step), time) { Step = step.IsAction ? step.Text : null }.RunAsync(
-            token => ExecuteAsync(step, node, token),
-            cancellationToken
-        );
+        var outcome = await new Attempt("changing the node", StepLimits.Of(step), time)
+        {
+            Step = step.IsAction ? step.Text : null,
+        }.RunAsync(token => ExecuteAsync(step, node, token), cancellationToken);
         statusReporter.Done(step, node.Target.Number);
         _failures = 0;
         _clock.Succeeded();

@@ -73,7 +73,13 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
             plan.Inventory,
             cancellationToken
         );
-        return new ManifestsReport(sets.Count, _applied.Count, _problems, _kept) { KeptSets = guard.KeptSets, Waiting = _waiting, Held = _held, OfUser = UsersProgress(plan) };
+        return new ManifestsReport(sets.Count, _applied.Count, _problems, _kept)
+        {
+            KeptSets = guard.KeptSets,
+            Waiting = _waiting,
+            Held = _held,
+            OfUser = UsersProgress(plan),
+        };
     }
 
     private (int Applied, IReadOnlyList<string> Problems) UsersProgress(ManifestPlan plan) =>
@@ -166,7 +172,12 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
     /// <summary>
     /// Prunes an object that is in no manifest set any more, and returns whether the inventory of applied objects may drop it.
     /// </summary>
-    private async Task<bool> IsGoneAsync(string set, ManifestObjectReference reference, Evidence evidence, CancellationToken cancellationToken)
+    private async Task<bool> IsGoneAsync(
+        string set,
+        ManifestObjectReference reference,
+        Evidence evidence,
+        CancellationToken cancellationToken
+    )
     {
         try
         {

@@ -49,7 +49,13 @@ public sealed partial class ManifestsController : ControlPlaneController
         _board = board;
         _stopped = new StoppedWorkloads(() => KubeNode.HaveNoNetworkPlugin(caches.KubeNodes.List()), time);
         _logger = logger;
-        Follow(caches.ControlPlanes, change => ResetBackoffIf(change.Previous is not { } previous || previous.Metadata.Generation != change.Object.Metadata.Generation || WaveHold.OfSpec(previous)?.Reason != WaveHold.OfSpec(change.Object)?.Reason));
+        Follow(caches.ControlPlanes, change =>
+            ResetBackoffIf(
+                change.Previous is not { } previous
+                    || previous.Metadata.Generation != change.Object.Metadata.Generation
+                    || WaveHold.OfSpec(previous)?.Reason != WaveHold.OfSpec(change.Object)?.Reason
+            )
+        );
         Follow(caches.Nodes, OwnSets.DependOn);
         Follow(caches.KubeNodes, OwnSets.DependOn);
         Follow(caches.ConfigMaps, change =>

@@ -22,7 +22,10 @@ internal static class ManifestsWave
         var step =
             report is null ? new WaveStep.Wait("the operator has not applied them yet")
             : held.Count > 0 && WaveHold.OfSpec(cluster) is { } hold
-                ? hold with { Reason = $"{hold.Reason}; {FewNames.Of(held)} would change next" }
+                ? hold with
+                {
+                    Reason = $"{hold.Reason}; {FewNames.Of(held)} would change next",
+                }
             : problems.Count > 0 ? (WaveStep)new WaveStep.Stopped(problems[0])
             : new WaveStep.Settled { Reason = "every object is applied" };
         return cluster.Spec.Manifests.Count + held.Count == 0

@@ -23,8 +23,7 @@ public static class WaveHold
     /// The step that stops a rollout during a pause; null without one. Changes that take nothing from the spec check only this, because
     /// they may be what makes a refused spec valid.
     /// </summary>
-    public static WaveStep? OfPause(ControlPlane controlPlane) =>
-        PauseAnnotation.IsRolloutPaused(controlPlane) ? Pause : null;
+    public static WaveStep? OfPause(ControlPlane controlPlane) => PauseAnnotation.IsRolloutPaused(controlPlane) ? Pause : null;
 
     /// <summary>The status of the condition SpecValid; null unless it describes the present spec.</summary>
     public static string? Judgement(ControlPlane controlPlane) =>

@@ -15,12 +15,21 @@ public sealed class MembershipRoundTests
         await using var cluster = await TestCluster.OfVotersAsync("testing", 3);
         var (kubernetes, time, log) = (new FakeKubernetes(), TimeProvider.System, NullLogger.Instance);
         var etcd = new EtcdClusterStatus { Members = [new() { Name = "cp1", ClientURLs = [cluster.Node("cp1").ClientUrl] }] };
-        kubernetes.Put(ResourceTypes.ControlPlanes, new ControlPlane { Metadata = new() { Name = "cluster" }, Status = new() { Etcd = etcd } });
+        kubernetes.Put(
+            ResourceTypes.ControlPlanes,
+            new ControlPlane
+            {
+                Metadata = new() { Name = "cluster" },
+                Status = new() { Etcd = etcd },
+            }
+        );
         var events = new EventRecorder(kubernetes, "cpctl-operator", null, time, log);
         var round = new MembershipRound(kubernetes, events, cluster.Pool, MembershipLimits.Default, time, log);
         var victim = (await cluster.ObserveAsync()).Leader!.Info.Name == "cp3" ? "cp2" : "cp3";
         var killed = Task.CompletedTask;
-        var nodes = new Tripwire([.. Enumerable.Range(1, 4).Select(i => Node($"cp{i}"))], () => killed = cluster.Node(victim).Process.KillAsync());
+        var nodes = new Tripwire([.. Enumerable.Range(1, 4).Select(i => Node($"cp{i}"))], () =>
+            killed = cluster.Node(victim).Process.KillAsync()
+        );
 
         await round.RunAsync(Stored(), nodes, cluster.Release.Version, TestContext.Current.CancellationToken);
         await killed;
@@ -35,7 +44,10 @@ public sealed class MembershipRoundTests
             {
                 Metadata = new() { Name = name },
                 Spec = new() { Ip = "127.0.0.1" },
-                Status = new() { Etcd = new() { PeerURL = cluster.Node(name).PeerUrl, WantsToJoin = name == "cp4" } },
+                Status = new()
+                {
+                    Etcd = new() { PeerURL = cluster.Node(name).PeerUrl, WantsToJoin = name == "cp4" },
+                },
             };
     }
 

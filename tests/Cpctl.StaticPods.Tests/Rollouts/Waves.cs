@@ -51,7 +51,14 @@ internal static class Waves
 
     /// <summary>The node with a heartbeat and an observation of this moment.</summary>
     public static ControlPlaneNode Observed(ControlPlaneNode node) =>
-        node with { Status = node.Status! with { LastHeartbeat = Now, Diagnostics = new() { ReportedAt = Now, ObservedAt = Now } } };
+        node with
+        {
+            Status = node.Status! with
+            {
+                LastHeartbeat = Now,
+                Diagnostics = new() { ReportedAt = Now, ObservedAt = Now },
+            },
+        };
 
     public static ControlPlaneNode Worker(string name, string? pool = null) =>
         new()

@@ -33,7 +33,14 @@ public sealed class ManifestsControllerTests
         var status = new ControlPlaneStatus { Conditions = [Waves.SpecValid(_cluster.ControlPlane.Metadata.Generation)] };
         api.Put(ResourceTypes.ControlPlanes, _cluster.ControlPlane with { Status = status });
         var files = new Dictionary<string, string> { ["a.yaml"] = $"apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {name}\n" };
-        api.Put(ResourceTypes.ConfigMaps, new ConfigMap { Metadata = new() { Name = "net", Namespace = "cpctl-system" }, Data = files });
+        api.Put(
+            ResourceTypes.ConfigMaps,
+            new ConfigMap
+            {
+                Metadata = new() { Name = "net", Namespace = "cpctl-system" },
+                Data = files,
+            }
+        );
         _objects.Writes.Clear();
         await _cluster.WithAsync(async caches =>
         {
