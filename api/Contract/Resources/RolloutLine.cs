@@ -20,7 +20,7 @@ public sealed record RolloutLine
     /// <summary>The ControlPlane annotation whose change makes registries, kube-proxy and DNS retry a failed rollout.</summary>
     public const string RetryAnnotation = "cpctl.dev/retry-addons";
 
-    /// <summary>What is rolled out: workers, pool/NAME (pool/- for nodes without a pool), registries, kube-proxy, dns or manifests.</summary>
+    /// <summary>One of workers, pool/NAME (pool/- for nodes without a pool), registries, kube-proxy, dns and manifests.</summary>
     public string Name { get; set; } = "";
 
     /// <summary>The rollout's phase: rollingOut, paused, failed or complete.</summary>
