@@ -34,7 +34,7 @@ public sealed class MembershipRoundTests
         await round.RunAsync(Stored(), nodes, cluster.Release.Version, TestContext.Current.CancellationToken);
         await killed;
 
-        Assert.StartsWith($"cp4 can join when {victim} is healthy", Stored().Status!.Etcd!.Pending, StringComparison.Ordinal);
+        Assert.Equal(victim, Assert.Single(Stored().Status!.Etcd!.Members, member => !member.Healthy).Name);
         Assert.Equal(3, (await cluster.ObserveAsync()).Members.Count);
 
         ControlPlane Stored() => kubernetes.Get(ResourceTypes.ControlPlanes, null, "cluster");
