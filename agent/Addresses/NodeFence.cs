@@ -18,7 +18,9 @@ namespace Cpctl.Agent.Addresses;
 /// </summary>
 internal sealed class NodeFence(NodePaths paths, NodeIdentity node, ICri cri, LocalView view, TimeProvider time, ILogger logger)
 {
-    /// <summary>Follows the address in the fence's file if this machine has that address too.</summary>
+    /// <summary>
+    /// The word that follows the original machine's address in the fence file, if this cloned machine has the same address.
+    /// </summary>
     private const string SharedMark = "shared";
 
     private long _rounds;
@@ -26,7 +28,7 @@ internal sealed class NodeFence(NodePaths paths, NodeIdentity node, ICri cri, Lo
     /// <summary>The address of the original machine, of which this one is a clone; null while this machine is not fenced.</summary>
     public string? First => Words?[0];
 
-    /// <summary>Whether this machine was fenced although it has the node's address, because the original has it too.</summary>
+    /// <summary>Whether this machine was fenced as a clone that has the same IP address as the original machine.</summary>
     public bool SharesAddress => Words is [_, SharedMark];
 
     public string? OwnBootId { get; } = BootId.Of(paths);

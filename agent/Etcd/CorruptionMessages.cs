@@ -20,7 +20,7 @@ internal static class CorruptionMessages
         "wal: max entry size limit exceeded",
         "failed to find database snapshot file",
         "failed to recover v3 backend from snapshot",
-        // bbolt.
+        // Messages of bbolt, etcd's database library.
         "invalid database",
         "checksum error",
         "version mismatch",

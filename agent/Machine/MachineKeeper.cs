@@ -102,7 +102,7 @@ internal sealed class MachineKeeper(
             return null;
         }
 
-        // A message outside a failed configuration says why the machine does not reboot.
+        // Unless the configuration has failed, the service's message says why the machine does not reboot.
         if (
             _request?.Reboot is not null
             && report.Status is { Message: { } why, Phase: MachinePhases.Applied or MachinePhases.RebootRequired }

@@ -101,7 +101,7 @@ internal sealed class RevisionChecks(
         }
         catch (InvalidDataException)
         {
-            // The address is then proved as if it were new.
+            // Without readable settings, the virtual IP is checked as if it were new.
             return null;
         }
     }

@@ -45,8 +45,8 @@ internal sealed class NeededImages(ICri cri)
             : null;
 
     /// <summary>
-    /// Records the missing images that no failed pull of the agent names: those that the kubelet needs to start a pod again, and those
-    /// whose pull is still under way.
+    /// Reports two kinds of missing image in the node's status: an image that the kubelet needs to restart a stopped pod, and an image that
+    /// is still being pulled. Failed pulls are reported elsewhere.
     /// </summary>
     public async Task ReportAsync(NodeObservation node, FailureTracker failures, CancellationToken cancellationToken)
     {

@@ -42,7 +42,7 @@ internal static class StartingSteps
             ComponentNames.ControllerManager when node.IsFirstInstall => node.Etcd is { IsHealthyVoter: true, BootstrapMemberLeads: false }
                 && ApiServerSteps.Unready(node) is null,
 
-            // They exit when this node's API server does not answer within some seconds.
+            // The other components exit when this node's API server does not answer within some seconds.
             _ => node.Redirect is not null || IsAboutToServe(node),
         };
 

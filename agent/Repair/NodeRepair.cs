@@ -43,7 +43,9 @@ public sealed class NodeRepair(NodePaths paths, TimeProvider time, Action<string
             ? NodeIdentity.TryLoad(paths)
             : RebuildIdentity();
 
-    /// <summary>Whether a machine without a usable identity has had one. False before an install and after a reset.</summary>
+    /// <summary>
+    /// Whether this machine was a node before its identity file (node.json) was lost or damaged. False before an install and after a reset.
+    /// </summary>
     public bool HadIdentity => Path.Exists(paths.NodeIdentityFile) || LastGood() is not null;
 
     /// <summary>Repairs the files that the agent needs to start: the node's identity, state, revisions, settings and credentials.</summary>
@@ -75,7 +77,10 @@ public sealed class NodeRepair(NodePaths paths, TimeProvider time, Action<string
         return [.. _problems];
     }
 
-    /// <summary>Rebuilds node.json from the last good revision. A reset archives the revisions first, so this never undoes one.</summary>
+    /// <summary>
+    /// Rebuilds node.json from the last good revision. A reset archives the revisions first, so a machine that was reset does not get its
+    /// identity back.
+    /// </summary>
     private NodeIdentity? RebuildIdentity()
     {
         if (

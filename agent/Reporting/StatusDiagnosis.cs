@@ -47,7 +47,7 @@ internal static class StatusDiagnosis
             VirtualIP =
                 status.VirtualIP is { } address && IsOutdated(FactStatus.VirtualIP) ? address with { Held = false } : status.VirtualIP,
 
-            // Changing the facts themselves reaches every reader, also an operator that does not know the diagnostics.
+            // Mark the phase and components too, because an operator of an earlier release does not read the diagnostics.
             Phase = isStale && status.Phase == AgentPhases.Ready ? AgentPhases.Degraded : status.Phase,
             Components = isStale ? [.. status.Components.Select(Unknown)] : status.Components,
         };

@@ -3,12 +3,12 @@ using Cpctl.Api.Node;
 namespace Cpctl.Agent.State;
 
 /// <summary>
-/// A random id that is on none of the machine's disks, so that a clone of them gets another. The kernel's boot_id can't be used, because
-/// machines that are containers share it.
+/// A random id of the current boot. It is never stored on disk, so a machine cloned from this machine's disks gets a different id. The
+/// kernel's boot_id can't be used, because machines that are containers share it.
 /// </summary>
 internal static class BootId
 {
-    /// <summary>Reads or creates the id; null if it can't be stored. The caller must hold the agent's lock.</summary>
+    /// <summary>Reads or creates the id of the current boot; null if it can't be stored. The caller must hold the agent's lock.</summary>
     public static string? Of(NodePaths paths)
     {
         var file = Path.Combine(paths.RunDirectory, "boot-id");

@@ -43,7 +43,10 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
     /// <summary>Drops the cached revision, because its files may have been repaired.</summary>
     public void Forget() => _loaded = null;
 
-    /// <summary>Adds the files' hashes and the node's identity to an index that an earlier release wrote.</summary>
+    /// <summary>
+    /// Adds file hashes and the node's identity to a revision's index (staged.json), if an earlier cpctl release wrote the index without
+    /// them.
+    /// </summary>
     public void CompleteIndex(long number)
     {
         if (ReadIndex(number) is { } index && (index.Hashes is null || index.Node?.IsSameNode(node) != true))
