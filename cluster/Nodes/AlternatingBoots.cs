@@ -3,15 +3,21 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Cluster.Nodes;
 
 /// <summary>
-/// Finds two machines with one identity and one address: their boot ids take turns in the node's status, while an id never returns after a
-/// reboot. The machine that reported earlier is the first. Thread-safe.
+/// Detects two machines that share one node identity and one IP address. Both write the node's status, so its boot id alternates; after a
+/// real reboot the old id would never return. The machine that reported first counts as the original. Thread-safe.
 /// </summary>
 internal sealed class AlternatingBoots(TimeProvider time)
 {
-    /// <summary>The longest time between two turns of the second machine. Machines that share an address lose many requests.</summary>
+    /// <summary>
+    /// The longest gap between two status reports of a cloned machine that still counts as alternating with the original. It is long,
+    /// because machines that share an address lose many requests.
+    /// </summary>
     private static readonly TimeSpan Window = TimeSpan.FromMinutes(5);
 
-    /// <summary>How long a finding counts. A standby operator observes too, and may lead when the first machine is long gone.</summary>
+    /// <summary>
+    /// How long the detection of a cloned machine stays valid. It must expire, because a standby operator also detects clones and may
+    /// become the leader long after the original machine is gone.
+    /// </summary>
     private static readonly TimeSpan Recent = TimeSpan.FromMinutes(1);
 
     private readonly Lock _gate = new();
@@ -36,7 +42,7 @@ internal sealed class AlternatingBoots(TimeProvider time)
         }
     }
 
-    /// <summary>The boot id of a second machine that has reported since the last call; null if none has.</summary>
+    /// <summary>The boot id of a cloned machine that has reported as this node since the last call; null if none has.</summary>
     public string? TakeSecond(string node)
     {
         lock (_gate)

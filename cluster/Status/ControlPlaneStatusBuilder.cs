@@ -76,7 +76,10 @@ internal static class ControlPlaneStatusBuilder
         && inputs.Rollout.Any(node => node.LastGood == latest)
         && inputs.Rollout.All(node => node.Failed != latest);
 
-    /// <summary>The pools that the nodes' objects name, and the last known ones of etcd members whose objects are gone.</summary>
+    /// <summary>
+    /// Lists the NodePool of each control-plane node that has one. If an etcd member's ControlPlaneNode was deleted, its pool is carried
+    /// over from the previous status.
+    /// </summary>
     internal static IEnumerable<PooledNode> PooledNodes(ControlPlaneStatus? previous, IReadOnlyList<ControlPlaneNode> nodes) =>
         (previous?.PooledNodes ?? [])
             .Where(known => nodes.All(node => node.Metadata.Name != known.Name))

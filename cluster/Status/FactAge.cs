@@ -3,12 +3,18 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Cluster.Status;
 
-/// <summary>When a fact was last observed, by the monotonic clock. Immutable, so that a copy of the fact keeps its age.</summary>
+/// <summary>
+/// Records when one part of a status (a fact) was last observed, by the monotonic clock. Immutable, so that a copy of the fact keeps its
+/// age.
+/// </summary>
 /// <param name="name">The fact's field in the status.</param>
 /// <param name="cachedFor">How long the observer reuses a result, if that is more than a few seconds.</param>
 public sealed class FactAge(string name, TimeProvider time, TimeSpan cachedFor = default)
 {
-    /// <summary>How late an observation may be. It allows for probes that time out, and for a slow turn of the agent's main loop.</summary>
+    /// <summary>
+    /// How overdue the refresh of a status field may be before the field counts as outdated. It allows for probes that time out, and for a
+    /// slow iteration of the agent's main loop.
+    /// </summary>
     private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(55);
 
     private readonly long _since = time.GetTimestamp();
@@ -26,6 +32,6 @@ public sealed class FactAge(string name, TimeProvider time, TimeSpan cachedFor =
 
     private bool IsObserved { get; init; }
 
-    /// <summary>The age of the same fact, observed now.</summary>
+    /// <summary>Returns a copy that records the status field as observed just now.</summary>
     public FactAge Renewed() => new(name, time, cachedFor) { IsObserved = true };
 }

@@ -17,7 +17,10 @@ internal static class FailureRules
     public static IEnumerable<(string Reason, string Message)> Problems(IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now) =>
         Listed(nodes, now, areNotices: false);
 
-    /// <summary>The failures that the cluster works despite, and the workers whose failures are unknown because they are silent.</summary>
+    /// <summary>
+    /// Lists notices, which do not degrade the cluster: failing maintenance tasks on nodes, and workers whose agents have stopped
+    /// reporting.
+    /// </summary>
     public static IEnumerable<(string Reason, string Message)> Notices(StatusInputs inputs)
     {
         foreach (var (_, message) in Listed(inputs.Nodes.Concat(inputs.Workers), inputs.Now, areNotices: true))

@@ -2,7 +2,10 @@ using Cpctl.Api.Contract.Status;
 
 namespace Cpctl.Cluster.Status;
 
-/// <summary>The remedies that depend only on a problem's reason. Other problems bring their own.</summary>
+/// <summary>
+/// Standard advice for fixing a problem in the cluster's status, looked up by the problem's reason. Problems that need specific advice
+/// include it in their message.
+/// </summary>
 internal static class Remedies
 {
     /// <summary>The problem's message, followed by the remedy unless the message ends with advice in parentheses.</summary>
