@@ -93,7 +93,7 @@ public sealed partial class DrainController : ControlPlaneController
         var name = node.Metadata.Name!;
         if (_caches.KubeNodes.Get(null, name) is { } kubeNode && kubeNode.Spec?.Unschedulable != true)
         {
-            // Also when a user has uncordoned the node. Start over, because pods may have been scheduled since.
+            // Cordon again if a user has uncordoned the node. Restart the drain, because pods may have been scheduled since.
             await CordonAsync(kubeNode, drain.Reason, cancellationToken);
             return drain with { State = NodeDrain.Evicting, Pods = null };
         }

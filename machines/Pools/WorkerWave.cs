@@ -96,7 +96,7 @@ public sealed record WorkerWave(string? Settings, IReadOnlyList<WaveMember> Memb
         var isUnpaced = Given(node) is null;
         var given = isUnpaced && answers ? wanted : Given(node);
 
-        // Until the agent has heard of a correction, its failure is that of the settings before.
+        // Until the agent has received corrected settings, the failure that it reports belongs to the old settings.
         var failure = isUnpaced || node.Status?.PendingWorkerSettingsId == given ? PoolView.FailureOf(node) : null;
         return new(node.Metadata.Name!, IsControlPlane: false, given, node.Status?.WorkerSettingsId, isReady && answers, answers, failure)
         {
