@@ -71,6 +71,7 @@ internal sealed class ActiveAgent : IDisposable
         )
         {
             UnreachableApiServers = () => role.Peers?.Unreachable ?? [],
+            Ages = () => [reachability.Age, machine.Age, role.Operators?.StatusAge, role.VirtualIP?.Age, role.Peers?.Age],
         };
         _loop = Loop(parts, pods, sources);
 
