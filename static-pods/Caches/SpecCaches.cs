@@ -6,7 +6,7 @@ using Cpctl.StaticPods.RevisionStorage;
 namespace Cpctl.StaticPods.Caches;
 
 /// <summary>
-/// The caches that are needed to validate the spec and render it. The controllers of revisions and of the status get the same ones,
+/// The caches that are needed to validate the spec and render it. The revision controller and the status controller share these caches,
 /// because they must reach the same result.
 /// </summary>
 public sealed record SpecCaches(

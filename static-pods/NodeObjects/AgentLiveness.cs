@@ -45,7 +45,7 @@ public static class AgentLiveness
     public static bool IsStale(NodeDiagnostics diagnostics) =>
         diagnostics.ObservedAt is not { } observed || diagnostics.ReportedAt - observed >= FactLifetime;
 
-    /// <summary>The fields of the node's status that are unknown, because their own observation is overdue.</summary>
+    /// <summary>The names of the node's status fields that count as unknown, because the agent has not refreshed them in time.</summary>
     public static IEnumerable<string> OutdatedFacts(ControlPlaneNode node) =>
         (DiagnosticsOf(node)?.Facts ?? []).Where(fact => fact.IsOutdated).Select(fact => fact.Name);
 

@@ -34,7 +34,7 @@ public sealed record NodeRegistries(IReadOnlyList<RegistrySpec> Cluster, string?
         return [.. Cluster.ExceptBy(pool.Select(registry => registry.Host), registry => registry.Host, StringComparer.Ordinal), .. pool];
     }
 
-    /// <summary>Reads a stored <see cref="Text"/>.</summary>
+    /// <summary>Restores a node's registry settings from the JSON that <see cref="Text"/> produced.</summary>
     public static NodeRegistries Read(string text) => new([], text);
 
     /// <summary>Serializes a pool's registries for ControlPlaneNode.spec.poolRegistries; null for none.</summary>

@@ -6,15 +6,18 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Rolls out the registries of the cluster and its pools. Agents read the settings themselves, so the operator only names the nodes whose
-/// turn it is, in status.rollouts. The wave waits for no other rollout, which may need it for an image. Pure.
+/// Rolls out the container registry settings of the cluster and its pools in batches. Agents read the settings themselves, so the operator
+/// only lists in status.rollouts which nodes may apply them. This rollout waits for no other, because another rollout may need the new
+/// settings to pull an image. Pure.
 /// </summary>
 public static class RegistryWave
 {
-    /// <summary>Identifies a <see cref="NodeRegistries.Text"/> in a node's status.</summary>
+    /// <summary>The id by which a node's status reports its registry settings, computed from <see cref="NodeRegistries.Text"/>.</summary>
     public static string? IdOf(string? text) => PoolKubelet.IdOf(text);
 
-    /// <summary>The wave's entry in status.rollouts; null if no node has or is to get any registries.</summary>
+    /// <summary>
+    /// Builds the entry in status.rollouts for the rollout of registry settings; null if no node has or needs such settings.
+    /// </summary>
     public static RolloutLine? Line(ControlPlane cluster, IReadOnlyList<ControlPlaneNode> nodes, DateTimeOffset now)
     {
         // An agent of an earlier release takes no turns, and leaves the id of a later one in the status.
@@ -40,8 +43,8 @@ public static class RegistryWave
     }
 
     /// <summary>
-    /// Whether a node may apply changed registries now. It needs no turn under an operator of an earlier release, or while no operator
-    /// works, because a mirror may be what the operator's image needs.
+    /// Whether a node may apply changed registry settings now. Normally the operator must list the node in status.rollouts. That is not
+    /// required if the operator is of an earlier release, or if no operator runs: the new settings may be needed to pull its image.
     /// </summary>
     public static bool IsTurnOf(string node, ControlPlane cluster) =>
         WaveHold.OfPause(cluster) is null

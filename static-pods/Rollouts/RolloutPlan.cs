@@ -24,7 +24,8 @@ internal static class RolloutPlan
     }
 
     /// <summary>
-    /// Assigns the latest known-good revision to a new node, which must not be the canary. Nothing restarts, so no gate applies.
+    /// Assigns the latest known-good revision to a new node, which must not be the canary. Nothing restarts, so no permission to disrupt
+    /// the node is needed.
     /// </summary>
     private static RolloutStep.SetTarget? Joining(RolloutState state)
     {
@@ -82,7 +83,7 @@ internal static class RolloutPlan
         };
     }
 
-    /// <summary>Assigns the revision to the first of these nodes that the gate admits.</summary>
+    /// <summary>Assigns the latest revision to the first of these nodes that may be disrupted now; returns a wait if none may.</summary>
     private static RolloutStep Advance(RolloutState state, RolloutNode[] able)
     {
         // A node that is applying an older revision is redirected to this one; no other node may start meanwhile.
@@ -142,7 +143,7 @@ internal static class RolloutPlan
 /// <summary>What a rollout does next; the reason is shown to users.</summary>
 public abstract record RolloutStep(string Reason)
 {
-    /// <summary>The request to disrupt a node that this step makes or waits on; null if it disrupts none.</summary>
+    /// <summary>The request for permission to disrupt a node that this rollout step needs; null if the step disrupts no node.</summary>
     public Claim? Claim { get; init; }
 
     /// <summary>Every node runs the latest revision.</summary>

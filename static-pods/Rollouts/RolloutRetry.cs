@@ -49,7 +49,10 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
             await WaitForBeginAsync([.. failed.Select(node => node.Metadata.Name!)], cancellationToken);
     }
 
-    /// <summary>Whether the node has given up its target revision. A worker numbers its own revisions, so its phase decides.</summary>
+    /// <summary>
+    /// Whether the node failed to apply its target revision. For a worker the agent's phase is checked, because workers number their
+    /// revisions themselves.
+    /// </summary>
     private static bool HasFailed(ControlPlaneNode node) =>
         node.Status is { FailedRevision: { } revision } status
         && (node.Spec.Role == NodeRoles.Worker ? status.Phase == AgentPhases.Failed : revision == node.Spec.TargetRevision);

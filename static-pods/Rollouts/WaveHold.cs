@@ -20,8 +20,8 @@ public static class WaveHold
         };
 
     /// <summary>
-    /// The step that stops a rollout during a pause; null without one. Changes that take nothing from the spec check only this, because
-    /// they may be what makes a refused spec valid.
+    /// The step that stops a rollout during a pause; null without one. Rollouts that do not depend on the ControlPlane's spec use this
+    /// check alone, because they may be needed to make a rejected spec valid.
     /// </summary>
     public static WaveStep? OfPause(ControlPlane controlPlane) => PauseAnnotation.IsRolloutPaused(controlPlane) ? Pause : null;
 
@@ -31,18 +31,22 @@ public static class WaveHold
             ? condition.Status
             : null;
 
-    /// <summary>Whether the spec has changed since the operator last checked it. The next status corrects that within a second.</summary>
+    /// <summary>
+    /// Whether the spec has changed since the operator last validated it. The operator normally catches up within a second.
+    /// </summary>
     public static bool IsBeingJudged(ControlPlane controlPlane) => SpecValid(controlPlane) is not null && Judgement(controlPlane) is null;
 
     /// <summary>
-    /// Whether agents must not act on the spec themselves, because it is refused or about to be checked. They do act on it while no
-    /// operator works, because a mirror may be what the operator's image needs.
+    /// Whether agents must not apply settings directly from the spec, because the spec is invalid or not validated yet. While no operator
+    /// runs, agents do apply an unvalidated spec: it may name the registry mirror that is needed to pull the operator's image.
     /// </summary>
     public static bool HoldsAgents(ControlPlane controlPlane) =>
         Judgement(controlPlane) == ConditionStatus.False
         || (IsBeingJudged(controlPlane) && controlPlane.Status!.Conditions.All(one => one.Reason != ConditionReasons.OperatorSilent));
 
-    /// <summary>The parts of the ControlPlane that waves depend on, so that other updates of its status trigger no reconcile.</summary>
+    /// <summary>
+    /// The parts of the ControlPlane that batched rollouts depend on, so that other updates of its status trigger no reconcile.
+    /// </summary>
     public static object? Inputs(ControlPlane? controlPlane) =>
         controlPlane is null
             ? null

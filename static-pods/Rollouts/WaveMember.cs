@@ -18,7 +18,9 @@ public sealed record WaveMember(string Name, bool IsControlPlane, string? Given,
     /// <summary>The node is applying another rollout's change, and counts as unavailable in this rollout too.</summary>
     public bool IsOccupied { get; init; }
 
-    /// <summary>The node can't act now, through no fault of the change. It neither begins nor holds up other nodes.</summary>
+    /// <summary>
+    /// Whether the rollout passes over this node, which can't apply the change now for an unrelated reason. Other nodes do not wait for it.
+    /// </summary>
     public bool IsSkipped { get; init; }
 
     /// <summary>Nodes of a lower rank change first.</summary>
@@ -31,7 +33,10 @@ public sealed record WaveMember(string Name, bool IsControlPlane, string? Given,
 /// <summary>The next step of a change that reaches many nodes. The reason is shown to users.</summary>
 public abstract record WaveStep(string Reason)
 {
-    /// <summary>The nodes behind the decision: the one that failed, those that are awaited, or all that could begin, in order.</summary>
+    /// <summary>
+    /// The nodes that this step concerns. For a stop, that is the failed node; for a wait, the nodes being waited for; for an assignment,
+    /// all candidate nodes in order.
+    /// </summary>
     internal IReadOnlyList<WaveMember> Subjects { get; init; } = [];
 
     /// <summary>Every node has the settings.</summary>

@@ -4,10 +4,10 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Decides which nodes get a change next, for every change that reaches more than one node. Invariants: no node begins while the change is
-/// held; no other node changes until the first runs the settings and is ready; no more change at once than is allowed; settings that failed
-/// on one node go to no other; a node that is off delays only itself. Control-plane nodes whose change comes with a revision are assigned
-/// first and together, because the revision then reaches them one at a time. Pure.
+/// Decides which nodes get a change next, for every change that reaches more than one node. Invariants: no node begins while the rollout is
+/// paused or blocked; no other node changes until the first node runs the settings and is ready; at most maxUnavailable nodes change at
+/// once; settings that failed on one node go to no other; a node that is off delays only itself. Control-plane nodes whose change comes
+/// with a revision are assigned first and together, because the revision then reaches them one at a time. Pure.
 /// </summary>
 public static class WavePlan
 {

@@ -28,7 +28,10 @@ internal static class SpecEffects
         ];
     }
 
-    /// <summary>Renders what each worker's agent would. A setting that the worker's pool overrides changes nothing there.</summary>
+    /// <summary>
+    /// Lists the components that the new spec would restart on workers, by rendering their files before and after. A setting that a
+    /// worker's pool overrides restarts nothing on that worker.
+    /// </summary>
     private static IEnumerable<Effect> Workers(ControlPlaneSpec present, UpgradeFacts facts, ClusterFacts cluster) =>
         facts
             .Nodes.Where(node => !node.IsControlPlane)
@@ -108,7 +111,7 @@ internal static class SpecEffects
         };
 }
 
-/// <summary>One effect of a file on a cluster.</summary>
+/// <summary>One change that applying a YAML file would cause in the cluster, as <c>cpctl diff</c> shows it.</summary>
 /// <param name="Text">The part of the cluster, a colon and a clause; for a deletion, what is deleted.</param>
 public sealed record Effect(string Text, bool IsDeletion = false)
 {
