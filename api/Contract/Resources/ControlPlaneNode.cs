@@ -52,7 +52,8 @@ public sealed record ControlPlaneNodeSpec
     public NodeDrain? Drain { get; set; }
 
     /// <summary>
-    /// Id of the restart, reboot or machine configuration that the operator has approved; a control-plane node's agent acts on no other.
+    /// The id of the restart, reboot or machine configuration that the operator has approved for this node. A control-plane node's agent
+    /// carries out such an operation only if its id matches.
     /// </summary>
     public string? AllowedRestart { get; set; }
 
@@ -62,8 +63,8 @@ public sealed record ControlPlaneNodeSpec
     public CertificateRenewal? RenewCertificates { get; set; }
 
     /// <summary>
-    /// A worker's next settings from the ControlPlane, as JSON. The operator writes them when it is the worker's turn, and removes them
-    /// when the worker runs them. Without them, a worker keeps the settings that it has.
+    /// The new settings from the ControlPlane that this worker is to apply, as JSON. The operator sets the field when a rollout reaches the
+    /// worker, and clears it once the worker runs them. While it is null, the worker keeps its current settings.
     /// </summary>
     public string? WorkerSettings { get; set; }
 

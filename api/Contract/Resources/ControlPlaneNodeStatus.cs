@@ -9,7 +9,9 @@ public sealed record ControlPlaneNodeStatus
 
     public long? FailedRevision { get; set; }
 
-    /// <summary>The highest revision ever assigned to the node, as recorded on its disk. That number is never reused.</summary>
+    /// <summary>
+    /// The highest revision number ever assigned to the node, as recorded on its disk. It is reported so that no number is reused.
+    /// </summary>
     public long? HighestRevision { get; set; }
 
     /// <summary>Why FailedRevision was given up: exit code and last log lines.</summary>
@@ -53,21 +55,27 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>Id of the <see cref="RestartRequest"/> that was carried out last.</summary>
     public string? Restarted { get; set; }
 
-    /// <summary>The last spec.registerNode that was carried out. It proves that the machine was alive after its Node was deleted.</summary>
+    /// <summary>
+    /// The id of the last request (spec.registerNode) to recreate the deleted Node that the agent carried out. It proves that the machine
+    /// was alive after the deletion.
+    /// </summary>
     public string? RegisteredNode { get; set; }
 
     /// <summary>Id of the <see cref="CertificateRenewal"/> that was carried out last.</summary>
     public string? RenewedCertificates { get; set; }
 
     /// <summary>
-    /// Identifies the spec.poolKubelet that the kubelet runs with; null for none, and while the node is applying a change.
+    /// The id of the NodePool's kubelet settings (spec.poolKubelet) that the kubelet runs with; null if there are none, and while the node
+    /// is applying a change.
     /// </summary>
     public string? PoolKubeletId { get; set; }
 
-    /// <summary>Identifies the settings from the ControlPlane that a worker has committed; null on control-plane nodes.</summary>
+    /// <summary>The id of the ControlPlane settings that this worker has applied successfully; null on control-plane nodes.</summary>
     public string? WorkerSettingsId { get; set; }
 
-    /// <summary>Identifies the settings from the ControlPlane that a worker is applying or has given up; null if there are none.</summary>
+    /// <summary>
+    /// The id of the ControlPlane settings that this worker is still applying, or has failed to apply; null if there are none.
+    /// </summary>
     public string? PendingWorkerSettingsId { get; set; }
 
     /// <summary>The version and source of the node's kubelet; null until cpctl's systemd unit has started it.</summary>
@@ -76,10 +84,13 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>The progress of the machine configuration; null when the agent does not report it.</summary>
     public MachineStatus? Machine { get; set; }
 
-    /// <summary>Identifies the registry settings that the node uses; null for an agent that takes them without a turn.</summary>
+    /// <summary>
+    /// The id of the registry settings that the node uses; null if its agent applies such settings at once instead of waiting for a
+    /// rollout.
+    /// </summary>
     public string? RegistriesId { get; set; }
 
-    /// <summary>Identifies the registry settings that the node has given up; <see cref="RegistryProblem"/> says why.</summary>
+    /// <summary>The id of the registry settings that failed on this node; <see cref="RegistryProblem"/> says why.</summary>
     public string? FailedRegistriesId { get; set; }
 
     /// <summary>Why the container runtime does not use all registry settings; null if it does, or if that is unknown.</summary>
@@ -119,10 +130,13 @@ public sealed record DuplicateStatus
 {
     public string Address { get; set; } = "";
 
-    /// <summary>The second machine's boot id, if it has the same address as the first.</summary>
+    /// <summary>The duplicate machine's boot id, which tells it apart from the original when both have the same IP address.</summary>
     public string? BootId { get; set; }
 
-    /// <summary>When the machine was last seen, by the writer's clock. The operator removes a record that is not renewed.</summary>
+    /// <summary>
+    /// When the duplicate machine was last seen, by the clock of whoever wrote this record. The operator removes the record if this time
+    /// stops advancing.
+    /// </summary>
     public DateTimeOffset? SeenAt { get; set; }
 }
 
@@ -173,8 +187,8 @@ public sealed record EtcdNodeStatus
     public long? RaftIndex { get; set; }
 
     /// <summary>
-    /// The size of the database and of incoming snapshots while the member is a learner or is not responding. It shows progress before the
-    /// member can report any.
+    /// The bytes on disk of the etcd member's database and incoming snapshots, set while the member is a learner or does not respond.
+    /// Growth shows that the member is catching up, before etcd itself can report that.
     /// </summary>
     public long? ReceivedBytes { get; set; }
 }
@@ -186,7 +200,7 @@ public sealed record EtcdNodeStatus
 public sealed record NodeSignersStatus
 {
     /// <summary>
-    /// The number of key rotations that the node's CA and signing keys have been through; null when those keys are not usable.
+    /// The generation of the node's CA and signing keys, which each step of a key rotation increases; null when the keys are not usable.
     /// </summary>
     public long? Generation { get; set; }
 

@@ -24,7 +24,7 @@ public sealed record StatePart(IReadOnlyList<string> Kinds, string Name, IReadOn
     /// <summary>The name that matches every object of a kind.</summary>
     public const string AnyName = "<name>";
 
-    /// <summary>Stands among the fields for creating and deleting the object.</summary>
+    /// <summary>A pseudo field path which declares that the controller creates or deletes the object.</summary>
     public const string Existence = "existence";
 
     /// <summary>A nested field path that is excluded from the declared fields; null for none.</summary>
