@@ -4,9 +4,9 @@ using Cpctl.DevCluster;
 namespace Cpctl.Dev.Benchmarks.Rollouts;
 
 /// <summary>The rows reported for every change under load: its duration, and the longest wait and the failures of API requests.</summary>
-internal sealed class ChangeRows(string id, string work, Goal? time = null, Goal? wait = null, Goal? failed = null)
+internal sealed class ChangeRows(string id, string work, Goal? wait = null, Goal? failed = null)
 {
-    private readonly Row _time = new(id, work, Unit.Seconds, time);
+    private readonly Row _time = new(id, work, Unit.Seconds, null);
     private readonly Row _wait = new($"{id}-wait", $"{work}: longest wait of a request", Unit.Milliseconds, wait);
     private readonly Row _failed = new($"{id}-failed", $"{work}: failed requests", Unit.Failures, failed);
 
