@@ -14,8 +14,8 @@ internal static class EtcdInterventions
         ask alarm "{\"action\":\"ACTIVATE\",\"alarm\":\"NOSPACE\",\"memberID\":\"$id\"}" || true
         """;
 
-    private const string Stray = @"192\.0\.2\.1\b|stray";
-    private const string RemoveStray = "$ETCD member list | grep 192.0.2.1 | cut -d, -f1 | xargs -r -n1 $ETCD member remove";
+    private const string Stray = ":22380|stray";
+    private const string RemoveStray = "$ETCD member list | grep :22380 | cut -d, -f1 | xargs -r -n1 $ETCD member remove";
 
     public static IReadOnlyList<Intervention> All { get; } =
     [
@@ -49,14 +49,14 @@ internal static class EtcdInterventions
             "a learner added by hand",
             Stray,
             InterventionKind.Objects,
-            _ => "$ETCD member add stray --learner --peer-urls=https://192.0.2.1:2380",
+            target => $"$ETCD member add stray --learner --peer-urls={DeadPeer(target)}",
             _ => RemoveStray
         ),
         ByHand(
             "a voter added by hand",
             Stray,
             InterventionKind.Alone,
-            _ => "$ETCD member add stray --peer-urls=https://192.0.2.1:2380",
+            target => $"$ETCD member add stray --peer-urls={DeadPeer(target)}",
             _ => RemoveStray
         ) with
         {
@@ -64,9 +64,9 @@ internal static class EtcdInterventions
         },
         ByHand(
             "a member's peer URL changed by hand",
-            @"192\.0\.2\.2|peer URL",
+            ":22380|peer URL",
             InterventionKind.Alone,
-            target => PeerUrl(target.Node, "https://192.0.2.2:2380"),
+            target => PeerUrl(target.Node, DeadPeer(target)),
             target => PeerUrl(target.Node, $"https://{target.Node.Address}:2380")
         ) with
         {
@@ -97,6 +97,8 @@ internal static class EtcdInterventions
             AtMost = 1,
         },
     ];
+
+    private static string DeadPeer(InterventionTarget target) => $"https://{target.Cluster.UnusedAddress}:22380";
 
     private static string PeerUrl(Node node, string url) =>
         $"id=$($ETCD member list | grep ' {node.Name},' | cut -d, -f1); $ETCD member update $id --peer-urls={url}";

@@ -78,7 +78,7 @@ internal static class NodeAccidents
             NamedBy = "machine service|cpctl-machine",
             CheckAsync = async target =>
                 Assert.True(await target.Node.SucceedsAsync("test -e /run/same-boot"), $"{target.Node.Name} has rebooted"),
-            Needs = InterventionNeeds.Boot | InterventionNeeds.Cordon,
+            Needs = InterventionNeeds.Boot | InterventionNeeds.Cordon | InterventionNeeds.Rollout,
             AtMost = 2,
         },
         new("an empty state file after a power cut", InterventionKind.Machine, EmptyStateAsync, RestoreStateAsync)

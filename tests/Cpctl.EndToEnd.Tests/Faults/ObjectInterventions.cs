@@ -23,8 +23,8 @@ internal static class ObjectInterventions
         {
             Needs = InterventionNeeds.ClusterInfo,
         },
-        Of("cluster-info names another server", _ =>
-            "kubectl -n kube-public get configmap cluster-info -o json | sed 's#server: https://[^\\]*#server: https://192.0.2.1:6443#' | kubectl replace -f -"
+        Of("cluster-info names another server", target =>
+            $"kubectl -n kube-public get configmap cluster-info -o json | sed 's#server: https://[^\\]*#server: https://{target.Cluster.UnusedAddress}:6443#' | kubectl replace -f -"
         ) with
         {
             Needs = InterventionNeeds.ClusterInfo,

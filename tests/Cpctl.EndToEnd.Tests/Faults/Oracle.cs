@@ -84,6 +84,8 @@ internal sealed class Oracle : IAsyncDisposable
     /// <param name="endpoint">HOST:PORT of the cluster's API.</param>
     public static async Task<Oracle> StartAsync(IReadOnlyList<Node> nodes, string endpoint)
     {
+        // Applying the manifest over another oracle's Service would merge their ports, which the API refuses.
+        await nodes[0].KubectlAsync("-n oracle delete service probe --ignore-not-found");
         await nodes[0].ApplyAsync("---\n" + Manifest);
         var user = new LoadUser(new LoadToken(await TokenAsync(nodes[0])), new LoadTrust(await AuthoritiesAsync(nodes[0])));
         var oracle = new Oracle(nodes, endpoint, user);
