@@ -28,7 +28,7 @@ internal static class StatusBuilder
             FailureReason = state.IsRetrying ? null : state.FailureReason,
             MissingImage = state.IsRetrying ? null : state.MissingImage,
             Phase = PhaseOf(state, node, step),
-            Components = node is null ? [] : [.. node.Target.Pods.Select(pod => Component(node, pod, step)), Kubelet(node)],
+            Components = node is null ? [] : [.. node.Target.Pods.Select(pod => Component(node, pod, step)), Kubelet(node, step)],
 
             StrayManifests = node is null ? [] : [.. node.Strays.Select(stray => stray.FileName)],
 
@@ -112,15 +112,22 @@ internal static class StatusBuilder
 
     private static PodRun? Old(NodeObservation node, TargetPod pod) => node.LiveRunsOf(pod.Component).FirstOrDefault(run => run.IsRunning);
 
-    private static ComponentStatus Kubelet(NodeObservation node) =>
-        new()
+    /// <summary>The kubelet's status. A kubelet with new settings is ready only when it has started its test pod.</summary>
+    private static ComponentStatus Kubelet(NodeObservation node, ApplyStep? step)
+    {
+        var unproved =
+            node.Kubelet.IsHealthy && step is ApplyStep.Wait wait && wait.Key == Waits.Component(ComponentNames.Kubelet)
+                ? wait.Reason
+                : null;
+        return new()
         {
             Name = ComponentNames.Kubelet,
             Revision = node.KubeletFilesDiffer ? null : node.Target.Number,
-            Ready = node.Kubelet.IsHealthy,
+            Ready = node.Kubelet.IsHealthy && unproved is null,
             Message =
                 node.ImageProblem is { } problem && problem.Image == node.Target.KubeletProgram?.Image
                     ? $"the kubelet can't be taken out of image {problem.Image}: {problem.Reason}"
-                    : node.Kubelet.Message,
+                    : unproved ?? node.Kubelet.Message,
         };
+    }
 }

@@ -61,7 +61,7 @@ internal static class AddOnCheck
                 ConditionReasons.PodsUnavailable,
                 $"{counts}: its pod {(node is null ? "has no node" : $"on {node} is not ready")}: {cause ?? "it does not start"} "
                     + $"(see `kubectl -n {AddOn.Namespace} describe pod {pod.Metadata.Name}` and its log)",
-                cause is null ? Starting : Failing
+                cause is null ? Starting : Failing + cluster.GraceOf(node)
             );
         }
     }
@@ -72,7 +72,7 @@ internal static class AddOnCheck
     private static bool IsExpected(Pod pod, ObservedCluster cluster, bool isNeeded)
     {
         var node = cluster.Find(pod.Spec?.NodeName);
-        if (cluster.IsChanging(pod.Spec?.NodeName))
+        if (cluster.IsAway(pod.Spec?.NodeName))
             return false;
         if (node is not null && (node.IsReady() || (node.LacksNetworkPlugin() && pod.Spec?.HostNetwork == true)))
             return true;

@@ -4,7 +4,10 @@ using Cpctl.Cluster.Endpoint;
 
 namespace Cpctl.Cluster.Outcomes;
 
-/// <summary>Finds API servers that are ready for their own node, but that other control-plane nodes do not reach. Pure.</summary>
+/// <summary>
+/// Finds API servers that other control-plane nodes do not reach. On a settled node, a server that its own agent finds unready is left to
+/// the rule for components. Pure.
+/// </summary>
 internal static class ApiServerCheck
 {
     /// <summary>
@@ -14,7 +17,9 @@ internal static class ApiServerCheck
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(20);
 
     public static IEnumerable<Finding> Of(ObservedCluster cluster) =>
-        from server in cluster.Running(ComponentNames.ApiServer)
+        from server in cluster
+            .Running(ComponentNames.ApiServer)
+            .Concat(cluster.Serving.Where(node => cluster.IsChanging(node.Metadata.Name)))
         let endpoint = PeerApiServers.EndpointOf(server.Spec.Ip)
         let failures = (
             from node in cluster.Reporting
@@ -23,13 +28,14 @@ internal static class ApiServerCheck
             select (Node: node.Metadata.Name, report.Problem)
         ).ToList()
         where failures.Count > 0
+        let change = cluster.IsChanging(server.Metadata.Name) ? "the node is being changed, see `cpctl rollout status`; " : ""
         select new Finding(
             $"api/{server.Metadata.Name}",
             ConditionReasons.ApiServerUnreachable,
             $"the API server of {server.Metadata.Name} ({endpoint}) can't be reached from "
                 + $"{string.Join(", ", failures.Select(failure => failure.Node))}: {Finding.Quote(null, failures[0].Problem)} "
-                + $"({Remedy(failures[0].Problem, server.Metadata.Name)})",
-            ReportAfter
+                + $"({change}{Remedy(failures[0].Problem, server.Metadata.Name)})",
+            ReportAfter + cluster.GraceOf(server.Metadata.Name)
         );
 
     private static string Remedy(string? problem, string? node) =>

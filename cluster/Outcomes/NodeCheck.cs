@@ -1,9 +1,10 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 
 namespace Cpctl.Cluster.Outcomes;
 
-/// <summary>Finds Nodes whose own conditions keep pods away. Pure.</summary>
+/// <summary>Finds Nodes that take no pods, because of their own conditions or a kubelet that is being changed. Pure.</summary>
 internal static class NodeCheck
 {
     public const string NetworkRemedy = "check the network plugin on this node";
@@ -11,18 +12,37 @@ internal static class NodeCheck
     /// <summary>How long a Node's bad condition must last before it is reported. That is longer than a kubelet's restart.</summary>
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(20);
 
+    /// <summary>How long a kubelet may take to restart with new settings and start its test pod.</summary>
+    private static readonly TimeSpan KubeletTrial = TimeSpan.FromSeconds(40);
+
     /// <summary>How long a new Node may take to fetch and start its network plugin.</summary>
     private static readonly TimeSpan NetworkStart = TimeSpan.FromMinutes(5);
 
     public static IEnumerable<Finding> Of(ObservedCluster cluster)
     {
-        var controlPlane = cluster.Settled.Select(node => cluster.Find(node.Metadata.Name)).OfType<KubeNode>();
+        var controlPlane = cluster.Serving.Select(node => cluster.Find(node.Metadata.Name)).OfType<KubeNode>();
         return
         [
             .. controlPlane.Select(node => Of(node, ConditionReasons.NodeNotReady, cluster)).OfType<Finding>(),
+            .. ChangedKubelets(cluster),
             .. cluster.Workers.Select(node => Of(node, ConditionReasons.WorkersNotReady, cluster)).OfType<Finding>(),
         ];
     }
+
+    /// <summary>Finds kubelets that do not work during a change. With a bad setting, the Node can stay Ready while no pod starts.</summary>
+    private static IEnumerable<Finding> ChangedKubelets(ObservedCluster cluster) =>
+        from node in cluster.Serving
+        let name = node.Metadata.Name
+        where cluster.IsChanging(name)
+        from kubelet in node.Status!.Components
+        where kubelet is { Name: ComponentNames.Kubelet, Ready: false }
+        select new Finding(
+            $"node/{name}",
+            ConditionReasons.NodeNotReady,
+            $"the kubelet of {name} is not ready while the node is being changed: {Finding.Quote(null, kubelet.Message)} "
+                + "(see `cpctl rollout status`, and correct spec.kubelet if it is the cause)",
+            KubeletTrial
+        );
 
     private static Finding? Of(KubeNode node, string reason, ObservedCluster cluster)
     {
@@ -44,7 +64,7 @@ internal static class NodeCheck
                 reason,
                 $"Node {name} {(condition.Type == "Ready" ? "is not Ready" : $"has the condition {condition.Type}")}: "
                     + $"{Finding.Quote(condition.Reason, condition.Message)} ({Remedy(node, condition)})",
-                ReportAfter
+                ReportAfter + cluster.GraceOf(name)
             );
     }
 

@@ -6,7 +6,7 @@ namespace Cpctl.Cluster.Outcomes;
 /// <summary>The cached API objects that the operator's health checks share, and which nodes are expected to work.</summary>
 internal sealed class ObservedCluster
 {
-    /// <summary>How long a node with an approved disruption, such as a restart or a reboot, is exempt from the health checks.</summary>
+    /// <summary>How long a node that holds the gate's grant counts as changing.</summary>
     private static readonly TimeSpan LongestDisruption = TimeSpan.FromMinutes(10);
 
     private readonly Dictionary<string, KubeNode> _byName;
@@ -36,6 +36,8 @@ internal sealed class ObservedCluster
             .Concat(own.Where(node => node.Spec.Leave == true).Select(node => node.Metadata.Name!))
             .ToHashSet(StringComparer.Ordinal);
         Reporting = [.. own.Where(node => states.Any(state => state.Name == node.Metadata.Name && state.IsObserved))];
+        var staying = states.Where(node => node is { IsNew: false, IsLeaving: false, IsShuttingDown: false }).Select(node => node.Name);
+        Serving = [.. Reporting.IntersectBy(staying, node => node.Metadata.Name!, StringComparer.Ordinal)];
         Settled = [.. Reporting.Where(node => !IsChanging(node.Metadata.Name))];
     }
 
@@ -56,6 +58,11 @@ internal sealed class ObservedCluster
     /// <summary>The control-plane nodes whose reports are current. Other rules name the rest.</summary>
     public IReadOnlyList<ControlPlaneNode> Reporting { get; }
 
+    /// <summary>
+    /// The reporting control-plane nodes that do not join, leave or shut down. They must serve even during a rollout or a restart.
+    /// </summary>
+    public IReadOnlyList<ControlPlaneNode> Serving { get; }
+
     /// <summary>The reporting control-plane nodes that nothing changes at the moment.</summary>
     public IReadOnlyList<ControlPlaneNode> Settled { get; }
 
@@ -64,6 +71,12 @@ internal sealed class ObservedCluster
 
     /// <summary>Whether a control-plane node joins, leaves, applies a revision, restarts or shuts down.</summary>
     public bool IsChanging(string? node) => node is not null && _changing.Contains(node);
+
+    /// <summary>Whether a control-plane node is changing and is not expected to serve meanwhile.</summary>
+    public bool IsAway(string? node) => IsChanging(node) && !Serving.Any(one => one.Metadata.Name == node);
+
+    /// <summary>The extra time before a fault of this node is reported, because a change restarts its components.</summary>
+    public TimeSpan GraceOf(string? node) => IsChanging(node) ? TimeSpan.FromSeconds(10) : TimeSpan.Zero;
 
     public KubeNode? Find(string? node) => node is null ? null : _byName.GetValueOrDefault(node);
 

@@ -87,6 +87,10 @@ public sealed class KubeletSimulationTests : IDisposable
         await _node.TurnAsync();
         _node.Api.IsDown = true;
 
+        await _node.UntilAsync(() =>
+            _node.Report!.Node.Status!.Components[^1].Message?.Contains("does not start a pod", StringComparison.Ordinal) == true
+        );
+        Assert.False(_node.Report!.Node.Status!.Components[^1].Ready);
         await _node.UntilAsync(() => _node.State.Failed == 2);
         await _node.ConvergeAsync();
 

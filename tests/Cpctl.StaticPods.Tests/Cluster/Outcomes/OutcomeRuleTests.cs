@@ -55,14 +55,12 @@ public sealed class OutcomeRuleTests
 
     [Theory]
     [InlineData("joins")]
-    [InlineData("rolls out")]
     [InlineData("shuts down")]
     [InlineData("leaves")]
-    public async Task Observe_NodeIsBeingChanged_ExpectsNothingOfIt(string change)
+    public async Task Observe_NodeComesOrGoes_ExpectsNothingOfIt(string change)
     {
         var node = _cluster.Nodes[0];
         node.Status!.LastGoodRevision = change == "joins" ? null : 1;
-        node.Spec.TargetRevision = change == "rolls out" ? 2 : 1;
         node.Status.Phase = change == "shuts down" ? AgentPhases.ShuttingDown : null;
         node.Spec.Leave = change == "leaves";
         Unreachable("Connection refused");

@@ -9,17 +9,18 @@ namespace Cpctl.Dev.Benchmarks.Rollouts;
 /// </summary>
 internal sealed class RolloutGroup(SuiteOptions options) : IBenchmarkGroup
 {
-    private static readonly Row WithoutClients = new("setting-three-idle", "API-server setting on three nodes, no clients", Unit.Seconds, Goal.AtMost(40));
+    private static readonly Row WithoutClients = new(
+        "setting-three-idle",
+        "API-server setting on three nodes, no clients",
+        Unit.Seconds,
+        Goal.AtMost(40)
+    );
     private static readonly ChangeRows ApiServer = new(
         "api-server-setting-three",
         "API-server setting on three nodes",
         failed: Goal.AtMost(0)
     );
-    private static readonly ChangeRows Etcd = new(
-        "etcd-setting-three",
-        "etcd setting on three nodes",
-        failed: Goal.AtMost(0)
-    );
+    private static readonly ChangeRows Etcd = new("etcd-setting-three", "etcd setting on three nodes", failed: Goal.AtMost(0));
     private static readonly Row WriteGap = new(
         "leader-write-gap",
         "leader restarted by that rollout: longest write gap of any client of etcd",
