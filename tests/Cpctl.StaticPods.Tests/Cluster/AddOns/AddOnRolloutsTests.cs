@@ -91,6 +91,19 @@ public sealed class AddOnRolloutsTests
     }
 
     [Fact]
+    public async Task Decide_ChangeIsTakenBackDuringItsTrial_LetsKubernetesReplaceTheBrokenPods()
+    {
+        await InstallAsync();
+        await StepAsync(Cluster(Next));
+        PutPod("n1", "ContainerCreating");
+        PutPod("n2", "ContainerCreating");
+
+        await StepAsync(Cluster(Good));
+
+        Assert.Equal((Good, "RollingUpdate"), (Image, Strategy));
+    }
+
+    [Fact]
     public async Task Decide_NodeIsOff_DelaysOnlyItselfUnlessItHasTheNewPod()
     {
         await InstallAsync();
