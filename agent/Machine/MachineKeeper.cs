@@ -107,7 +107,9 @@ internal sealed class MachineKeeper(
             _request?.Reboot is not null
             && report.Status is { Message: { } why, Phase: MachinePhases.Applied or MachinePhases.RebootRequired }
         )
+        {
             Attempt.Fail($"the machine does not reboot: {why}", "Run `journalctl -u cpctl-machine` on the node.");
+        }
 
         var request = (_request ?? new()) with { VerifyTimeout = node.Settings.VerifyTimeout };
         if (report.Trial is { } trial && trial != request.Confirmed)
