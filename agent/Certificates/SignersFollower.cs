@@ -12,8 +12,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Certificates;
 
 /// <summary>
-/// Fetches the signers (the cluster's CA and signing keys) that the operator has encrypted to this node, and stores them on disk. Rejects
-/// older generations, and signers whose sender did not hold the ones on disk.
+/// Fetches the signers (the cluster's CA and signing keys) that the operator has encrypted to this node, and stores them on disk. An older
+/// generation of keys is rejected. So are keys from a sender that can't prove that it held the keys now on disk.
 /// </summary>
 /// <param name="published">The generation that the ControlPlane last reported; null if there is none.</param>
 /// <param name="archive">Receives a damaged signers file.</param>
@@ -28,10 +28,15 @@ internal sealed class SignersFollower(
 {
     private const string Activity = "fetching the cluster's keys";
 
-    /// <summary>How long an error stays in the status. The next check comes within a minute.</summary>
+    /// <summary>
+    /// How long a failure to fetch the cluster's CA and signing keys stays in the node's status. The next check comes within a minute.
+    /// </summary>
     private static readonly TimeSpan ErrorLifetime = TimeSpan.FromSeconds(90);
 
-    /// <summary>Returns the current signers; null when this node has none and none can be restored.</summary>
+    /// <summary>
+    /// Returns the cluster's CA and signing keys (signers), after fetching a newer generation if one is published. Null when this node has
+    /// no such keys and can't restore them.
+    /// </summary>
     /// <param name="atLeast">The minimum generation that the caller needs.</param>
     /// <exception cref="IOException">That generation is not available.</exception>
     public async Task<SignerSet?> SyncAsync(long atLeast, CancellationToken cancellationToken)
@@ -74,7 +79,7 @@ internal sealed class SignersFollower(
             );
     }
 
-    /// <summary>Loads the signers. A damaged file is archived and treated as missing.</summary>
+    /// <summary>Loads the cluster's CA and signing keys from disk. A damaged file is archived and treated as missing.</summary>
     private SignerSet? OnDisk()
     {
         try
@@ -90,7 +95,8 @@ internal sealed class SignersFollower(
     }
 
     /// <summary>
-    /// Restores lost signers from the copy that is sealed to this node. As during a join, the copy is verified with the CA on disk.
+    /// Restores this node's lost file of CA and signing keys from the copy in the API that is encrypted to this node. As during a join, the
+    /// copy is verified with the CA certificate on disk.
     /// </summary>
     private async Task<SignerSet?> RestoreAsync(CancellationToken cancellationToken)
     {
@@ -138,8 +144,8 @@ internal sealed class SignersFollower(
     }
 
     /// <summary>
-    /// Whether the offered signers should replace the node's own. An authenticated copy also replaces an unauthenticated one of the same
-    /// generation. After that, only authenticated copies are accepted.
+    /// Whether the CA and signing keys from the API should replace the keys on this node. A higher generation does. Within one generation,
+    /// a copy with an authenticated sender replaces a copy without; the node then accepts only authenticated copies.
     /// </summary>
     private static bool IsNewer(SignerSet offered, SignerSet own) =>
         offered.Generation > own.Generation || (offered.Generation == own.Generation && offered.IsAuthenticated && !own.IsAuthenticated);

@@ -6,7 +6,10 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Agent.Certificates;
 
-/// <summary>Provides the CAs that a worker trusts: those on its disk, or the published ones if its revision needs others.</summary>
+/// <summary>
+/// Provides the CA certificates that a worker trusts. They come from its disk, or from the cluster-info ConfigMap if the revision to run
+/// needs different CAs.
+/// </summary>
 internal sealed class WorkerTrust(IKubernetesClient client, NodePaths paths)
 {
     /// <summary>Returns the CA bundle as PEM, with the signing CA first.</summary>

@@ -29,7 +29,9 @@ internal sealed class AgentLoop(
     ILogger logger
 )
 {
-    /// <summary>The poll interval while a step is awaited. No action of the kubelet is faster.</summary>
+    /// <summary>
+    /// The main loop's poll interval while it waits for a step to take effect. Polling faster is useless, because the kubelet is slower.
+    /// </summary>
     private static readonly TimeSpan BusyPollInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The poll interval while a node is degraded, or lacks images or capacity for its pods.</summary>
@@ -227,8 +229,8 @@ internal sealed class AgentLoop(
     }
 
     /// <summary>
-    /// Whether a restored cluster has newly announced that it takes over. The agent must then restart, because its API clients lack that
-    /// cluster's address.
+    /// Whether the ControlPlane newly announces that a cluster restored from a backup replaces this cluster. The agent must then restart,
+    /// because its API clients lack the restored cluster's address.
     /// </summary>
     private bool DetectSuccessor()
     {
@@ -303,7 +305,10 @@ internal sealed class AgentLoop(
         }
     }
 
-    /// <summary>Names the key generation that the operator has published; null if this node already has it.</summary>
+    /// <summary>
+    /// A text that names the newest published generation of the cluster's CA and signing keys; null if this node already has that
+    /// generation.
+    /// </summary>
     private string? PublishedKeys =>
         api.ControlPlane?.Status?.Keys?.Generation is { } published && published > (parts.Preparation.Keys?.Generation ?? 0)
             ? $"keys of generation {published}"

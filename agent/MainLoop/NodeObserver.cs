@@ -116,7 +116,10 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
         return (await Task.WhenAll(asked)).ToDictionary(answer => answer.PodName, answer => answer.Health, StringComparer.Ordinal);
     }
 
-    /// <summary>The missing images of pods, and that of a kubelet that is not extracted yet.</summary>
+    /// <summary>
+    /// Lists the images that the node must fetch for the target revision: missing pod images, and the kubelet's image if its binary is not
+    /// extracted yet.
+    /// </summary>
     private async Task<IReadOnlyCollection<string>> MissingImagesAsync(NodeObservation node, CancellationToken cancellationToken) =>
         [
             .. await _images.MissingAsync(node, cancellationToken),

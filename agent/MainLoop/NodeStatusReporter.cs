@@ -24,7 +24,10 @@ internal sealed class NodeStatusReporter(
     ILogger logger
 )
 {
-    /// <summary>The main loop checks certificates every minute, but not during a step, and an image pull may take eleven.</summary>
+    /// <summary>
+    /// How old the certificates' status may be before it counts as outdated. The main loop checks certificates every minute, but not during
+    /// a step, and an image pull may take eleven minutes.
+    /// </summary>
     private static readonly TimeSpan CertificatesCachedFor = TimeSpan.FromMinutes(12);
 
     private readonly string? _bootId = BootId.Of(parts.Paths);
@@ -145,7 +148,10 @@ internal sealed class NodeStatusReporter(
             Note(step, error.Message);
     }
 
-    /// <summary>Records the failure in the journal. A full disk is a common cause, and must not also break the report.</summary>
+    /// <summary>
+    /// Records a failed step in the journal on disk. A write error is ignored, because the step may have failed on a full disk and must
+    /// still be reported.
+    /// </summary>
     private void Note(ApplyStep step, string why)
     {
         try
@@ -177,7 +183,9 @@ internal sealed record AgentStatusSources(
 {
     public Func<IReadOnlyList<EndpointStatus>> UnreachableApiServers { get; init; } = () => [];
 
-    /// <summary>The ages of the sources' facts; null for a source that the node's role lacks.</summary>
+    /// <summary>
+    /// When each separately observed part of the node's status was last refreshed. An entry is null if the node's role lacks that part.
+    /// </summary>
     public Func<FactAge?[]> Ages { get; init; } = () => [];
 
     /// <summary>The machine's cgroup version, read from the container's cgroup file system; null if there is none.</summary>

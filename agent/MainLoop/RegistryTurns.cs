@@ -10,8 +10,9 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Agent.MainLoop;
 
 /// <summary>
-/// The node's part in <see cref="RegistryWave"/>: it keeps its registries until its turn, then proves the new ones or falls back. A new
-/// node, and one that waits for an image, take them at once.
+/// Applies changed container registry settings to this node when their rollout (<see cref="RegistryWave"/>) reaches it. The new settings
+/// are tested with image pulls, and reverted if those fail. A new node, or a node that can't pull an image that it needs, applies them at
+/// once.
 /// </summary>
 internal sealed class RegistryTurns(string nodeName, NodeParts parts, IAgentApi api, TimeProvider time)
 {

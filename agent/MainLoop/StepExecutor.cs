@@ -21,7 +21,9 @@ internal sealed class StepExecutor(NodeParts parts, StagedRevisions revisions, E
     /// </summary>
     private static readonly TimeSpan RestartGrace = TimeSpan.FromMinutes(1);
 
-    /// <summary>The grace period for a container that has lost a mount. It has no clients to drain.</summary>
+    /// <summary>
+    /// The grace period for a container that is restarted because a directory that it mounts was deleted. It has no clients to drain.
+    /// </summary>
     private static readonly TimeSpan RemountGrace = TimeSpan.FromSeconds(10);
 
     private ControlPlaneParts ControlPlane =>

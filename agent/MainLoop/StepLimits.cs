@@ -22,8 +22,8 @@ internal static class StepLimits
         };
 
     /// <summary>
-    /// Whether a failure counts towards a fallback. Waiting for the API, the operator, other members or the runtime does not, and pulls
-    /// have their own timer.
+    /// Whether a step's failure counts towards reverting the revision. Failures that depend on the API, the operator, other etcd members or
+    /// an unreachable container runtime do not. Image pulls have their own timeout.
     /// </summary>
     public static bool Counts(ApplyStep step, Exception error) =>
         step is { IsAction: true } and not (ApplyStep.PullImage or ApplyStep.MoveLeadership or ApplyStep.FallBack)

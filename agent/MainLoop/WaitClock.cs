@@ -3,8 +3,8 @@ using Cpctl.Agent.Planning;
 namespace Cpctl.Agent.MainLoop;
 
 /// <summary>
-/// Measures how long each condition has been awaited for one target revision. Only the condition currently awaited accrues time, so that
-/// ten minutes in which the operator admits a member do not count against a component.
+/// Measures how long each condition has been awaited for one target revision. Only the condition currently awaited accrues time, so that a
+/// long wait for the operator to add an etcd member does not use up a component's start timeout.
 /// </summary>
 internal sealed class WaitClock(TimeProvider time)
 {
@@ -18,7 +18,7 @@ internal sealed class WaitClock(TimeProvider time)
 
     public FailingStep? FailingStep { get; private set; }
 
-    /// <summary>Records a failed turn. Only consecutive failures of the same step add up.</summary>
+    /// <summary>Records a failed iteration of the main loop. Only consecutive failures of the same step add up.</summary>
     /// <param name="step">Null if the turn failed before a step was planned.</param>
     public void Failed(ApplyStep? step, Exception error)
     {

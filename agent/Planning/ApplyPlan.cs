@@ -34,7 +34,9 @@ internal static class ApplyPlan
             : StartBackOff.End(wait, node) ?? step;
     }
 
-    /// <summary>Falls back from a revision on trial if its next step has failed for the whole of spec.rollout.verifyTimeout.</summary>
+    /// <summary>
+    /// Returns the step that reverts an uncommitted revision if its next step has failed for the whole of spec.rollout.verifyTimeout.
+    /// </summary>
     private static ApplyStep.FallBack? GivingUp(ApplyStep step, NodeObservation node) =>
         node is { LastGood: not null, IsCommitted: false, FailingStep: { } failing }
         && failing.Text == step.Text

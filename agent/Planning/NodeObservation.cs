@@ -61,16 +61,21 @@ internal sealed record NodeObservation
     /// <summary>The kubelet's files on disk are not the target revision's.</summary>
     public bool KubeletFilesDiffer { get; init; }
 
-    /// <summary>This revision has changed the kubelet's files, or another revision has left unproved ones.</summary>
+    /// <summary>
+    /// Whether the target revision has changed the kubelet's files, or an earlier revision changed them and no test pod has verified them.
+    /// </summary>
     public bool KubeletIsRewritten { get; init; }
 
     /// <summary>The kubelet has started a pod with the files of this revision.</summary>
     public bool KubeletIsProved { get; init; }
 
-    /// <summary>The kubelet's previous files are saved for a fallback.</summary>
+    /// <summary>Whether a backup of the kubelet's files from before their last change exists, so that the change can be reverted.</summary>
     public bool KubeletTrialIsOpen { get; init; }
 
-    /// <summary>The host has reverted this revision's kubelet files, because they were not proved in time and no agent fell back.</summary>
+    /// <summary>
+    /// Whether the host's guard script has reverted the target revision's kubelet files, because no test pod started in time and the agent
+    /// did not revert them itself.
+    /// </summary>
     public bool KubeletWasPutBack { get; init; }
 
     /// <summary>The binary from which the host last started the kubelet; null if the host has not recorded one.</summary>
@@ -124,7 +129,7 @@ internal sealed record NodeObservation
     /// <summary>The pod this agent runs in; null outside a pod.</summary>
     public string? SelfPodName { get; init; }
 
-    /// <summary>The agent pod that is standing by for this one's lock; null when there is none.</summary>
+    /// <summary>The name of a second agent pod on this node that waits to take over from this agent; null when there is none.</summary>
     public string? StandbyPodName { get; init; }
 
     /// <summary>Files of the temporary etcd remain on this node, and no bootstrap process is running to remove them.</summary>
@@ -145,7 +150,7 @@ internal sealed record NodeObservation
 
     public IEnumerable<ManifestFile> ManifestsOf(string component) => Manifests.Where(manifest => manifest.Component == component);
 
-    /// <summary>Manifests of a component other than the target revision's.</summary>
+    /// <summary>The manifests on disk that run the same component as the given pod, but do not belong to the target revision.</summary>
     public IEnumerable<ManifestFile> OldManifestsOf(TargetPod pod) =>
         ManifestsOf(pod.Component).Where(manifest => manifest.PodName != pod.PodName);
 

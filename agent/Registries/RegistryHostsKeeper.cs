@@ -24,7 +24,7 @@ internal sealed class RegistryHostsKeeper(RegistryHosts hosts, ICri cri, TimePro
     /// <summary>Why containerd does not use all registry settings; null when it does.</summary>
     public string? Problem { get; private set; }
 
-    /// <summary>Whether the files could not be written.</summary>
+    /// <summary>Whether the last attempt to write containerd's registry configuration files failed.</summary>
     public bool HasFailed { get; private set; }
 
     /// <returns>Whether the settings changed, so that failed pulls are worth a retry.</returns>

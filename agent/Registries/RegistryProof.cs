@@ -6,15 +6,21 @@ using Cpctl.StaticPods.NodeObjects;
 namespace Cpctl.Agent.Registries;
 
 /// <summary>
-/// Proves new registry settings: an image that could be pulled before the change can still be pulled. The images are the node's own, named
-/// by digest, so no tag moves.
+/// Tests new registry settings: an image that could be pulled before the change must still be pullable. It pulls images that the node
+/// already has, by digest, so that the test changes no local tag.
 /// </summary>
 internal sealed class RegistryProof(ICri cri, ImagePuller puller, TimeProvider time)
 {
-    /// <summary>How many images of a registry are tried. Some need a pod's credentials, or were loaded from an archive.</summary>
+    /// <summary>
+    /// How many of a registry's images are tried to find one for the test pull. Some can't be pulled, because they need a pod's credentials
+    /// or were loaded from an archive.
+    /// </summary>
     private const int MostImages = 3;
 
-    /// <summary>The time limit of a pull before the change. A pull after it gets longer, so that a slow registry fails no change.</summary>
+    /// <summary>
+    /// The time limit of a test pull with the old registry settings. The pull with the new settings gets more time, so that a slow registry
+    /// is not mistaken for a bad change.
+    /// </summary>
     private static readonly TimeSpan LimitBefore = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan LimitAfter = TimeSpan.FromSeconds(15);

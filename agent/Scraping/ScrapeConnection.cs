@@ -12,7 +12,7 @@ namespace Cpctl.Agent.Scraping;
 
 /// <summary>
 /// One client's connection to the metrics port: it does TLS and enforces the time limits, and Kestrel speaks HTTP over it. Kestrel's own
-/// TLS needs a container for dependency injection.
+/// TLS is not used, because it needs a dependency injection container.
 /// </summary>
 internal sealed partial class ScrapeConnection(Socket socket, ConnectionPlace place, TimeProvider time, ILogger logger) : ConnectionContext
 {

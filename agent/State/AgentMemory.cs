@@ -15,7 +15,10 @@ internal sealed class AgentMemory(NodePaths paths)
     /// <summary>The last failed image pull; null when there is none.</summary>
     public ImageProblem? ImageProblem { get; set; }
 
-    /// <summary>The registry settings that the node has given up, the retry in which it did, and why; null if there are none.</summary>
+    /// <summary>
+    /// The registry settings that failed on this node and were reverted, with the retry request that was current then and the reason; null
+    /// if none failed.
+    /// </summary>
     public (string Settings, string? Retry, string Reason)? FailedRegistries { get; set; }
 
     /// <summary>Applies and saves a change before it returns. Locks, because the local API also changes the state.</summary>
@@ -33,7 +36,7 @@ internal sealed class AgentMemory(NodePaths paths)
         }
     }
 
-    /// <summary>Writes the state again if its file no longer holds it.</summary>
+    /// <summary>Rewrites agent-state.json from memory if the file is missing or differs.</summary>
     public void Repair(FileRepair files)
     {
         lock (_gate)

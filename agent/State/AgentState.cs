@@ -33,7 +33,7 @@ internal sealed record AgentState
     /// <summary>The last failed revision. It is not retried until the target changes or <see cref="Retry"/> increases.</summary>
     public long? Failed { get; init; }
 
-    /// <summary>Why that revision failed.</summary>
+    /// <summary>Why the last failed revision did not work on this node.</summary>
     public string? FailureReason { get; init; }
 
     /// <summary>The image that could not be pulled, if that was the cause.</summary>
@@ -46,7 +46,8 @@ internal sealed record AgentState
     public long? KubeletRewrittenFor { get; init; }
 
     /// <summary>
-    /// The revision with whose files the kubelet has started a pod; null until one has, and while other files are being written.
+    /// The revision whose kubelet files were verified by starting a test pod. Null before the first such test, and while different files
+    /// are being written.
     /// </summary>
     public long? KubeletProvedFor { get; init; }
 
@@ -83,10 +84,14 @@ internal sealed record AgentState
     /// <summary>The cluster's epoch, a number that every bootstrap, restore and recovery increases.</summary>
     public long Epoch { get; set; } = 1;
 
-    /// <summary>The restored cluster that has taken over from this one; null when there is none, or this node has joined it.</summary>
+    /// <summary>
+    /// The cluster, restored from a backup, that replaces this node's cluster; null when there is none, or once this node has joined it.
+    /// </summary>
     public Successor? Successor { get; init; }
 
-    /// <summary>The state was rebuilt after a loss, and the node's object has not been observed since; null otherwise.</summary>
+    /// <summary>
+    /// True if the agent's state file was lost and rebuilt, and the ControlPlaneNode has not been read since; null otherwise.
+    /// </summary>
     public bool? IsRebuilt { get; init; }
 
     /// <summary>The desired revision failed before and is being retried.</summary>
@@ -98,8 +103,9 @@ internal sealed record AgentState
     public long? Effective => Desired is { } desired && desired == Failed && !IsRetrying ? LastGood ?? desired : Desired;
 
     /// <summary>
-    /// Completes a state that was rebuilt after its file was lost, when the node's spec is first observed. The spec's requests count as
-    /// carried out: a user can repeat a request, but can't take back a second restart or the retry of a failed revision.
+    /// Returns the state to use after a lost state file was rebuilt and the node's spec is read again. All requests in the spec, such as a
+    /// restart or a retry, are marked as done. That is the safe guess: a user can repeat a skipped request, but can't take back one that
+    /// ran twice.
     /// </summary>
     public AgentState Resumed(ControlPlaneNodeSpec? spec) =>
         IsRebuilt != true || spec is null
@@ -131,13 +137,15 @@ internal sealed record AgentState
         };
 
     /// <summary>
-    /// Records the restored cluster that has taken over, unless its epoch (which each restore increases) is not newer than the known ones.
+    /// Returns the state with a note that a cluster restored from a backup (the successor) replaces this node's cluster. Each restore
+    /// increases the cluster's epoch number. A successor is ignored as outdated unless its epoch is higher than any that this node knows.
     /// </summary>
     public AgentState WithSuccessor(Successor? successor) =>
         successor is not null && successor.Epoch > Math.Max(Epoch, Successor?.Epoch ?? 0) ? this with { Successor = successor } : this;
 
     /// <summary>
-    /// Forgets the restored cluster that has taken over, once this node's etcd member is a voter in that cluster or a later one.
+    /// Returns the state after this node has become an etcd voter in the cluster with the given epoch (a number that each restore
+    /// increases). If the node had to join a restored cluster of that epoch or an earlier epoch, the note of that cluster is cleared.
     /// </summary>
     public AgentState Arrived(long epoch) =>
         Successor is { } successor && epoch >= successor.Epoch ? this with { Successor = null, Epoch = Math.Max(Epoch, epoch) } : this;

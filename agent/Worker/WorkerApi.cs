@@ -97,7 +97,8 @@ internal sealed class WorkerApi : IAgentApi
     public ControlPlane? ControlPlane => _controlPlanes.Get(null, ControlPlane.OnlyName);
 
     /// <summary>
-    /// The node's desired registries. Null before the first status response, so that the pool's are not removed and then restored.
+    /// The registry settings that this worker should have. Null until the first status response has delivered its pool's registries, which
+    /// would otherwise be removed and then added again.
     /// </summary>
     public NodeRegistries? Registries =>
         _hasAnswer && ControlPlane is { } cluster && !WaveHold.HoldsAgents(cluster) ? new(cluster.Spec.Registries, _poolRegistries) : null;
@@ -116,7 +117,8 @@ internal sealed class WorkerApi : IAgentApi
             : Task.FromException<Revision>(new InvalidDataException($"revision {number} of this worker was never made"));
 
     /// <summary>
-    /// Patches the object that the operator created when it admitted the worker. If there is none, a read checks that the API is reachable.
+    /// Patches the status of the worker's ControlPlaneNode, and takes the worker's settings from the response. If the object is missing or
+    /// the patch is forbidden, reads the ControlPlane to check that the API is reachable.
     /// </summary>
     public async Task PatchStatusAsync(JsonObject patch, CancellationToken cancellationToken)
     {
@@ -138,8 +140,8 @@ internal sealed class WorkerApi : IAgentApi
     }
 
     /// <summary>
-    /// Renders a new revision when the settings produce different files. Control-plane nodes go first: new settings wait until one of them
-    /// has proven them, and a new release until all of them run it.
+    /// Renders a new revision for this worker when the ControlPlane's settings produce different files. Control-plane nodes go first: new
+    /// settings wait until one of them has applied them successfully, and a new release until all of them run it.
     /// </summary>
     internal void Follow(ControlPlane controlPlane)
     {
@@ -174,8 +176,8 @@ internal sealed class WorkerApi : IAgentApi
     }
 
     /// <summary>
-    /// Renders for a changed assignment. The pool's kubelet settings are persisted, so that an agent that starts while the API is down does
-    /// not revert them.
+    /// Adopts the settings that the operator has written to the worker's spec, and renders the worker's files again if they have changed.
+    /// The pool's kubelet settings are saved on disk, so that an agent that starts while the API is down does not revert them.
     /// </summary>
     private void UpdateAssignment(ControlPlaneNode node)
     {
@@ -230,8 +232,8 @@ internal sealed class WorkerApi : IAgentApi
     }
 
     /// <summary>
-    /// The kubelet and agent settings that the operator has assigned to this worker, or else those that it runs; null for a new worker and
-    /// one of an earlier release.
+    /// The kubelet and agent settings for this worker: those in its spec, or else those of its last revision. Null if neither has any, as
+    /// on a new worker or a worker set up by an earlier release.
     /// </summary>
     private string? OwnSettings(ControlPlaneSpec spec, Revision? last) =>
         new[] { Assigned?.WorkerSettings, last is null ? null : WorkerSettings.In(last.Content.Files) }.FirstOrDefault(text =>
@@ -239,12 +241,16 @@ internal sealed class WorkerApi : IAgentApi
         );
 
     /// <summary>
-    /// Whether the operator rolls settings out to workers in batches. Under one of an earlier release, workers follow the spec directly.
+    /// Whether the operator rolls settings out to workers in batches. An operator of an earlier release does not, and workers then follow
+    /// the ControlPlane's spec directly.
     /// </summary>
     private static bool GivesTurns(ControlPlane controlPlane) =>
         controlPlane.Status?.Conditions.Any(condition => condition.Type == ConditionTypes.RolloutsComplete) == true;
 
-    /// <summary>Whether the control plane has proven the spec. An operator of an earlier release reports no proven generation.</summary>
+    /// <summary>
+    /// Whether the control plane has applied the current spec successfully, so that workers may follow. An operator of an earlier release
+    /// does not report status.provenGeneration; then only the Kubernetes version is compared.
+    /// </summary>
     private static bool IsProven(ControlPlane controlPlane) =>
         controlPlane.Status is { } status
         && status.Version == controlPlane.Spec.Version
