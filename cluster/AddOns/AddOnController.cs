@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cluster.AddOns;
 
 /// <summary>
-/// Drives the rollouts of kube-proxy and DNS: it replaces kube-proxy's pods in turns, reports the progress, and has the manifests
+/// Drives the rollouts of kube-proxy and DNS: it replaces kube-proxy's pods in batches, reports the progress, and has the manifests
 /// controller apply each new state. Runs in the leading operator.
 /// </summary>
 public sealed class AddOnController : ControlPlaneController

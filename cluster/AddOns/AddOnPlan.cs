@@ -6,8 +6,9 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Cluster.AddOns;
 
 /// <summary>
-/// Turns the steps of <see cref="WavePlan"/> into the state of an add-on's workload. Invariants: the pod template does not change while the
-/// rollout is held back; a template that fails on one node is replaced by the previous one, and is not tried again until a user asks. Pure.
+/// Decides which pod template an add-on (kube-proxy or DNS) should have, following the batched rollout of <see cref="WavePlan"/>.
+/// Invariants: the pod template does not change while the rollout is held back; a template that fails on one node is replaced by the
+/// previous one, and is not tried again until a user asks. Pure.
 /// </summary>
 internal static class AddOnPlan
 {

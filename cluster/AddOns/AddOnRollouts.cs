@@ -103,7 +103,9 @@ public sealed class AddOnRollouts(
             : obj;
     }
 
-    /// <summary>Whether the workload's controller has seen the present template. Before that, it would recreate a pod as it was.</summary>
+    /// <summary>
+    /// Whether the workload's controller has seen the present template. Before that, it would recreate a pod from the old template.
+    /// </summary>
     private static bool IsObserved(JsonObject workload) =>
         ((long?)workload["status"]?["observedGeneration"] ?? 0) >= ((long?)workload["metadata"]?["generation"] ?? 0);
 
@@ -125,9 +127,9 @@ internal sealed record AddOnDecision(IReadOnlyList<LoadedManifestSet> Sets, Roll
 
     public bool IsOnTrial { get; init; }
 
-    /// <summary>Whether the change waits for room on the nodes, which no watch reports.</summary>
+    /// <summary>Whether the add-on's rollout waits for free capacity on the nodes. No watch reports that, so it must be polled.</summary>
     public bool LacksRoom { get; init; }
 
-    /// <summary>The pods whose turn it is to be replaced.</summary>
+    /// <summary>The add-on's pods that the rollout replaces now.</summary>
     public IReadOnlyList<Pod> Replace { get; init; } = [];
 }

@@ -14,7 +14,10 @@ namespace Cpctl.Cluster.Dns;
 /// </summary>
 internal static class DnsRoom
 {
-    /// <summary>The number of full nodes at which the check ends, because each node costs two requests.</summary>
+    /// <summary>
+    /// After finding this many nodes without capacity for a CoreDNS pod, the check stops searching, because each node costs two API
+    /// requests.
+    /// </summary>
     private const int MostFullNodes = 50;
 
     /// <summary>Why the Deployment's pods must not be replaced yet; null if they may.</summary>

@@ -87,7 +87,10 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
 
     private bool IsHeld(string set) => HoldsChanges && !OwnSets.Contains(set);
 
-    /// <summary>Leaves out the objects that were never applied. In the inventory, the next run would take them for lost ones.</summary>
+    /// <summary>
+    /// Returns the manifest set without the objects that were never applied, for use while changes are on hold. If they entered the
+    /// inventory of applied objects, the next run would take them for deleted objects and create them.
+    /// </summary>
     private LoadedManifestSet WithoutNew(LoadedManifestSet loaded, ManifestInventory stored)
     {
         if (loaded.Set is not { } set)
@@ -170,7 +173,8 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
     }
 
     /// <summary>
-    /// Prunes an object that is in no manifest set any more, and returns whether the inventory of applied objects may drop it.
+    /// Deletes an object that was removed from the manifests, if that is safe. Returns true if the object needs no more tracking, because
+    /// it is gone or no longer cpctl's to delete.
     /// </summary>
     private async Task<bool> IsGoneAsync(
         string set,

@@ -12,20 +12,27 @@ public sealed record ManifestsReport(int Sets, int Applied, IReadOnlyList<string
     /// <summary>One clause for each applied workload that has no available pod.</summary>
     public IReadOnlyList<string> Stopped { get; init; } = [];
 
-    /// <summary>The sets that have left the spec, and whose objects stay until their ConfigMaps are deleted.</summary>
+    /// <summary>
+    /// The manifest sets that were removed from the spec. Their objects stay in the cluster until the user also deletes the sets'
+    /// ConfigMaps.
+    /// </summary>
     public IReadOnlyList<KeptSet> KeptSets { get; init; } = [];
 
-    /// <summary>Objects that are in no set any more, and that stay until the problems are solved.</summary>
+    /// <summary>
+    /// Objects that were removed from the manifests, but are not pruned until the problems of the manifest sets are solved.
+    /// </summary>
     public IReadOnlyList<string> Waiting { get; init; } = [];
 
     /// <summary>Objects that are added, changed or deleted only when the spec is valid and the rollout is not paused.</summary>
     public IReadOnlyList<string> Held { get; init; } = [];
 
-    /// <summary>The applied objects and the problems without those of kube-proxy and DNS.</summary>
+    /// <summary>
+    /// The number of applied objects and the problems, for the user's manifest sets only: kube-proxy and DNS are excluded.
+    /// </summary>
     internal (int Applied, IReadOnlyList<string> Problems) OfUser { get; init; } = (Applied, Problems);
 }
 
-/// <summary>A set that has left the spec while its ConfigMap exists.</summary>
+/// <summary>A manifest set that was removed from the spec, and whose objects are kept because its ConfigMap still exists.</summary>
 /// <param name="Command">The command that deletes the set's objects for good.</param>
 public sealed record KeptSet(string Name, string Command)
 {

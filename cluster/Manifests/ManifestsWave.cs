@@ -5,16 +5,21 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Cluster.Manifests;
 
 /// <summary>
-/// Holds and reports changes of spec.manifests like any other rollout. They take no turns, because their own controllers roll them out.
-/// Pure.
+/// Treats changes of spec.manifests as a rollout that can be paused and that shows in the status. They are not applied node by node,
+/// because each workload's own controller rolls out its pods. Pure.
 /// </summary>
 internal static class ManifestsWave
 {
-    /// <summary>The step that holds changes back; null if none does. A new cluster gets its network plugin in any case.</summary>
+    /// <summary>
+    /// Returns why changes of the user's manifests must wait, as a rollout step; null if they may be applied. A new cluster's first
+    /// manifests never wait, because they may contain its network plugin.
+    /// </summary>
     public static WaveStep? Hold(ControlPlane cluster, ManifestInventory inventory) =>
         cluster.Metadata.Generation == 1 && inventory.Objects.All(one => OwnSets.Contains(one.Set)) ? null : WaveHold.OfSpec(cluster);
 
-    /// <summary>The entry in status.rollouts, which counts objects; none if the user has no manifests.</summary>
+    /// <summary>
+    /// The entry in status.rollouts for the user's manifests, which counts objects instead of nodes; empty if there are no manifests.
+    /// </summary>
     /// <param name="report">Null while the manifests are being applied for the first time.</param>
     public static IReadOnlyList<RolloutLine> Lines(ControlPlane cluster, ManifestsReport? report)
     {

@@ -67,7 +67,8 @@ internal static class AddOnCheck
     }
 
     /// <summary>
-    /// Whether the pod should be ready. A pod without a working node is that node's problem, unless the workload has no other pod.
+    /// Whether an add-on's pod should be ready now. A pod that is unscheduled or on an unready node is excused as a fault of the node,
+    /// unless the workload has no other pod.
     /// </summary>
     private static bool IsExpected(Pod pod, ObservedCluster cluster, bool isNeeded)
     {

@@ -43,7 +43,7 @@ internal sealed class ObservedCluster
 
     public ControlPlaneSpec Spec { get; }
 
-    /// <summary>Whether rollouts are paused, so that the spec may ask for more than runs.</summary>
+    /// <summary>Whether rollouts are paused, so that the cluster is not expected to match the spec.</summary>
     public bool IsPaused { get; }
 
     public DateTimeOffset Now { get; }
@@ -55,7 +55,7 @@ internal sealed class ObservedCluster
     public IEnumerable<KubeNode> Workers =>
         KubeNodes.Where(node => !_controlPlane.Contains(node.Metadata.Name!) && node.Spec?.Unschedulable != true);
 
-    /// <summary>The control-plane nodes whose reports are current. Other rules name the rest.</summary>
+    /// <summary>The control-plane nodes whose agents have reported recently. Silent nodes are reported by other status rules.</summary>
     public IReadOnlyList<ControlPlaneNode> Reporting { get; }
 
     /// <summary>
@@ -63,7 +63,9 @@ internal sealed class ObservedCluster
     /// </summary>
     public IReadOnlyList<ControlPlaneNode> Serving { get; }
 
-    /// <summary>The reporting control-plane nodes that nothing changes at the moment.</summary>
+    /// <summary>
+    /// The control-plane nodes that have reported recently and are not joining, leaving, updating, restarting or shutting down.
+    /// </summary>
     public IReadOnlyList<ControlPlaneNode> Settled { get; }
 
     /// <summary>Whether the cluster still waits for its first network plugin.</summary>
@@ -80,7 +82,10 @@ internal sealed class ObservedCluster
 
     public KubeNode? Find(string? node) => node is null ? null : _byName.GetValueOrDefault(node);
 
-    /// <summary>The settled nodes whose agents find the component ready. Other rules name a component that is not.</summary>
+    /// <summary>
+    /// The control-plane nodes that are not being changed and whose agents report the component as ready. Unready components are reported
+    /// by other status rules.
+    /// </summary>
     public IEnumerable<ControlPlaneNode> Running(string component) =>
         Settled.Where(node => node.Status?.Components.Any(one => one.Name == component && one.Ready) == true);
 }
