@@ -10,7 +10,10 @@ internal sealed record MarksWave(WaveStep Step, IReadOnlySet<string> Waiting)
 {
     private const string Marked = "marked";
 
-    /// <summary>The age up to which a Node needs no turn. Without its pool's taints, a new Node would attract the wrong pods.</summary>
+    /// <summary>
+    /// The age up to which a Node gets its pool's labels and taints at once, without waiting for their rollout. Without its pool's taints,
+    /// a new Node would attract the wrong pods.
+    /// </summary>
     private static readonly TimeSpan NewFor = TimeSpan.FromMinutes(1);
 
     public static MarksWave Of(

@@ -157,7 +157,8 @@ public sealed partial class NodePoolController : ControlPlaneController
     }
 
     /// <summary>
-    /// Replaces the heartbeat with the cached one, which uses this process's clock. A node's own clock may be wrong by hours.
+    /// Returns the node with its heartbeat time taken from the informer cache, which stamps heartbeats with this process's clock. A node's
+    /// own clock may be wrong by hours.
     /// </summary>
     private ControlPlaneNode WithOwnClock(ControlPlaneNode node) =>
         node.Status is { } status && _nodes.Get(null, node.Metadata.Name!)?.Status is { } heard
@@ -171,7 +172,10 @@ public sealed partial class NodePoolController : ControlPlaneController
     private static bool HasLeftovers(ControlPlaneNode node) =>
         node.Spec is { Pool: null } and ({ PoolRegistries: not null } or { PoolLabels: not null } or { PoolTaints: not null });
 
-    /// <summary>Assigns the pool's registries. The agent applies them when <see cref="RegistryWave"/> names its node.</summary>
+    /// <summary>
+    /// Writes the pool's registry settings into the node's spec. The agent applies them only when their rollout
+    /// (<see cref="RegistryWave"/>) reaches the node.
+    /// </summary>
     private async Task<ControlPlaneNode> GiveRegistriesAsync(
         ControlPlaneNode node,
         string? registries,

@@ -27,7 +27,9 @@ public sealed record PoolView(
     WaveStep MachineStep
 )
 {
-    /// <summary>A pseudo-pool for the nodes without a pool, which get kubelets from images and packages by the same rules.</summary>
+    /// <summary>
+    /// A pseudo-pool for the nodes without a pool, so that their kubelets are upgraded by the same rules as those of a real pool.
+    /// </summary>
     public static NodePool Unpooled { get; } = new();
 
     /// <summary>
@@ -39,7 +41,10 @@ public sealed record PoolView(
     /// <summary>The rollout of the pool's labels and taints; null for <see cref="Unpooled"/>.</summary>
     internal MarksWave? Marks { get; private init; }
 
-    /// <summary>The step of the first rollout that is not complete; null if all are.</summary>
+    /// <summary>
+    /// The next step of the pool's first unfinished rollout, in the order machine configuration, kubelet, labels and taints; null if all
+    /// are complete.
+    /// </summary>
     internal WaveStep? OpenStep => Array.Find([MachineStep, Step, Marks?.Step], step => step is not (null or WaveStep.Settled));
 
     /// <summary>Whether the nodes without a pool (<see cref="Unpooled"/>) have any settings to assign or remove.</summary>
@@ -175,8 +180,8 @@ public sealed record PoolView(
             : null;
 
     /// <summary>
-    /// Plans a pool's next step during an automatic cluster update, which may pause between nodes, so control-plane nodes take turns like
-    /// workers. A node that has just joined does not wait for the update.
+    /// Plans a pool's next rollout step during an automatic cluster update. Control-plane nodes are batched like workers, so that the
+    /// update can pause between nodes. A node that has just joined gets its settings even while the update is paused.
     /// </summary>
     private static WaveStep DuringUpdate(Func<WaveMember[], WaveStep> plan, WaveMember[] members, string? gate)
     {
