@@ -5,8 +5,8 @@ using Cpctl.Cluster.Endpoint;
 namespace Cpctl.Cluster.Outcomes;
 
 /// <summary>
-/// Finds API servers that other control-plane nodes do not reach. On a settled node, a server that its own agent finds unready is left to
-/// the rule for components. Pure.
+/// Finds API servers that other control-plane nodes do not reach. A server that its own agent reports as unready is skipped unless its node
+/// is being changed, because another status rule reports it. Pure.
 /// </summary>
 internal static class ApiServerCheck
 {

@@ -6,7 +6,9 @@ namespace Cpctl.Cluster.Outcomes;
 /// <summary>The cached API objects that the operator's health checks share, and which nodes are expected to work.</summary>
 internal sealed class ObservedCluster
 {
-    /// <summary>How long a node that holds the gate's grant counts as changing.</summary>
+    /// <summary>
+    /// How long a node counts as being changed while it holds the grant, the cluster-wide permission for one control-plane node to be down.
+    /// </summary>
     private static readonly TimeSpan LongestDisruption = TimeSpan.FromMinutes(10);
 
     private readonly Dictionary<string, KubeNode> _byName;
