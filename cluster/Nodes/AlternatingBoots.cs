@@ -9,6 +9,12 @@ namespace Cpctl.Cluster.Nodes;
 internal sealed class AlternatingBoots(TimeProvider time)
 {
     /// <summary>
+    /// How often one boot id must replace another before it counts as a clone's. A single machine can do that twice: after a reboot, and
+    /// again after a restore or a delayed request has brought its old status back.
+    /// </summary>
+    private const int TurnsOfAClone = 3;
+
+    /// <summary>
     /// The longest gap between two status reports of a cloned machine that still counts as alternating with the original. It is long,
     /// because machines that share an address lose many requests.
     /// </summary>
@@ -21,7 +27,7 @@ internal sealed class AlternatingBoots(TimeProvider time)
     private static readonly TimeSpan Recent = TimeSpan.FromMinutes(1);
 
     private readonly Lock _gate = new();
-    private readonly Dictionary<string, (string First, string Second, long At)> _pairs = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (string First, string Second, long At, int Turns)> _pairs = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (string Second, long At)> _found = new(StringComparer.Ordinal);
 
     /// <summary>Records one change of a node's status.</summary>
@@ -36,9 +42,10 @@ internal sealed class AlternatingBoots(TimeProvider time)
             if ((pair.Second, pair.First) == (old, now))
                 return;
 
-            if ((pair.First, pair.Second) == (old, now) && time.GetElapsedTime(pair.At) < Window)
+            var turns = (pair.First, pair.Second) == (old, now) && time.GetElapsedTime(pair.At) < Window ? pair.Turns + 1 : 1;
+            if (turns >= TurnsOfAClone)
                 _found[node] = (now, time.GetTimestamp());
-            _pairs[node] = (old, now, time.GetTimestamp());
+            _pairs[node] = (old, now, time.GetTimestamp(), turns);
         }
     }
 

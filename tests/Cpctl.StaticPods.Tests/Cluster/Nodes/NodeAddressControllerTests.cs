@@ -55,11 +55,12 @@ public sealed class NodeAddressControllerTests
     }
 
     [Theory]
-    [InlineData("abab", 15, "b")]
+    [InlineData("ababab", 15, "b")]
     [InlineData("xabababa", 15, "b")]
     [InlineData("aabbccdd", 15, null)] // reboots
     [InlineData("babb", 15, null)] // a restore brings back the status of an earlier boot
-    [InlineData("abab", 600, null)]
+    [InlineData("ababb", 15, null)] // a reboot, and then such a restore
+    [InlineData("ababab", 600, null)]
     public void BootIds_OnlyTwoThatTakeTurns_NameTheLaterMachine(string reports, int secondsApart, string? second)
     {
         var boots = new AlternatingBoots(_cluster.Time);
@@ -79,7 +80,7 @@ public sealed class NodeAddressControllerTests
         Put(NodeRoles.Worker, status => status with { BootId = "a" });
         await WithControllerAsync(answers: true, async reconcile =>
         {
-            foreach (var boot in "bab")
+            foreach (var boot in "babab")
             {
                 var node = _cluster.Node("cp1");
                 _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node with { Status = node.Status! with { BootId = $"{boot}" } });
