@@ -41,6 +41,8 @@ internal sealed class DuplicateGuard(
     private readonly long _started = time.GetTimestamp();
     private long _firstSeen = time.GetTimestamp();
     private DateTimeOffset? _heartbeat;
+    private bool _wasFenced;
+    private DuplicateStatus? _leftOver;
 
     /// <summary>
     /// Waits until this machine may work as the node. Returns at once if it has the node's address and is not fenced as a clone.
@@ -67,6 +69,7 @@ internal sealed class DuplicateGuard(
         if (fence.First is null && !await FindFirstAsync(cancellationToken))
             return await IsUndecidedAsync(cancellationToken);
 
+        _wasFenced = true;
         await fence.EnforceAsync(cancellationToken);
         var own = IsOwn(node.Ip) ? node.Ip : PrimaryAddress()?.ToString() ?? "an unknown address";
         var stored = await PatchAsync(
@@ -99,7 +102,11 @@ internal sealed class DuplicateGuard(
         var stored = observed();
         var first = stored is { Spec.Ip: { Length: > 0 } recorded } ? recorded : node.Ip;
 
-        if (stored?.Status?.Duplicate?.BootId is { } second && second == fence.OwnBootId)
+        // The record outlives a fence that a user has lifted. Only a newer record from the operator fences this machine again.
+        if (_wasFenced)
+            _leftOver ??= stored?.Status?.Duplicate;
+
+        if (stored?.Status?.Duplicate is { BootId: { } second } duplicate && second == fence.OwnBootId && duplicate != _leftOver)
         {
             fence.Raise(first, sharesAddress: true);
             return true;

@@ -157,6 +157,24 @@ public sealed class DuplicateGuardTests : IDisposable
         Assert.False(await guard.IsHeldAsync(Cancellation));
     }
 
+    [Fact]
+    public async Task Watch_UserHasLiftedTheFence_OnlyANewRecordFencesAgain()
+    {
+        await _machine.AfterFirstRevisionAsync();
+        AtomicFile.Write(_machine.Paths.FirstMachineFile, $"{First} shared", FileModes.Public);
+        var guard = Guard(First);
+        Assert.True(await guard.IsHeldAsync(Cancellation));
+
+        File.Delete(_machine.Paths.FirstMachineFile);
+        Assert.False(await guard.IsHeldAsync(Cancellation));
+        _observed = Stored;
+        Assert.False(await guard.FindFirstAsync(Cancellation));
+
+        var status = _observed.Status!;
+        status.Duplicate = status.Duplicate! with { SeenAt = _time.GetUtcNow().AddMinutes(1) };
+        Assert.True(await guard.FindFirstAsync(Cancellation));
+    }
+
     private void Store(string address) =>
         _api.Put(
             ResourceTypes.ControlPlaneNodes,
