@@ -35,10 +35,18 @@ internal sealed record MarksWave(WaveStep Step, IReadOnlySet<string> Waiting)
 
         // A marked Node that is not Ready holds up others only while all Ready Nodes lack the marks. A network plugin may need a label.
         var isSuspect = members.Any(node => node.IsReady) && !members.Any(node => node.IsReady && node.Has(Marked));
-        WaveMember[] paced = [.. members.Select(node => node with { IsSkipped = node.Has(Marked) && !isSuspect })];
+        var off = kubeNodes.Where(IsOff).Select(node => node.Metadata.Name!).ToHashSet(StringComparer.Ordinal);
+        WaveMember[] paced =
+        [
+            .. members.Select(node => node with { IsSkipped = node.Has(Marked) && (!isSuspect || off.Contains(node.Name)) }),
+        ];
         var step = WavePlan.Next(Marked, pool.MaxUnavailable, WaveHold.OfSpec(cluster), paced);
         var waiting = members.Where(node => !node.Has(Marked)).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
         waiting.ExceptWith((step as WaveStep.Give)?.Nodes ?? []);
         return new(step, waiting);
     }
+
+    /// <summary>Whether the Node's kubelet has stopped reporting, as on a machine that is off. Such a Node holds up no other.</summary>
+    private static bool IsOff(KubeNode node) =>
+        node.Status?.Conditions.Any(condition => condition is { Type: "Ready", Status: ConditionStatus.Unknown }) == true;
 }

@@ -12,6 +12,7 @@ public sealed class MarksWaveTests
     [InlineData("proven", "bare bare bare", "Give w2 w3")]
     [InlineData("proven", "tainted bare bare bare", "Give w4")]
     [InlineData("proven", "tainted-down bare", "Wait w2")]
+    [InlineData("proven", "tainted-off bare bare", "Give w3")]
     [InlineData("proven", "tainted-down tainted-down tainted bare", "Give")]
     [InlineData("proven", "tainted-down bare-down", "Give")]
     [InlineData("paused", "tainted bare bare-joining", "Paused w2")]
@@ -30,7 +31,8 @@ public sealed class MarksWaveTests
     private static KubeNode Node(string text, int index)
     {
         var words = text.Split('-');
-        var node = Waves.Node($"w{index + 1}", ready: words.Contains("down") ? ConditionStatus.False : ConditionStatus.True);
+        var ready = words.Contains("down") ? ConditionStatus.False : ConditionStatus.True;
+        var node = Waves.Node($"w{index + 1}", ready: words.Contains("off") ? ConditionStatus.Unknown : ready);
         node.Metadata.CreationTimestamp = words.Contains("joining") ? Waves.Now : Waves.Now.AddDays(-1);
         node.Spec = new() { Taints = words[0] == "tainted" ? [new() { Key = "gpu", Effect = "NoSchedule" }] : [] };
         return node;
