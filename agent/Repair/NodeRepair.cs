@@ -48,11 +48,15 @@ public sealed class NodeRepair(NodePaths paths, TimeProvider time, Action<string
     /// </summary>
     public bool HadIdentity => Path.Exists(paths.NodeIdentityFile) || LastGood() is not null;
 
+    /// <summary>Why the last <see cref="Run"/> could not write a spare copy; null if it wrote all.</summary>
+    public string? SpareProblem => _files.SpareProblem;
+
     /// <summary>Repairs the files that the agent needs to start: the node's identity, state, revisions, settings and credentials.</summary>
     /// <returns>What could not be repaired, one sentence each.</returns>
     public IReadOnlyList<string> Run(NodeIdentity node)
     {
         _problems.Clear();
+        _files.SpareProblem = null;
         Try(() => Identity());
         Try(() => new StateRepair(paths, node, _files).Run());
         Try(() => new RevisionRepair(paths, node, _files).Run(new ManifestDirectory(paths, time).Read()));

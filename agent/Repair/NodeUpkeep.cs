@@ -4,6 +4,7 @@ using Cpctl.Agent.Planning;
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Etcd.Launch;
@@ -27,6 +28,8 @@ internal sealed class NodeUpkeep(
 )
 {
     public const string Activity = "repairing the node's files";
+
+    public const string SpareActivity = "keeping spare copies";
 
     private const string MountActivity = "restoring a deleted directory in a container";
 
@@ -139,6 +142,11 @@ internal sealed class NodeUpkeep(
         (_stamps, _read) = (null, time.GetTimestamp());
         memory.Repair(_files);
         var problems = _repair.Run(node);
+        if (_repair.SpareProblem is { } error)
+            failures.Notice(SpareActivity, new FailureStatus { Error = error, Remedy = "Check that the disk is writable and has room." });
+        else
+            failures.Succeeded(SpareActivity);
+
         staged.Forget();
         if (Resting() is { } running && _prepared is { } prepared && prepared.Revision == running.Number)
         {

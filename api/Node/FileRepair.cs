@@ -14,6 +14,9 @@ public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string
     private const string Suffix = "-damaged";
     private const UnixFileMode WritableByOthers = UnixFileMode.GroupWrite | UnixFileMode.OtherWrite;
 
+    /// <summary>The last failure of <see cref="Keep"/> to write a spare copy. Callers clear it before each pass.</summary>
+    public string? SpareProblem { get; set; }
+
     /// <summary>Returns what <paramref name="load"/> reads; null if the file is missing or its content is unusable.</summary>
     public static T? TryLoad<T>(Func<T?> load)
         where T : class
@@ -78,7 +81,7 @@ public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string
         {
             KeepAccess(path, mode);
             if (UpdateSpare(paths, file) is { } problem)
-                log($"can't write the spare copy of {paths.OnNode(path)}: {problem}");
+                log(SpareProblem = $"can't write the spare copy of {paths.OnNode(path)}: {problem}");
 
             return FileCondition.Sound;
         }

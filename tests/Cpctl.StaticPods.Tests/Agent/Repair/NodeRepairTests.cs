@@ -23,6 +23,35 @@ public sealed class NodeRepairTests : IDisposable
     public void Dispose() => _node.Dispose();
 
     [Fact]
+    public async Task SpareCopy_CannotBeWritten_IsANoticeUntilItCan()
+    {
+        await _node.AfterFirstRevisionAsync();
+        var spare = Paths.SparesOf(Paths.AgentStateFile).AgentStateFile;
+        File.Delete(spare);
+        Directory.CreateDirectory(spare);
+
+        for (var turn = 0; Reported() is null; turn++)
+        {
+            Assert.True(turn < 130, "the failure was not reported");
+            await _node.TurnAsync();
+        }
+
+        Assert.True(Reported()!.IsNotice);
+        Assert.Contains("agent-state.json", Reported()!.Error, StringComparison.Ordinal);
+
+        Directory.Delete(spare);
+        for (var turn = 0; Reported() is not null; turn++)
+        {
+            Assert.True(turn < 130, "the notice stays");
+            await _node.TurnAsync();
+        }
+
+        Assert.True(File.Exists(spare));
+
+        FailureStatus? Reported() => _node.Failures.Lasting.FirstOrDefault(failure => failure.Activity == NodeUpkeep.SpareActivity);
+    }
+
+    [Fact]
     public void EveryPathOfANode_HasItsRepairOrAReason() =>
         Assert.Equal(
             typeof(NodePaths).GetProperties().Select(property => property.Name).Order(StringComparer.Ordinal),
