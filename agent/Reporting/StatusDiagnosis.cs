@@ -47,6 +47,9 @@ internal static class StatusDiagnosis
             VirtualIP =
                 status.VirtualIP is { } address && IsOutdated(FactStatus.VirtualIP) ? address with { Held = false } : status.VirtualIP,
 
+            // An outage of the API fails the endpoint's probes too. Without a new report, the stored one stays.
+            Endpoints = !isApiSteady && status.Endpoints is [{ Problem: not null }] ? [] : status.Endpoints,
+
             // Mark the phase and components too, because an operator of an earlier release does not read the diagnostics.
             Phase = isStale && status.Phase == AgentPhases.Ready ? AgentPhases.Degraded : status.Phase,
             Components = isStale ? [.. status.Components.Select(Unknown)] : status.Components,

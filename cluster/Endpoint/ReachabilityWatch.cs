@@ -1,5 +1,7 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
 using Cpctl.Cluster.Status;
 
 namespace Cpctl.Cluster.Endpoint;
@@ -8,34 +10,43 @@ namespace Cpctl.Cluster.Endpoint;
 /// <param name="controlPlane">Returns the last observed ControlPlane; null until one is observed.</param>
 /// <param name="ask">Probes a host:port.</param>
 public sealed class ReachabilityWatch(
+    NodeRole role,
     Func<ControlPlane?> controlPlane,
     Func<string, CancellationToken, Task<EndpointStatus>> ask,
     TimeProvider time
 ) : IController
 {
-    /// <summary>The number of consecutive failed probes before a failure is reported; a virtual IP has failed over by then.</summary>
-    private const int Failures = 3;
-
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    /// <summary>The pause after a successful probe, so that an idle node opens only one TLS connection in this time.</summary>
-    private static readonly TimeSpan AfterSuccess = TimeSpan.FromMinutes(1);
+    /// <summary>
+    /// A failure is reported if a probe that begins this long after the first failed one fails too; a virtual IP has failed over by then.
+    /// It is just under two intervals, because a timer may fire early.
+    /// </summary>
+    private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(9);
+
+    /// <summary>A control-plane node's pause after a successful probe: just under three intervals.</summary>
+    private static readonly TimeSpan ControlPlanePause = TimeSpan.FromSeconds(14);
+
+    /// <summary>A worker's pause after a successful probe. Each probe is a TLS handshake, and there may be thousands of workers.</summary>
+    private static readonly TimeSpan WorkerPause = TimeSpan.FromMinutes(1);
 
     private volatile IReadOnlyList<EndpointStatus> _status = [];
     private EndpointStatus? _inUse;
     private long _asked;
-    private int _failures;
+    private long? _failingSince;
+    private bool _wasReported;
 
     public string Name => "endpoint-reachability";
 
-    public FactAge Age { get; private set; } = new(FactStatus.Endpoints, time, AfterSuccess);
+    public FactAge Age { get; private set; } = new(FactStatus.Endpoints, time, WorkerPause);
 
     /// <summary>The latest probe result for each API endpoint, for the node's status.</summary>
     public IReadOnlyList<EndpointStatus> Status => _status;
 
     /// <param name="authorityFile">The PEM file of the cluster's CAs; read for every request, because they can be rotated.</param>
-    public static ReachabilityWatch Of(Func<ControlPlane?> controlPlane, string authorityFile, TimeProvider time) =>
+    public static ReachabilityWatch Of(NodeRole role, Func<ControlPlane?> controlPlane, string authorityFile, TimeProvider time) =>
         new(
+            role,
             controlPlane,
             async (address, token) => await ReachabilityProbe.ProbeAsync(address, await File.ReadAllTextAsync(authorityFile, token), token),
             time
@@ -53,15 +64,23 @@ public sealed class ReachabilityWatch(
             return;
         }
 
-        if (_inUse?.Endpoint != endpoint || _failures > 0 || time.GetElapsedTime(_asked) >= AfterSuccess)
+        // Once another node has reported a lasting failure, a single probe confirms or contradicts it.
+        var isReported =
+            cluster.Status?.Conditions.Any(one => one is { Type: ConditionTypes.EndpointReachable, Status: ConditionStatus.False }) == true;
+        var confirms = isReported && !_wasReported;
+        _wasReported = isReported;
+
+        var pause = role == NodeRole.Worker ? WorkerPause : ControlPlanePause;
+        if (confirms || _inUse?.Endpoint != endpoint || _failingSince is not null || time.GetElapsedTime(_asked) >= pause)
         {
+            var began = time.GetTimestamp();
             var result = await ask(endpoint, cancellationToken);
-            _asked = time.GetTimestamp();
+            _asked = began;
             Age = Age.Renewed();
-            _failures = result.Problem is null ? 0 : _failures + 1;
+            _failingSince = result.Problem is null ? null : _failingSince ?? began;
 
             // Drop the fingerprint: behind a load balancer it differs between probes, and each change would cause a status write.
-            if (_failures is 0 or >= Failures)
+            if (confirms || _failingSince is not { } since || time.GetElapsedTime(since, began) >= ReportAfter)
                 _inUse = result with { Fingerprint = null };
         }
 

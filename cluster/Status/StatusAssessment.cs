@@ -12,6 +12,12 @@ namespace Cpctl.Cluster.Status;
 /// </summary>
 public static class StatusAssessment
 {
+    /// <summary>
+    /// How long the endpoint must be reported as unreachable to be a problem. After a short API outage, nodes report the failures that they
+    /// observed during it until their next probe. After a long outage, agents withhold those failures themselves.
+    /// </summary>
+    private static readonly TimeSpan EndpointGrace = TimeSpan.FromSeconds(15);
+
     /// <param name="nodes">All nodes.</param>
     /// <param name="now">This machine's time.</param>
     /// <param name="silence">Why no operator renews the status; null when one does.</param>
@@ -158,10 +164,10 @@ public static class StatusAssessment
             ("NodePoolsApplied", ConditionStatus.False) => $"node pools are not applied: {Text(condition)}",
             ("RolloutsComplete", _) when condition.Reason == ConditionReasons.ChangeFailed => $"a change failed: {Text(condition)}",
             ("EtcdConsistent", ConditionStatus.False) => $"etcd's members differ: {Text(condition)}",
-            // Allow a minute: after an API outage, nodes first report the failures that they observed during it.
             ("EndpointReachable", _)
-                when condition.Reason == ConditionReasons.Unreachable && now - condition.LastTransitionTime > TimeSpan.FromMinutes(1) =>
-                Text(condition),
+                when condition.Reason == ConditionReasons.Unreachable && now - condition.LastTransitionTime > EndpointGrace => Text(
+                condition
+            ),
             ("Degraded", ConditionStatus.True) => $"degraded: {Text(condition)}",
             _ => null,
         };

@@ -1,4 +1,6 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Node;
 using Cpctl.Cluster.Endpoint;
 using Microsoft.Extensions.Time.Testing;
 
@@ -9,11 +11,12 @@ public sealed class ReachabilityWatchTests
 {
     private readonly FakeTimeProvider _time = new();
     private readonly ControlPlane _controlPlane = new() { Status = new() { Endpoint = "lb:6443" } };
-    private readonly ReachabilityWatch _watch;
+    private ReachabilityWatch _watch;
+    private TimeSpan _probeTakes;
     private string? _problem;
     private int _asked;
 
-    public ReachabilityWatchTests() => _watch = new ReachabilityWatch(() => _controlPlane, ProbeAsync, _time);
+    public ReachabilityWatchTests() => _watch = new ReachabilityWatch(NodeRole.Worker, () => _controlPlane, ProbeAsync, _time);
 
     [Fact]
     public async Task Look_EndpointFailsAfterTwoMinutes_AsksOnceAMinuteAndReportsTheThirdFailure()
@@ -39,9 +42,36 @@ public sealed class ReachabilityWatchTests
         Assert.Equal("refused", await CheckAsync(1));
     }
 
+    [Fact]
+    public async Task Look_OnAControlPlaneNode_ProbesEveryThirdRoundAndReportsTheSecondTimeout()
+    {
+        _watch = new ReachabilityWatch(NodeRole.ControlPlane, () => _controlPlane, ProbeAsync, _time);
+        await CheckAsync(12);
+        Assert.Equal(4, _asked);
+
+        (_problem, _probeTakes) = ("no answer", TimeSpan.FromSeconds(8));
+        Assert.Null(await CheckAsync(1));
+        Assert.Equal("no answer", await CheckAsync(1));
+    }
+
+    [Theory]
+    [InlineData("refused", 5)]
+    [InlineData(null, 2)]
+    public async Task Look_AnotherNodeReportsAFailure_ChecksItWithOneProbe(string? problem, int probes)
+    {
+        await CheckAsync(1);
+        _problem = problem;
+        _controlPlane.Status!.Conditions = [new() { Type = ConditionTypes.EndpointReachable, Status = ConditionStatus.False }];
+
+        Assert.Equal(problem, await CheckAsync(1));
+        await CheckAsync(3);
+        Assert.Equal(probes, _asked);
+    }
+
     private Task<EndpointStatus> ProbeAsync(string endpoint, CancellationToken cancellationToken)
     {
         _asked++;
+        _time.Advance(_probeTakes);
         return Task.FromResult(
             new EndpointStatus
             {
