@@ -15,7 +15,7 @@ public static class BuildInfo
             ? DateTimeOffset.Parse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal)
             : DateTimeOffset.UnixEpoch;
 
-    /// <summary>The Git commit that this cpctl was built from; null in a debug build, and outside a checkout.</summary>
+    /// <summary>The Git commit that this cpctl was built from; null when it was built outside a checkout.</summary>
     public static string? Commit { get; } = FullVersion().Split('+') is [_, var commit, ..] ? commit : null;
 
     /// <summary>The default image of the agent and the operator, without a tag; null in a build that is not a release.</summary>
