@@ -8,6 +8,7 @@ namespace Cpctl.StaticPods.Tests.Rotation;
 
 /// <summary>Rotations to an authority that somebody brings: it is taken up and no other, or refused and nothing changes.</summary>
 [Trait("Category", "Unit")]
+[Trait("Category", "Long")]
 public sealed class ProvidedAuthorityTests
 {
     [Theory]

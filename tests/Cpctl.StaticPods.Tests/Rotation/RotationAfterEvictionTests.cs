@@ -7,6 +7,7 @@ namespace Cpctl.StaticPods.Tests.Rotation;
 
 /// <summary>All keys are rotated after a node's eviction, because that node knew them.</summary>
 [Trait("Category", "Unit")]
+[Trait("Category", "Long")]
 public sealed class RotationAfterEvictionTests
 {
     [Fact]

@@ -7,6 +7,7 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.StaticPods.Tests.Rotation;
 
 [Trait("Category", "Unit")]
+[Trait("Category", "Long")]
 public sealed class RotationControllerTests
 {
     [Fact]

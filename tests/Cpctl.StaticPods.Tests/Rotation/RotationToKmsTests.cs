@@ -5,6 +5,7 @@ namespace Cpctl.StaticPods.Tests.Rotation;
 
 /// <summary>The encryption key is rotated to one that a KMS holds, and back.</summary>
 [Trait("Category", "Unit")]
+[Trait("Category", "Long")]
 public sealed class RotationToKmsTests
 {
     /// <summary>

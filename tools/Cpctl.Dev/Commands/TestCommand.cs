@@ -8,7 +8,10 @@ internal static class TestCommand
 {
     public static Command Create()
     {
-        var quick = new Option<bool>("--quick") { Description = "Leave out what needs nodes: no Docker engine, no published program." };
+        var quick = new Option<bool>("--quick")
+        {
+            Description = "Leave out long simulations, and what needs nodes or a published program.",
+        };
         var full = new Option<bool>("--full")
         {
             Description = "Also run the tests of the category Full, which do not fit into 40 minutes.",

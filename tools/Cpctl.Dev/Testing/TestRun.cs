@@ -102,7 +102,7 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
     {
         var options = new List<string>();
         if (quick)
-            options.AddRange(["--filter-not-trait", "Category=Nodes"]);
+            options.AddRange(["--filter-not-trait", "Category=Nodes", "--filter-not-trait", "Category=Long"]);
         // Without clusters beside them, the etcd tests leave the processor idle most of the time.
         if (quick && name == Waiting)
             options.AddRange(["--max-threads", "2.0x"]);
