@@ -39,7 +39,7 @@ internal static class LeafCertificate
         return request.Create(authority.Certificate.SubjectName, authority.Key.Generator(), from, to, SerialNumber.Next());
     }
 
-    /// <summary>Builds the PEM content of a certificate file: the leaf certificate, then the CAs of <see cref="Followers"/>.</summary>
+    /// <summary>Builds the PEM content of a certificate file: the leaf certificate, then the CA certificates that go with it.</summary>
     internal static string Chain(X509Certificate2 leaf, Authority authority, bool includeAuthority) =>
         string.Concat(
             Followers(authority, includeAuthority).Prepend(leaf).Select(certificate => certificate.ExportCertificatePem() + "\n")

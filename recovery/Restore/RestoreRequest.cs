@@ -14,7 +14,10 @@ using Cpctl.Recovery.Restore.TakeOver;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>Resolves the restore request from the backup, this machine and the saved settings of an interrupted run.</summary>
+/// <summary>
+/// Decides the cluster configuration and the node identity with which a backup is restored. They come from the backup, from this machine,
+/// and from the saved settings of an interrupted restore.
+/// </summary>
 internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, SpecPatch? patch = null)
 {
     /// <param name="old">The running cluster to take over; null if there is none.</param>

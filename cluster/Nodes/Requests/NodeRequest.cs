@@ -7,7 +7,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Cluster.Nodes.Requests;
 
 /// <summary>
-/// Validates a user's request for a node before anything is written. The operator checks again against etcd itself. Pure.
+/// Checks that a command such as <c>cpctl node remove</c> names an existing node and keeps etcd's quorum, before anything is written.
+/// The operator checks again against etcd itself. Pure.
 /// </summary>
 internal static class NodeRequest
 {
