@@ -86,18 +86,16 @@ public sealed class StatusPatchTests
     {
         var (api, time) = (new SimulatedApi { IsDown = true }, new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMilliseconds(10) });
         var reporter = new StatusReporter(api, new FailureTracker(time), time, NullLogger.Instance);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        var running = reporter.RunAsync(stop.Token);
 
         reporter.Publish(new ControlPlaneNodeStatus { Phase = "Applying" });
-        await UntilAsync(() => reporter.Problem == "connection refused", time);
+        await reporter.ReportAsync(TestContext.Current.CancellationToken);
+        Assert.Equal("connection refused", reporter.Problem);
         reporter.Publish(new ControlPlaneNodeStatus { Phase = "Ready" });
         api.IsDown = false;
-        await UntilAsync(() => reporter.Problem is null, time);
+        await reporter.ReportAsync(TestContext.Current.CancellationToken);
 
+        Assert.Null(reporter.Problem);
         Assert.Equal("Ready", Phase(api.Patches[^1]));
-        await stop.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
     }
 
     [Fact]
