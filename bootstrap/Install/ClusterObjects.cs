@@ -37,7 +37,9 @@ internal sealed class ClusterObjects(Installation installation, ApiStartupRetry 
     {
         await Task.WhenAll(
             EnsureNamespaceAsync(ClusterNames.SystemNamespace, cancellationToken),
-            EnsureNamespaceAsync(ClusterInfo.Namespace, cancellationToken)
+            EnsureNamespaceAsync(ClusterInfo.Namespace, cancellationToken),
+            // An API server creates this one itself, but on a busy machine only after the roles in it have timed out.
+            EnsureNamespaceAsync("default", cancellationToken)
         );
         await Task.WhenAll(ClusterRbac.Manifests().Select(manifest => ApplyAsync(manifest, cancellationToken)));
     }
