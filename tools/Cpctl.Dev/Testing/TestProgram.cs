@@ -13,7 +13,7 @@ namespace Cpctl.Dev.Testing;
 internal sealed class TestProgram(string name, IReadOnlyList<string> options, bool isLive, string evidence, Progress progress)
 {
     /// <summary>The number of slowest tests that every run lists, because the suite has a time budget.</summary>
-    private const string SlowestTests = "10";
+    private const string SlowestTests = "5";
 
     /// <summary>The environment variable that names the folder for the diagnostics of failed end-to-end tests.</summary>
     private const string EvidenceVariable = "CPCTL_TEST_EVIDENCE";
@@ -73,7 +73,7 @@ internal sealed class TestProgram(string name, IReadOnlyList<string> options, bo
             .. methods,
         ];
         if (HasLowPriority)
-            (program, arguments) = ("nice", ["-n", "10", program, .. arguments]);
+            (program, arguments) = ("nice", ["-n", "5", program, .. arguments]);
         var run = new Command(program, arguments)
         {
             Environment = new Dictionary<string, string>(environment) { [EvidenceVariable] = Path.Combine(evidence, "nodes" + suffix) },

@@ -7,9 +7,8 @@ using Cpctl.DevCluster.Releases;
 namespace Cpctl.Dev.Testing;
 
 /// <summary>
-/// Runs every test program of the solution: first the CPU-bound ones, while cpctl is published, then those that wait for real processes.
-/// Running both together is slower, because a cluster that is short of CPU spends it on probes and elections. A quick run has no
-/// clusters, so there the CPU-bound programs use the time in which the etcd tests wait.
+/// Runs every test program of the solution. The end-to-end tests run last and alone, because a cluster that is short of CPU spends it on
+/// probes and elections. The others run while cpctl is published.
 /// </summary>
 internal sealed class TestRun(bool quick, bool full, bool soak, Progress progress)
 {
@@ -30,31 +29,26 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
     {
         var began = TimeProvider.System.GetUtcNow();
         EvidenceFolder.Renew(Evidence);
-        await TestProgram.BuildAllAsync(progress, cancellationToken);
+        await Task.WhenAll(TestProgram.BuildAllAsync(progress, cancellationToken), TestTools.PrepareAsync(progress, cancellationToken));
         // Tests use real etcd processes even in a quick run: they need no engine and no root.
         var etcd = await EtcdRelease.FindAsync(progress, cancellationToken);
         // kubectl is the oracle of the tests of kubeconfigs and manifests.
         var kubernetes = await KubernetesRelease.FindAsync(null, progress, cancellationToken);
-        await TestTools.PrepareAsync(progress, cancellationToken);
         var environment = new Dictionary<string, string>
         {
             [EtcdRelease.Variable] = etcd.Folder,
             [KubernetesRelease.Variable] = kubernetes.Folder,
         };
 
-        // If either of two parallel tasks throws, cancel the other.
+        // If one of the parallel tasks throws, cancel the others.
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var endToEnd = EndingOthersAsync(WithCpctlAsync(environment, ending.Token), ending);
         var computing = EndingOthersAsync(ComputeAsync(environment, ending.Token), ending);
-        if (!quick)
-            await Task.WhenAll(endToEnd, computing);
-        var waiting = Task.WhenAll(
-            EndingOthersAsync(RunAsync(Program(Waiting), environment, ending.Token), ending),
-            EndingOthersAsync(RunAsync(Program(EndToEnd), await endToEnd, ending.Token), ending)
-        );
-        await Task.WhenAll(computing, waiting);
+        var waiting = EndingOthersAsync(RunAsync(Program(Waiting), environment, ending.Token), ending);
+        await Task.WhenAll(endToEnd, computing, waiting);
+        var onNodes = await RunAsync(Program(EndToEnd), await endToEnd, cancellationToken);
         RunHistory.Keep(Evidence, began);
-        return RunReport.Print([.. await computing, .. await waiting]);
+        return RunReport.Print([.. await computing, await waiting, onNodes]);
     }
 
     private static async Task<T> EndingOthersAsync<T>(Task<T> lane, CancellationTokenSource ending)
@@ -103,7 +97,7 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
         var options = new List<string>();
         if (quick)
             options.AddRange(["--filter-not-trait", "Category=Nodes", "--filter-not-trait", "Category=Long"]);
-        // Without clusters beside them, the etcd tests leave the processor idle most of the time.
+        // Unless cpctl is published beside them, the etcd tests leave the processor idle most of the time.
         if (quick && name == Waiting)
             options.AddRange(["--max-threads", "2.0x"]);
         if (!full && !soak)
@@ -113,7 +107,8 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
         else if (name == EndToEnd)
             // Soak tests take measurements, fill disks and use up to eight nodes, so run one cluster at a time.
             options.AddRange(["--parallel", "none"]);
-        return new TestProgram(name, options, isLive: name == EndToEnd, Evidence, progress) { HasLowPriority = quick && name != Waiting };
+        // Publishing runs mostly on one core, so the other would be idle at the end if the CPU-bound programs went first.
+        return new TestProgram(name, options, isLive: name == EndToEnd, Evidence, progress) { HasLowPriority = name is not (Waiting or EndToEnd) };
     }
 
     private static IEnumerable<string> Projects() =>
