@@ -40,7 +40,7 @@ internal sealed class CertificateRotateHandler(CliServices services, string? kub
             return (int)ExitCode.Done;
         }
 
-        var id = await rotation.SendAsync(controlPlane, services.Time.GetUtcNow(), cancellationToken);
+        var id = await rotation.SendAsync(services.Time, cancellationToken);
         if (!wait)
         {
             await SayAsync(

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Pki.Rotation.Provided;
 using Cpctl.Pki.Signers;
 
@@ -29,20 +30,28 @@ public sealed class RequestedRotation(IKubernetesClient api, string name, Author
         return [.. RotationForecast.Of(name, nodes), ProvidedAuthorityFiles.Text(provided)];
     }
 
-    /// <param name="controlPlane">The ControlPlane that was checked.</param>
-    /// <param name="now">The time from which the request's id is derived.</param>
+    /// <summary>Submits the request. After a conflict, as with a status write, it checks the ControlPlane again and retries.</summary>
     /// <returns>The request's id, by which the rotation is known in the status.</returns>
     /// <exception cref="CpctlException">The cluster rejected the request.</exception>
-    public async Task<string> SendAsync(ControlPlane controlPlane, DateTimeOffset now, CancellationToken cancellationToken)
+    public async Task<string> SendAsync(TimeProvider time, CancellationToken cancellationToken)
     {
-        var request = RotationRequest.At(now, name, provided?.Fingerprint);
-        await ClusterErrors.ExplainAsync(() => RequestAsync(controlPlane, request, cancellationToken));
+        var request = RotationRequest.At(time.GetUtcNow(), name, provided?.Fingerprint);
+        await ClusterErrors.ExplainAsync(() =>
+            RetryPipeline.SpecChange.RunAsync(
+                token => RequestAsync(request, token),
+                e => e is KubernetesApiException { IsConflict: true },
+                time,
+                cancellationToken
+            )
+        );
         return request.Id;
     }
 
     /// <summary>Stores a provided CA before submitting the request, and removes it again if the submission fails.</summary>
-    private async Task<ControlPlane> RequestAsync(ControlPlane controlPlane, RotationRequest request, CancellationToken cancellationToken)
+    private async Task<ControlPlane> RequestAsync(RotationRequest request, CancellationToken cancellationToken)
     {
+        var controlPlane = await api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+        await CheckAsync(controlPlane, cancellationToken);
         var secret = new ProvidedAuthority(api);
         if (provided is not null)
             await secret.PutAsync(request, provided, cancellationToken);

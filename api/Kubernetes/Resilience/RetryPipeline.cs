@@ -37,7 +37,7 @@ public sealed record RetryPipeline
     public static RetryPipeline SignersChange { get; } = new("signers-change") { Attempts = 5 };
 
     /// <summary>
-    /// Retries, without delay, an update that adds an item to a list in the ControlPlane's spec. Such updates often conflict with the
+    /// Retries, without delay, an update of the ControlPlane that depends on what was read. Such updates often conflict with the
     /// operator's status writes.
     /// </summary>
     public static RetryPipeline SpecChange { get; } = new("spec-change") { Attempts = 10 };

@@ -108,7 +108,10 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
             // Soak tests take measurements, fill disks and use up to eight nodes, so run one cluster at a time.
             options.AddRange(["--parallel", "none"]);
         // Publishing runs mostly on one core, so the other would be idle at the end if the CPU-bound programs went first.
-        return new TestProgram(name, options, isLive: name == EndToEnd, Evidence, progress) { HasLowPriority = name is not (Waiting or EndToEnd) };
+        return new TestProgram(name, options, isLive: name == EndToEnd, Evidence, progress)
+        {
+            HasLowPriority = name is not (Waiting or EndToEnd),
+        };
     }
 
     private static IEnumerable<string> Projects() =>
