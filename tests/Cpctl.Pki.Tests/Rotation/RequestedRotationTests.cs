@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Pki.Joining;
 using Cpctl.Pki.Rotation;
 using Microsoft.Extensions.Time.Testing;
 
