@@ -3,7 +3,7 @@ using static System.FormattableString;
 
 namespace Cpctl.Cli.Tests.Operator.Growth;
 
-/// <summary>Prints the table of docs/measurements.md. CPU and memory are the process's, so no other test runs meanwhile.</summary>
+/// <summary>Prints the operator's cost by cluster size. CPU and memory are the process's, so no other test runs meanwhile.</summary>
 [Trait("Category", "Soak")]
 [Collection(nameof(GrowthFiguresTests))]
 [CollectionDefinition(nameof(GrowthFiguresTests), DisableParallelization = true)]
