@@ -3,9 +3,9 @@ using Cpctl.Api.Node;
 namespace Cpctl.Bootstrap.Tests;
 
 /// <summary>A node's file system in a temporary directory.</summary>
-internal sealed class TemporaryNode : IDisposable
+internal sealed class TemporaryNode(bool inMemory = false) : IDisposable
 {
-    public NodePaths Paths { get; } = new(TemporaryFolder.Create().FullName);
+    public NodePaths Paths { get; } = new((inMemory ? TemporaryFolder.CreateInMemory() : TemporaryFolder.Create()).FullName);
 
     public static string Write(string path, string content = "x")
     {

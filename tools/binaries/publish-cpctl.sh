@@ -42,7 +42,7 @@ if [ "$architecture" != "$host" ]; then
   strip=$triple-strip
   properties+=("-p:CppCompilerAndLinker=$work/linker" "-p:ObjCopyName=$triple-objcopy")
 fi
-dotnet publish "$root/cli/Cpctl.Cli.csproj" -c Release -r "$runtime" "${properties[@]}" -v q -nologo -o "$work/out" 9>&-
+"$here/compile.sh" publish "$root/cli/Cpctl.Cli.csproj" -c Release -r "$runtime" "${properties[@]}" -o "$work/out" 9>&-
 mkdir "$work/bin"
 "$strip" --strip-unneeded -o "$work/bin/cpctl" "$work/out/cpctl"
 # What was restored for it: a release tells what is in the program.

@@ -19,7 +19,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
 {
     private static readonly FirstMember Old = new("cp1", "https://10.0.0.1:2380", "old");
     private static readonly NodeIdentity Identity = new("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.1:6443");
-    private readonly TemporaryNode _node = new();
+    private readonly TemporaryNode _node = new(inMemory: true);
     private readonly Journal _journal;
     private readonly RecoveryWork _recovery;
 

@@ -32,7 +32,7 @@ internal sealed class TestProgram(string name, IReadOnlyList<string> options, bo
     public static Task BuildAllAsync(Progress progress, CancellationToken cancellationToken) =>
         progress.StepAsync("building the solution", async () =>
         {
-            var build = new Command("dotnet", "build", Path.Combine(DevPaths.Repository, "ControlPlane.sln"), "-v", "q", "-nologo");
+            var build = new Command(DevPaths.Tool("binaries/compile.sh"), "build", Path.Combine(DevPaths.Repository, "ControlPlane.sln"));
             (await build.RunAsync(cancellationToken)).EnsureSuccess();
         });
 
