@@ -102,6 +102,7 @@ public sealed class JournalTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Append_Bounded_BeginsAnewAndKeepsTheNewest()
     {
         const int limit = 10_000;

@@ -15,6 +15,7 @@ public sealed class KillResumeTests(FreshNodes nodes)
     private static readonly string[] Command = ["bootstrap", "--config", "/etc/cpctl/cluster.yaml"];
 
     [Fact]
+    [Trait("Category", "Full")]
     public async Task Bootstrap_KilledInEveryPhase_FinishesWithTheSameCommandAndLosesNoWrite()
     {
         var node = await nodes.AddAsync("kill1");

@@ -20,6 +20,7 @@ public sealed class RegistryTests(FreshNodes nodes)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Trait("Category", "Full")]
     public async Task Images_PulledWithAPassword_InstallANode_AndTheirArchiveFillsAnother()
     {
         using var cluster = new RegistryCluster(nodes.Toolchain);

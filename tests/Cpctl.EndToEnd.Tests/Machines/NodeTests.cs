@@ -68,6 +68,7 @@ public sealed class NodeTests(FreshNodes nodes)
     }
 
     [Fact]
+    [Trait("Category", "Full")]
     public async Task Node_Restarted_KeepsAddressAndDisks()
     {
         var node = await nodes.AddAsync("restart1");
@@ -98,6 +99,7 @@ public sealed class NodeTests(FreshNodes nodes)
     }
 
     [Fact]
+    [Trait("Category", "Full")]
     public async Task Snapshot_Restored_GivesTheDisksBack()
     {
         var node = await nodes.AddAsync("snapshot1");

@@ -6,5 +6,6 @@ namespace Cpctl.EndToEnd.Tests.Members;
 public sealed class DamagedDataTests(SharedCluster cluster)
 {
     [Fact]
+    [Trait("Category", "Full")]
     public Task Log_WithAFlippedBit_IsArchivedAndTheMemberJoinsAnew() => DataDamage.RejoinsAsync(cluster, DataDamage.FlippedBit);
 }

@@ -44,6 +44,7 @@ public sealed class AutomaticUpdateTests(FreshNodes fresh)
 
     [Fact]
     [Trait("Category", "Nodes")]
+    [Trait("Category", "Full")]
     [Trait("Matrix", "Representative")]
     public Task PatchRelease_OnOneNode_ReachesKubernetesCpctlAndKubelet() => UpdatedCluster.RunAsync(fresh, ["cp1"], "5m", async cluster =>
         {

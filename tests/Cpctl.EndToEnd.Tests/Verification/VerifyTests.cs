@@ -30,6 +30,7 @@ public sealed class VerifyTests(SharedCluster cluster)
     }
 
     [Fact]
+    [Trait("Category", "Full")]
     public async Task Verify_KubeletIsStopped_NamesItsNodeAndLeavesNothing()
     {
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);

@@ -13,8 +13,8 @@ public sealed class ContentRepairTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("bookworm", "cp2")]
-    [InlineData("testing", "cp2")]
+    [InlineData("bookworm", "cp2", Traits = ["Category", "Full"])]
+    [InlineData("testing", "cp2", Traits = ["Category", "Full"])]
     [InlineData("testing", "leader")]
     public async Task Decide_OneDiffersUnderTheAlarm_ItGoesTheAlarmGoesAndItJoinsAnew(string suite, string wrong)
     {

@@ -4,7 +4,7 @@ namespace Cpctl.Etcd.Tests.Real;
 public sealed class GrowAndHandOverTests
 {
     [Theory]
-    [InlineData("bookworm")]
+    [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("testing")]
     public async Task Plan_ThreeNodesJoinAndBootstrapLeavesUnderLoad_ThreeVotersAndNoLostWrite(string suite)
     {

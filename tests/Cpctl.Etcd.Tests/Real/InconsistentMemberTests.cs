@@ -14,7 +14,7 @@ public sealed class InconsistentMemberTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("bookworm")]
+    [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("testing")]
     public async Task Judge_TheOneThatIsWrongRestarts_IsTheMinority(string suite)
     {
@@ -27,7 +27,7 @@ public sealed class InconsistentMemberTests
     }
 
     [Theory]
-    [InlineData("bookworm")]
+    [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("testing")]
     public async Task Judge_AGoodOneRestartsBesideTheOneThatIsWrong_IsTheMajority(string suite)
     {

@@ -16,9 +16,9 @@ public sealed class MemberFenceTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("bookworm", false)]
-    [InlineData("trixie", false)]
-    [InlineData("testing", false)]
+    [InlineData("bookworm", false, Traits = ["Category", "Full"])]
+    [InlineData("trixie", false, Traits = ["Category", "Full"])]
+    [InlineData("testing", false, Traits = ["Category", "Full"])]
     [InlineData("testing", true)]
     public async Task Take_UntilClosedUnderWrites_TheOthersNeverServeAgain(string suite, bool oneIsOff)
     {

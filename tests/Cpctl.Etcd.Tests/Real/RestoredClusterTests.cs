@@ -23,8 +23,8 @@ public sealed class RestoredClusterTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("bookworm")]
-    [InlineData("trixie")]
+    [InlineData("bookworm", Traits = ["Category", "Full"])]
+    [InlineData("trixie", Traits = ["Category", "Full"])]
     [InlineData("testing")]
     public async Task Build_RealSnapshot_TheSameKeysAtAHigherRevisionAndMembersJoin(string suite)
     {
@@ -157,8 +157,8 @@ public sealed class RestoredClusterTests
     }
 
     [Theory]
-    [InlineData("bookworm")]
-    [InlineData("trixie")]
+    [InlineData("bookworm", Traits = ["Category", "Full"])]
+    [InlineData("trixie", Traits = ["Category", "Full"])]
     [InlineData("testing")]
     public async Task Build_KeysRenewed_EveryKeyIsOfTheNewRevisionAndTheStoreGoesOn(string suite)
     {

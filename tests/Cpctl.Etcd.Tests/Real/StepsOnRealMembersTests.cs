@@ -17,7 +17,7 @@ public sealed class StepsOnRealMembersTests
     private static readonly MembershipLimits SoonGone = new() { MissingNodeTimeout = TimeSpan.FromSeconds(1) };
 
     [Theory]
-    [InlineData("bookworm")]
+    [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("testing")]
     public async Task Plan_LearnerNeverStarts_IsRemovedAndTheNextNodeJoins(string suite)
     {
@@ -38,7 +38,7 @@ public sealed class StepsOnRealMembersTests
     }
 
     [Theory]
-    [InlineData("bookworm")]
+    [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("testing")]
     public async Task Plan_LeaderLeavesUnderLoad_LeadershipMovesFirstAndNothingIsLost(string suite)
     {
@@ -70,7 +70,7 @@ public sealed class StepsOnRealMembersTests
     }
 
     [Theory]
-    [InlineData("bookworm")]
+    [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("testing")]
     public async Task Plan_NodeComesBackWithoutItsData_OldMemberIsReplaced(string suite)
     {
@@ -97,7 +97,7 @@ public sealed class StepsOnRealMembersTests
     }
 
     [Theory]
-    [InlineData("bookworm")]
+    [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("testing")]
     public async Task Gate_FollowerIsKilled_OthersMayNotRestartUntilItIsBack(string suite)
     {
@@ -125,7 +125,7 @@ public sealed class StepsOnRealMembersTests
     }
 
     [Theory]
-    [InlineData("bookworm")]
+    [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("testing")]
     public async Task Observe_QuorumIsLost_ListIsRememberedOnly(string suite)
     {

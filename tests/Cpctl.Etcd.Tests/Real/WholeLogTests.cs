@@ -17,8 +17,8 @@ public sealed class WholeLogTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("bookworm")]
-    [InlineData("trixie")]
+    [InlineData("bookworm", Traits = ["Category", "Full"])]
+    [InlineData("trixie", Traits = ["Category", "Full"])]
     [InlineData("testing")]
     public async Task Make_MembersKilledUnderLoad_NoAcknowledgedWriteIsLost(string suite)
     {
@@ -50,7 +50,7 @@ public sealed class WholeLogTests
     /// behind.
     /// </summary>
     [Theory]
-    [InlineData("bookworm")]
+    [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("testing")]
     public async Task Make_KilledRightAfterAnAcknowledgement_KeepsTheWriteThatEtcdsOwnWayLoses(string suite)
     {

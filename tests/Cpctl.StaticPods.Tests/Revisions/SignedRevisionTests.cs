@@ -148,6 +148,7 @@ public sealed class SignedRevisionTests : IDisposable
     /// accepted by all.
     /// </summary>
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Reconcile_AnythingHappens_NoNodeTakesWhatNobodyRendered() =>
         await Gen.Int[0, 4]
             .Array[1, 12]

@@ -24,6 +24,7 @@ public sealed class EncryptionKeyRotationTests
 
     /// <summary>At each step in between, every API server reads everything: <see cref="SimulatedRotation.AssertTrust"/>.</summary>
     [Fact]
+    [Trait("Category", "Long")]
     public async Task EncryptedResources_ChangedThereAndBack_AreEncryptedAndDecrypted()
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);

@@ -12,8 +12,8 @@ namespace Cpctl.StaticPods.Tests.Rotation;
 public sealed class ProvidedAuthorityTests
 {
     [Theory]
-    [InlineData(RotationName.Etcd, AuthorityKind.Etcd)]
-    [InlineData(RotationName.FrontProxy, AuthorityKind.FrontProxy)]
+    [InlineData(RotationName.Etcd, AuthorityKind.Etcd, Traits = ["Category", "Full"])]
+    [InlineData(RotationName.FrontProxy, AuthorityKind.FrontProxy, Traits = ["Category", "Full"])]
     [InlineData(RotationName.Cluster, AuthorityKind.Cluster)]
     public async Task Rotate_Provided_EndsWithItAlone(string name, AuthorityKind kind)
     {
@@ -78,13 +78,25 @@ public sealed class ProvidedAuthorityTests
         "another's key",
         "CN=front-proxy-ca has the same key as the front-proxy CA: a certificate of one would be accepted as one of the other"
     )]
-    [InlineData("expired meanwhile", "CN=etcd-ca: expired at")]
-    [InlineData("gone", "the provided CA can't be read: Secret cpctl-system/brought-authority no longer exists")]
-    [InlineData("the leader joined since", "the provided CA can't be read: it is not sealed to cp1, which joined later and leads now")]
-    [InlineData("altered", "the provided CA can't be read")]
+    [InlineData("expired meanwhile", "CN=etcd-ca: expired at", Traits = ["Category", "Full"])]
+    [InlineData(
+        "gone",
+        "the provided CA can't be read: Secret cpctl-system/brought-authority no longer exists",
+        Traits = ["Category", "Full"]
+    )]
+    [InlineData(
+        "the leader joined since",
+        "the provided CA can't be read: it is not sealed to cp1, which joined later and leads now",
+        Traits = ["Category", "Full"]
+    )]
+    [InlineData("altered", "the provided CA can't be read", Traits = ["Category", "Full"])]
     [InlineData("exchanged", "the provided CA can't be read: its fingerprint is ")]
-    [InlineData("of an earlier release", "the provided CA can't be read: the request contains no fingerprint")]
-    [InlineData("of another request", "the provided CA can't be read: it was provided for another request")]
+    [InlineData(
+        "of an earlier release",
+        "the provided CA can't be read: the request contains no fingerprint",
+        Traits = ["Category", "Full"]
+    )]
+    [InlineData("of another request", "the provided CA can't be read: it was provided for another request", Traits = ["Category", "Full"])]
     public async Task Rotate_Unfit_IsRefusedAndNothingChanges(string fault, string expected)
     {
         using var simulation = await SimulatedRotation.CreateAsync(fault is "the leader joined since" or "altered" ? 2 : 1);

@@ -51,6 +51,7 @@ public sealed class RotationAfterEvictionTests
     /// The status forgets when the rotation began; the signers tell, so that it counts for the evicted node and is not repeated.
     /// </summary>
     [Theory]
+    [Trait("Category", "Full")]
     [InlineData(RotationSteps.Trusting)]
     [InlineData(RotationSteps.Reissuing)]
     public async Task Rotate_ANodeWasEvictedAndTheControlPlaneIsReplacedMeanwhile_EachKeyIsRotatedOnce(string step)

@@ -45,7 +45,7 @@ public sealed class RotationControllerTests
     /// <summary>`kubectl replace --force`, or a tool that deletes and creates: the request comes along, the status does not.</summary>
     [Theory]
     [InlineData(RotationName.Cluster)]
-    [InlineData(RotationName.Etcd)]
+    [InlineData(RotationName.Etcd, Traits = ["Category", "Full"])]
     public async Task Rotate_TheControlPlaneIsMadeAgainAfterwards_NothingIsRotatedAgain(string name)
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);

@@ -10,6 +10,7 @@ public sealed class RotationProperties
     /// In any order of events, with the operator killed at any write: whoever runs trusts whoever runs, and in the end it is done.
     /// </summary>
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Rotate_AnythingHappens_TrustHoldsAndItEnds() =>
         await Gen.Select(Gen.Int[0, 12], Gen.Int[0, 99])
             .List[10, 40]

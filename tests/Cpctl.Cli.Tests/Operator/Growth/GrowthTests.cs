@@ -31,6 +31,7 @@ public sealed class GrowthTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Rest_AHundredTimesTheWorkers_CausesTheSameReconcilesAndRequests()
     {
         var (few, many) = (AtRest(10), AtRest(Workers));

@@ -62,8 +62,9 @@ public sealed class NodeRepairTests : IDisposable
         );
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(null)]
-    [InlineData("")]
+    [InlineData("", Traits = ["Category", "Full"])]
     [InlineData(Garbage)]
     public async Task EachFile_DamagedUnderARunningAgent_IsRebuiltWithoutAnApi(string? damage)
     {
