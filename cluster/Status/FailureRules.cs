@@ -28,7 +28,7 @@ internal static class FailureRules
 
         var silent = inputs
             .Workers.Where(node =>
-                node is { Spec.Leave: not true, Status.LastHeartbeat: not null } && AgentLiveness.IsSilent(node, inputs.Now)
+                node is { Spec.Leave: not true, Status.LastHeartbeat: not null } && AgentLiveness.IsLate(node, inputs.Now)
             )
             .Select(node => node.Metadata.Name)
             .ToList();

@@ -18,6 +18,11 @@ public static class AgentLiveness
     /// <summary>The age at which a control-plane node's heartbeat is overdue. It allows for two requests that time out.</summary>
     private static readonly TimeSpan LateLimit = TimeSpan.FromSeconds(40);
 
+    /// <summary>
+    /// The age at which a worker's heartbeat is overdue. The operator checks every ten seconds, so status names the worker within a minute.
+    /// </summary>
+    private static readonly TimeSpan WorkerLateLimit = TimeSpan.FromSeconds(45);
+
     /// <summary>The age at which an observation is outdated. An agent observes its node every five seconds.</summary>
     private static readonly TimeSpan FactLifetime = TimeSpan.FromSeconds(35);
 
@@ -27,16 +32,20 @@ public static class AgentLiveness
         node.Status?.LastHeartbeat is not { } heartbeat || now - heartbeat >= Limit;
 
     /// <summary>
-    /// Whether the node's heartbeat is overdue. Status reports that at once, but nothing acts on it before <see cref="IsSilent"/>. Workers
-    /// and agents without diagnostics report less often, so they are late only when they are silent.
+    /// Whether the node's heartbeat is overdue. Status reports that at once, but nothing acts on it before <see cref="IsSilent"/>. Agents
+    /// of an earlier release, which send no diagnostics, are late only when they are silent.
     /// </summary>
     public static bool IsLate(ControlPlaneNode node, DateTimeOffset now) =>
         IsSilent(node, now)
-        || (node.Spec.Role == NodeRoles.ControlPlane && DiagnosticsOf(node) is { } sent && now - sent.ReportedAt >= LateLimit);
+        || (DiagnosticsOf(node) is { } sent && now - sent.ReportedAt >= (node.Spec.Role == NodeRoles.Worker ? WorkerLateLimit : LateLimit));
 
-    /// <summary>Whether the facts in the node's status are current: its agent reports, and has observed the node recently.</summary>
+    /// <summary>
+    /// Whether the facts in the node's status are current: its agent reports, and has observed the node recently. A worker's facts count
+    /// until it is silent, so that a rollout does not skip a worker for one lost heartbeat.
+    /// </summary>
     public static bool IsObserved(ControlPlaneNode node, DateTimeOffset now) =>
-        !IsLate(node, now) && !(DiagnosticsOf(node) is { } diagnostics && IsStale(diagnostics));
+        !(node.Spec.Role == NodeRoles.Worker ? IsSilent(node, now) : IsLate(node, now))
+        && !(DiagnosticsOf(node) is { } diagnostics && IsStale(diagnostics));
 
     /// <summary>
     /// Whether the agent's observation of its node was already outdated when the agent reported it. Both timestamps come from the same

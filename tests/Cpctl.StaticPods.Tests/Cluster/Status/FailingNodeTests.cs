@@ -209,15 +209,21 @@ public sealed class FailingNodeTests
         Assert.Empty(FailureRules.Notices(Inputs(Node())));
     }
 
-    [Fact]
-    public async Task WorkersAgentStops_IsANotice()
+    [Theory]
+    [InlineData(false, 45)]
+    [InlineData(true, 100)]
+    public async Task WorkersAgentStops_IsANotice(bool isOfEarlierRelease, int seconds)
     {
         await RunAsync(5);
         var worker = Node() with { Spec = new ControlPlaneNodeSpec { Role = NodeRoles.Worker } };
+        if (isOfEarlierRelease)
+            worker = worker with { Status = worker.Status! with { Diagnostics = null } };
+        await RunAsync(seconds - 10);
         Assert.Empty(FailureRules.Notices(Inputs(Node()) with { Workers = [worker] }));
 
-        await RunAsync(100);
+        await RunAsync(5);
 
+        Assert.Equal(!isOfEarlierRelease, AgentLiveness.IsObserved(worker, _time.GetUtcNow()));
         Assert.Equal(NoticeReasons.WorkersSilent, Assert.Single(FailureRules.Notices(Inputs(Node()) with { Workers = [worker] })).Reason);
     }
 
