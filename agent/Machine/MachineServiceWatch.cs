@@ -1,13 +1,18 @@
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
+using Cpctl.Machines.Configuration;
 using Cpctl.Machines.Service;
 
 namespace Cpctl.Agent.Machine;
 
-/// <summary>Records a failure while the machine service has a request and crashes, does not run, or hangs.</summary>
+/// <summary>
+/// Records a failure while the machine service has a request and crashes, does not run, hangs, or can't write its spare copies.
+/// </summary>
 internal sealed class MachineServiceWatch(NodePaths paths, FailureTracker failures, TimeProvider time) : IController
 {
     private const string Activity = "the machine service";
+    private const string SpareActivity = "keeping the machine service's spare copies";
     private const string Remedy = "Run `systemctl status cpctl-machine` and `journalctl -u cpctl-machine` on the node.";
 
     /// <summary>How often the machine service must start, without running steadily in between, to count as crash-looping.</summary>
@@ -37,6 +42,7 @@ internal sealed class MachineServiceWatch(NodePaths paths, FailureTracker failur
         {
             (_run, _report) = (default, default);
             failures.Succeeded(Activity);
+            failures.Succeeded(SpareActivity);
             return;
         }
 
@@ -50,6 +56,11 @@ internal sealed class MachineServiceWatch(NodePaths paths, FailureTracker failur
             failures.ReportNow(Activity, "its current step has not finished within 15m", Remedy);
         else
             failures.Succeeded(Activity);
+
+        if (FileRepair.TryLoad(() => MachineJson.Load(paths.MachineReportFile, MachineJson.Default.MachineReport))?.SpareProblem is { } why)
+            failures.Notice(SpareActivity, new FailureStatus { Error = why, Remedy = "Check that the disk is writable and has room." });
+        else
+            failures.Succeeded(SpareActivity);
     }
 
     /// <summary>How long a file has not been written, by the monotonic clock: the wall clock may jump.</summary>

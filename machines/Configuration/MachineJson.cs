@@ -33,4 +33,11 @@ public sealed partial class MachineJson : JsonSerializerContext
 
     public static void Save<T>(string file, T value, JsonTypeInfo<T> type) =>
         AtomicFile.Write(file, JsonSerializer.SerializeToUtf8Bytes(value, type), FileModes.Secret);
+
+    /// <summary>Saves a file whose modification time is a sign of life. Saving alone leaves an unchanged file untouched.</summary>
+    internal static void Renew<T>(string file, T value, JsonTypeInfo<T> type, TimeProvider time)
+    {
+        Save(file, value, type);
+        File.SetLastWriteTimeUtc(file, time.GetUtcNow().UtcDateTime);
+    }
 }

@@ -48,7 +48,8 @@ public sealed record MachineRequest
 /// <summary>The machine service's report to the agent.</summary>
 /// <param name="Status">The status that the agent reports to the API.</param>
 /// <param name="Trial">Identifies the attempt that awaits the agent's confirmation; null when none does.</param>
-public sealed record MachineReport(MachineStatus Status, long? Trial = null)
+/// <param name="SpareProblem">Why the service can't write a spare copy of its files; null if it can.</param>
+public sealed record MachineReport(MachineStatus Status, long? Trial = null, string? SpareProblem = null)
 {
     /// <summary>The report for a machine for which no configuration or reboot is requested.</summary>
     public static MachineReport Untouched { get; } =

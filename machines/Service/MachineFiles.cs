@@ -59,6 +59,19 @@ public static class MachineFiles
             repair.Restore(paths.MachineStateFile, JsonSerializer.SerializeToUtf8Bytes(state, MachineServiceJson.Default.MachineState));
     }
 
+    /// <summary>Updates the spare copies of the state and the ledger. A damaged file never replaces its copy.</summary>
+    /// <returns>Why a copy could not be written; null if both are current.</returns>
+    internal static string? UpdateSpares(NodePaths paths)
+    {
+        var ofState = Update(at => at.MachineStateFile, LoadState);
+        return Update(at => at.MachineLedgerFile, LoadLedger) ?? ofState;
+
+        string? Update(Func<NodePaths, string> file, Func<NodePaths, object?> load) =>
+            FileRepair.TryLoad(() => load(paths)) is not null && FileRepair.UpdateSpare(paths, file) is { } problem
+                ? $"can't write the spare copy of {paths.OnNode(file(paths))}: {problem}"
+                : null;
+    }
+
     internal static void Save(NodePaths paths, MachineState state)
     {
         MachineJson.Save(paths.MachineStateFile, state, MachineServiceJson.Default.MachineState);

@@ -19,7 +19,7 @@ public static class MachineRunRecorder
     {
         var before = Read(paths);
         var run = before with { Starts = before.Starts + 1 };
-        Save(paths, run);
+        Save(paths, run, time);
         var started = time.GetTimestamp();
         var serving = Task.Run(serve);
         while (!serving.IsCompleted)
@@ -29,10 +29,10 @@ public static class MachineRunRecorder
             await serving.WaitAsync(Interval, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (isPastStart && File.GetLastWriteTimeUtc(paths.MachineReportFile) != reported)
                 run = new MachineRun();
-            Save(paths, run);
+            Save(paths, run, time);
         }
 
-        Save(paths, serving.Exception?.InnerException is { } error ? run with { Error = error.Message } : new MachineRun());
+        Save(paths, serving.Exception?.InnerException is { } error ? run with { Error = error.Message } : new MachineRun(), time);
         await serving;
     }
 
@@ -49,11 +49,11 @@ public static class MachineRunRecorder
         }
     }
 
-    private static void Save(NodePaths paths, MachineRun run)
+    private static void Save(NodePaths paths, MachineRun run, TimeProvider time)
     {
         try
         {
-            MachineJson.Save(paths.MachineRunFile, run, MachineJson.Default.MachineRun);
+            MachineJson.Renew(paths.MachineRunFile, run, MachineJson.Default.MachineRun, time);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

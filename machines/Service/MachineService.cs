@@ -36,6 +36,7 @@ public sealed class MachineService
     private IReadOnlyList<string> _drift = [];
     private string? _corrected;
     private string? _rebootProblem;
+    private string? _spareProblem;
 
     internal MachineService(NodePaths paths, HostPrograms programs, Action<string> log, TimeProvider time)
     {
@@ -60,7 +61,8 @@ public sealed class MachineService
                 Corrected = _corrected,
                 Rebooted = _state.Rebooted,
             },
-            _state.Phase is MachinePhases.Verifying or MachinePhases.RebootRequired ? _state.Since.Ticks : null
+            _state.Phase is MachinePhases.Verifying or MachinePhases.RebootRequired ? _state.Since.Ticks : null,
+            _spareProblem
         );
 
     private TimeSpan Uptime => _time.GetElapsedTime(0);
@@ -79,7 +81,7 @@ public sealed class MachineService
         )
         {
             var goesOn = await service.StepAsync(request, cancellationToken);
-            MachineJson.Save(paths.MachineReportFile, service.Report, MachineJson.Default.MachineReport);
+            service.SaveReport();
             if (!goesOn)
                 await Task.Delay(Pause, time, cancellationToken);
         }
@@ -90,6 +92,9 @@ public sealed class MachineService
             journal.Append("machine", text, JournalState.Started);
         }
     }
+
+    /// <summary>Writes the report for the agent. Its modification time shows the agent that a step has finished.</summary>
+    internal void SaveReport() => MachineJson.Renew(_paths.MachineReportFile, Report, MachineJson.Default.MachineReport, _time);
 
     /// <returns>Whether the next step can follow at once.</returns>
     internal async Task<bool> StepAsync(MachineRequest request, CancellationToken cancellationToken)
@@ -170,6 +175,7 @@ public sealed class MachineService
     {
         _nextCheck = Uptime + DriftInterval;
         MachineFiles.Rewrite(_paths, new FileRepair(_paths, _time, _log), _state);
+        _spareProblem = MachineFiles.UpdateSpares(_paths);
         _drift = await _settings.CompareAsync(_state.Good, cancellationToken);
         if (_drift.Count == 0 || !_state.Good.CorrectsDrift)
             return;

@@ -2,6 +2,7 @@ using Cpctl.Agent.Machine;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Machines.Service;
+using Cpctl.StaticPods.Tests.Machines.Service;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.StaticPods.Tests.Agent.Machine;
@@ -9,22 +10,22 @@ namespace Cpctl.StaticPods.Tests.Agent.Machine;
 [Trait("Category", "Unit")]
 public sealed class MachineServiceWatchTests : IDisposable
 {
-    private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory();
-    private readonly FakeTimeProvider _time = new();
+    private readonly TestMachine _machine = new();
+    private readonly FakeTimeProvider _time;
     private readonly NodePaths _paths;
     private readonly FailureTracker _failures;
     private readonly MachineServiceWatch _sut;
 
     public MachineServiceWatchTests()
     {
-        _paths = new NodePaths(_root.FullName);
+        (_paths, _time) = (_machine.Paths, _machine.Time);
         _failures = new FailureTracker(_time);
         _sut = new MachineServiceWatch(_paths, _failures, _time);
         AtomicFile.Write(_paths.MachineUnitsMarker, "", FileModes.Public);
         AtomicFile.Write(_paths.MachineRequestFile, "{}", FileModes.Public);
     }
 
-    public void Dispose() => _root.Delete(recursive: true);
+    public void Dispose() => _machine.Dispose();
 
     [Fact]
     public async Task Check_ServiceCrashesAgainAndAgain_ReportsItsErrorUntilARunSucceeds()
@@ -60,5 +61,58 @@ public sealed class MachineServiceWatchTests : IDisposable
         File.Delete(_paths.MachineRequestFile);
         _sut.Check();
         Assert.Empty(_failures.Lasting);
+    }
+
+    [Fact]
+    public async Task Check_ServiceRestsForTwentyMinutes_ReportsNothing()
+    {
+        await ServeAsync(seconds: 1200);
+
+        Assert.Empty(_failures.Lasting);
+    }
+
+    [Fact]
+    public async Task Recorder_DuringALongStep_RenewsTheSignOfLife()
+    {
+        var step = new TaskCompletionSource();
+        var recording = MachineRunRecorder.RunAsync(_paths, () => step.Task, _time);
+        var first = File.GetLastWriteTimeUtc(_paths.MachineRunFile);
+
+        _time.Advance(TimeSpan.FromSeconds(5));
+
+        Assert.True(SpinWait.SpinUntil(() => File.GetLastWriteTimeUtc(_paths.MachineRunFile) != first, TimeSpan.FromMinutes(1)));
+        step.SetResult();
+        await recording;
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Check_SpareCopyCannotBeWritten_IsANoticeUntilItCan(bool ofLedger)
+    {
+        var spares = _paths.SparesOf(_paths.MachineStateFile);
+        var spare = ofLedger ? spares.MachineLedgerFile : spares.MachineStateFile;
+        Directory.CreateDirectory(spare);
+
+        await ServeAsync(seconds: 55);
+        var failure = Assert.Single(_failures.Lasting);
+        Assert.True(failure.IsNotice);
+        Assert.Contains(Path.GetFileName(spare), failure.Error, StringComparison.Ordinal);
+
+        Directory.Delete(spare);
+        await ServeAsync(seconds: 25);
+        Assert.Empty(_failures.Lasting);
+        Assert.True(File.Exists(spare));
+    }
+
+    private async Task ServeAsync(int seconds)
+    {
+        var end = _time.GetUtcNow().AddSeconds(seconds);
+        while (_time.GetUtcNow() < end)
+        {
+            await _machine.WaitAsync(TimeSpan.FromSeconds(4));
+            _machine.SaveReport();
+            _sut.Check();
+        }
     }
 }

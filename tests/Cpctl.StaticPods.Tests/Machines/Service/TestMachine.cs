@@ -104,6 +104,8 @@ internal sealed class TestMachine : IDisposable
     public Task<string?> ReleaseAsync() =>
         MachineRelease.RunAsync(Paths, new HostPrograms(RunAsync), Log.Add, TestContext.Current.CancellationToken);
 
+    public void SaveReport() => _service.SaveReport();
+
     public void Boot()
     {
         _goesDown = false;
