@@ -28,7 +28,7 @@ internal static class BackupListText
                 status.Verified == true ? "yes" : "no",
                 Drilled(status.Drill),
                 status.File,
-                status.Message ?? FailedDrill(status.Drill)
+                FailedDrill(status.Drill) ?? status.Message
             );
             items.Add(
                 (JsonNode)

@@ -86,10 +86,7 @@ public sealed partial class BackupAgent : KeyedController<string>
 
     public override async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
     {
-        // The node that made the newest backup has applied the retention last, and reports its own result.
-        var newest = _backups.List().Where(backup => backup.Status?.File is not null).MaxBy(backup => backup.Status!.StartedAt);
-        if (newest?.Status?.Node != _context.Node.Name && newest?.Status?.StartedAt > _pruned)
-            FailureTracker.Current?.Succeeded(Pruning);
+        UpdateRetentionNotice();
 
         // An interrupted drill can't be resumed: only the previous agent process knew the bundle's file key.
         foreach (
@@ -120,6 +117,31 @@ public sealed partial class BackupAgent : KeyedController<string>
         return ReconcileResult.Done;
     }
 
+    private static void NoticeNotPruned(string? location, string why)
+    {
+        var remedy = $"Allow listing and deleting in {location}; the next backup tries again.";
+        FailureTracker.Current?.Notice(Pruning, new FailureStatus { Error = why, Remedy = remedy }, TimeSpan.MaxValue);
+    }
+
+    /// <summary>
+    /// Keeps the notice of a failed retention on the node that made the newest backup. A restarted agent takes the error from that
+    /// backup's status.
+    /// </summary>
+    private void UpdateRetentionNotice()
+    {
+        var newest = _backups.List().Where(backup => backup.Status?.File is not null).MaxBy(backup => backup.Status!.StartedAt)?.Status;
+        var isOwn = newest?.Node == _context.Node.Name;
+        if (_context.ControlPlane is { Spec.Backup: null } || (!isOwn && newest?.StartedAt > _pruned))
+        {
+            FailureTracker.Current?.Succeeded(Pruning);
+        }
+        else if (isOwn && _pruned is null && BackupStatusPatch.WhyNotPruned(newest!) is { } why)
+        {
+            _pruned = newest!.StartedAt;
+            NoticeNotPruned(newest.Location, why);
+        }
+    }
+
     /// <summary>Fetches the backup from the API server, because the cache may lag behind this agent's own writes.</summary>
     /// <returns>Null if the backup is in none of the given phases or is assigned to another node.</returns>
     private async Task<EtcdBackup?> CurrentAsync(EtcdBackup seen, CancellationToken cancellationToken, params string[] phases) =>
@@ -137,6 +159,7 @@ public sealed partial class BackupAgent : KeyedController<string>
         LogBegun(_logger, name);
         using var pool = new EtcdMemberPool(EtcdCredentialFiles.Agent(_paths));
         var work = new NodeBackup(_paths, _context.Node, pool, _time, _version);
+        string? notPruned = null;
         try
         {
             var spec = _context.ControlPlane?.Spec.Backup ?? throw new InvalidDataException("spec.backup of the ControlPlane is not set");
@@ -155,24 +178,33 @@ public sealed partial class BackupAgent : KeyedController<string>
             if (backup.Spec.Drill)
                 await _drill.RunAsync(name, store, made, cancellationToken);
             _pruned = backup.Status.StartedAt;
-            await PruneAsync(store, spec.Retention, made.Record, cancellationToken);
+            notPruned = await PruneAsync(store, spec.Retention, made.Record, cancellationToken);
         }
         catch (Exception e) when (BackupFailure.Why(e) is { } why && !cancellationToken.IsCancellationRequested)
         {
             LogFailed(_logger, name, why);
             await ReportAsync(name, BackupStatusPatch.Failed(why, _time.GetUtcNow()), cancellationToken);
         }
+
+        if (notPruned is not null)
+            await ReportAsync(name, BackupStatusPatch.NotPruned(notPruned), cancellationToken);
     }
 
     /// <summary>
     /// Deletes the old backups that the retention rules no longer keep. A failure here only wastes space and does not fail the backup.
     /// </summary>
-    private async Task PruneAsync(BundleStore store, BackupRetention retention, BundleRecord made, CancellationToken cancellationToken)
+    /// <returns>Why the retention failed; null if it did not.</returns>
+    private async Task<string?> PruneAsync(
+        BundleStore store,
+        BackupRetention retention,
+        BundleRecord made,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
             if (SignerSet.TryLoad(_paths) is not { } signers)
-                return;
+                return null;
             var outcomes = await NodeBackup.PruneAsync(store, retention, made, signers, cancellationToken);
             FailureTracker.Current?.Succeeded(Pruning);
             var gone = outcomes[Deletion.Done].Concat(outcomes[Deletion.Hidden]).ToHashSet(StringComparer.Ordinal);
@@ -191,12 +223,13 @@ public sealed partial class BackupAgent : KeyedController<string>
                 LogLocked(_logger, store.Location, locked);
             if (outcomes.Contains(Deletion.Hidden))
                 LogHidden(_logger, store.Location, BundlePruning.HiddenRemedy);
+            return null;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             LogNotPruned(_logger, store.Location, e.Message);
-            var remedy = $"Allow listing and deleting in {store.Location}; the next backup tries again.";
-            FailureTracker.Current?.Notice(Pruning, new FailureStatus { Error = e.Message, Remedy = remedy }, TimeSpan.MaxValue);
+            NoticeNotPruned(store.Location, e.Message);
+            return e.Message;
         }
     }
 

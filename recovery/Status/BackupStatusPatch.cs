@@ -9,6 +9,8 @@ namespace Cpctl.Recovery.Status;
 /// <summary>The status patches of an EtcdBackup, shared by the operator, the agent and manual test restores.</summary>
 internal static class BackupStatusPatch
 {
+    private const string NotPrunedPrefix = "old backups were not deleted: ";
+
     public static JsonObject Phase(string phase) => new() { ["phase"] = phase };
 
     /// <summary>
@@ -29,6 +31,13 @@ internal static class BackupStatusPatch
             ["verified"] = true,
             ["completedAt"] = Rfc3339.Seconds(record.VerifiedAt),
         };
+
+    /// <summary>The status patch for a successful backup after which the retention failed.</summary>
+    public static JsonObject NotPruned(string why) => new() { ["message"] = NotPrunedPrefix + why };
+
+    /// <summary>The error that <see cref="NotPruned"/> has recorded in a backup's status; null if there is none.</summary>
+    public static string? WhyNotPruned(EtcdBackupStatus status) =>
+        status.Message is { } text && text.StartsWith(NotPrunedPrefix, StringComparison.Ordinal) ? text[NotPrunedPrefix.Length..] : null;
 
     public static JsonObject Failed(string why, DateTimeOffset now) =>
         new()
