@@ -135,6 +135,7 @@ internal sealed class MembershipRound
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
             // Assume that objects are missing, so that no member is removed on a guess.
+            Attempt.Fail(e);
             return true;
         }
     }
