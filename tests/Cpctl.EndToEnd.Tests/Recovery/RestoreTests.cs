@@ -35,6 +35,7 @@ public sealed class RestoreTests(FreshNodes nodes)
             if (lost > 1)
                 await nodes.Installer.JoinAsync(old[0], old[1..], cancellationToken: Cancellation);
             await FillAsync(old[0], megabytes);
+            await OwnObjectsAreAppliedAsync(old[0]);
             var before = await ObjectsAsync(old[0]);
             var whole = await ClusterObjects.ReadAsync(old[0]);
             await CarriedFiles.CarryBundleAsync(old[0], fresh);
@@ -101,6 +102,17 @@ public sealed class RestoreTests(FreshNodes nodes)
             }
         }
     }
+
+    /// <summary>
+    /// Waits until a new cluster's operator has applied its own objects, which can give the CRDs new resource versions. The FlowSchema
+    /// comes last, and the API server then writes its condition.
+    /// </summary>
+    private static Task OwnObjectsAreAppliedAsync(Node node) =>
+        Eventually.HoldsAsync("the operator has applied its own objects", TimeSpan.FromMinutes(4), async () =>
+        {
+            var dangling = await node.KubectlAsync("get flowschema cpctl --ignore-not-found -o jsonpath='{.status.conditions[0].status}'");
+            return dangling == "False" ? null : "the FlowSchema cpctl is missing, or lacks its priority level";
+        });
 
     private static async Task FillAsync(Node node, int megabytes)
     {
