@@ -124,7 +124,7 @@ spec:
                 description: Whether the bundle was read back from the destination and is intact.
               message:
                 type: string
-                description: Why the backup failed, or what it waits for.
+                description: Why the backup or the retention after it failed, or what it waits for.
               startedAt:
                 type: string
                 format: date-time
