@@ -16,6 +16,8 @@ internal sealed class MaintenanceRound(
     TimeProvider time
 )
 {
+    private const string Comparing = "comparing the etcd members' data";
+
     private readonly ClusterObserver _observer = new(pool);
     private readonly MaintenanceExecutor _executor = new(pool);
     private readonly GateClient _gate = new(new EtcdGateStore(pool), time);
@@ -32,6 +34,7 @@ internal sealed class MaintenanceRound(
     private DateTimeOffset? _compared;
     private HashSet<ulong> _comparedMembers = [];
     private bool _differed;
+    private int _failedComparisons;
 
     /// <returns>Whether the next round should run soon.</returns>
     internal async Task<bool> RunAsync(
@@ -133,12 +136,12 @@ internal sealed class MaintenanceRound(
 
         // Compare sooner when a member has gone down or come back: the others may diverge while it is away.
         var answering = view.Voters.Where(voter => voter.IsHealthy).Select(voter => voter.Id).ToHashSet();
-        var soon = _differed || !answering.SetEquals(_comparedMembers);
+        var soon = _differed || _failedComparisons == 1 || !answering.SetEquals(_comparedMembers);
         if (_compared is { } last && now - last < (soon ? options.CompareRetryInterval : options.CompareInterval))
             return;
 
         (_compared, _comparedMembers) = (now, answering);
-        if (await _hasher.CompareAsync(view, cancellationToken) is { } answer)
+        if (await HashAsync(view, cancellationToken) is { } answer)
         {
             var voters = view.Voters.Select(voter => voter.Info.Display);
             var comparison = answer.After(
@@ -146,6 +149,27 @@ internal sealed class MaintenanceRound(
             );
             _differed = comparison.Differing.Count > 0;
             await reporter.ComparedAsync(comparison, now, controlPlane, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Compares the members' hashes. A failure is retried once soon and then becomes a notice. Failing the round is not enough, because
+    /// the rounds between two comparisons succeed.
+    /// </summary>
+    private async Task<ContentComparison?> HashAsync(ClusterView view, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var comparison = await _hasher.CompareAsync(view, cancellationToken);
+            _failedComparisons = 0;
+            FailureTracker.Current?.Succeeded(Comparing);
+            return comparison;
+        }
+        catch (EtcdException e)
+        {
+            if (++_failedComparisons > 1)
+                FailureTracker.Current?.Notice(Comparing, e, options.CompareInterval * 2);
+            throw;
         }
     }
 }

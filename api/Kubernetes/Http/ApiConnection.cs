@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.WebSockets;
 using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Api.Kubernetes.Metrics;
+using Cpctl.Api.Kubernetes.Runtime;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Api.Kubernetes.Http;
@@ -183,6 +184,7 @@ internal sealed partial class ApiConnection : IDisposable
         {
             // The files may be half replaced right now, and the current credentials may still be valid.
             LogReloadFailed(_logger, ex.Message);
+            FailureTracker.Current?.Notice("reloading the API credentials", ex, FailureTracker.ReportAfter);
         }
 
         _checkedAt = _time.GetTimestamp();

@@ -3,6 +3,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Api.Kubernetes.Http;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Tests.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -144,6 +145,29 @@ public sealed class TlsTests
         await sut.GetRawAsync("/readyz", Eventually.Within);
 
         Assert.Equal(["CN=first", "CN=second"], Shown(server));
+    }
+
+    [Fact]
+    public async Task ClientCertificateFiles_StayHalfReplaced_IsANotice()
+    {
+        using var directory = new TempDirectory();
+        await using var server = Serve(_authority.Server(null, IPAddress.Loopback));
+        WriteIdentity(directory, "first");
+        var time = new StepTime();
+        var failures = new FailureTracker(time);
+        FailureTracker.Current = failures;
+        using var sut = new KubernetesClient(ClusterAccess.FromKubeconfig(WriteKubeconfig(directory, server)), time, NullLogger.Instance);
+        await sut.GetRawAsync("/readyz", Eventually.Within);
+
+        var (certificate, _) = _authority.Client("second");
+        directory.Write("client.crt", certificate);
+        for (var request = 0; request < 5; request++)
+        {
+            time.Jump(TimeSpan.FromSeconds(10));
+            await sut.GetRawAsync("/readyz", Eventually.Within);
+        }
+
+        Assert.True(Assert.Single(failures.Lasting).IsNotice);
     }
 
     [Fact]
