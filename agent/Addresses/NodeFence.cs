@@ -1,7 +1,6 @@
 using Cpctl.Agent.Execution;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Logging;
-using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;

@@ -2,7 +2,6 @@ using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Logging;
 using Cpctl.Agent.Planning;
 using Cpctl.Agent.Reporting;
-using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Cluster.Status;

@@ -45,7 +45,7 @@ public sealed class MachineService
         _systemd = new Systemd(programs);
         _settings = new MachineSettings(paths, _ledger, programs, log);
         _state = MachineFiles.State(paths, new FileRepair(paths, time, log));
-        _boot = BootOf(paths);
+        _boot = BootId.OfMachineService(paths);
         // Delay the first drift check: after a boot, units may not have started yet.
         _nextCheck = Uptime + DriftInterval;
     }
@@ -115,17 +115,6 @@ public sealed class MachineService
         if (step is MachineStep.CheckDrift && Uptime >= _nextCheck)
             await CheckDriftAsync(cancellationToken);
         return Save(next);
-    }
-
-    /// <summary>
-    /// An id of the current boot. The kernel's boot_id can't be used, because machines that are containers share it with their host.
-    /// </summary>
-    private static string BootOf(NodePaths paths)
-    {
-        var file = Path.Combine(paths.RunDirectory, "machine.boot");
-        if (!File.Exists(file))
-            AtomicFile.Write(file, Guid.NewGuid().ToString(), FileModes.Public);
-        return File.ReadAllText(file);
     }
 
     private MachineState NoteBoot(MachineState booted)

@@ -1,7 +1,6 @@
 using System.Net;
 using Cpctl.Agent.Addresses;
 using Cpctl.Agent.LocalApi;
-using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.FakeApi;
@@ -31,6 +30,16 @@ public sealed class DuplicateGuardTests : IDisposable
     private ControlPlaneNode Stored => _api.Get(ResourceTypes.ControlPlaneNodes, null, "cp1");
 
     public void Dispose() => _machine.Dispose();
+
+    [Fact]
+    public void BootId_AgentCreatesItsOwn_TheMachineServiceKeepsTheStoredOne()
+    {
+        const string Earlier = "0f8fad5b-d9cb-469f-a165-70867728950e";
+        AtomicFile.Write(Path.Combine(_machine.Paths.RunDirectory, "machine.boot"), Earlier, FileModes.Public);
+
+        Assert.NotNull(BootId.Of(_machine.Paths));
+        Assert.Equal(Earlier, BootId.OfMachineService(_machine.Paths));
+    }
 
     [Fact]
     public async Task Hold_CloneBesideTheFirst_RunsOnlyItsAgentAndWritesOnlyItsAddress()
