@@ -32,10 +32,9 @@ internal sealed class CertificateRotateHandler(CliServices services, string? kub
         using var api = ClusterConnection.Open(services, kubeconfig);
         var controlPlane = await ClusterErrors.ExplainAsync(() => new RolloutObjects(api).ControlPlaneAsync(cancellationToken));
         var rotation = new RequestedRotation(api, name, provided);
-        var forecast = await rotation.CheckAsync(controlPlane, cancellationToken);
         if (dryRun)
         {
-            foreach (var line in forecast)
+            foreach (var line in await rotation.CheckAsync(controlPlane, cancellationToken))
                 await services.Console.Out.WriteLineAsync(line);
             return (int)ExitCode.Done;
         }

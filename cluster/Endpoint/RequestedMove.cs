@@ -52,12 +52,7 @@ public sealed class RequestedMove(IKubernetesClient api, TimeProvider time, Text
         if (dryRun)
             return $"would {change}; the endpoint is {from} now";
 
-        await RetryPipeline.SpecChange.RunAsync(
-            token => WriteAsync(to, kept, isPartial, token),
-            e => e is KubernetesApiException { IsConflict: true },
-            time,
-            cancellationToken
-        );
+        await RetryPipeline.SpecChange.OnConflictAsync(token => WriteAsync(to, kept, isPartial, token), time, cancellationToken);
         await news.WriteLineAsync(change);
         await new ClusterWait(time, news).UntilAsync(
             $"the move to {to}",

@@ -30,19 +30,14 @@ public sealed class RequestedRotation(IKubernetesClient api, string name, Author
         return [.. RotationForecast.Of(name, nodes), ProvidedAuthorityFiles.Text(provided)];
     }
 
-    /// <summary>Submits the request. After a conflict, as with a status write, it checks the ControlPlane again and retries.</summary>
+    /// <summary>Checks and submits the request, and repeats both after a conflict, as with a status write.</summary>
     /// <returns>The request's id, by which the rotation is known in the status.</returns>
     /// <exception cref="CpctlException">The cluster rejected the request.</exception>
     public async Task<string> SendAsync(TimeProvider time, CancellationToken cancellationToken)
     {
         var request = RotationRequest.At(time.GetUtcNow(), name, provided?.Fingerprint);
         await ClusterErrors.ExplainAsync(() =>
-            RetryPipeline.SpecChange.RunAsync(
-                token => RequestAsync(request, token),
-                e => e is KubernetesApiException { IsConflict: true },
-                time,
-                cancellationToken
-            )
+            RetryPipeline.SpecChange.OnConflictAsync(token => RequestAsync(request, token), time, cancellationToken)
         );
         return request.Id;
     }

@@ -1,9 +1,10 @@
 using System.Text.Json.Nodes;
-using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.StaticPods.Rollouts;
 
@@ -22,7 +23,6 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
 
     /// <param name="dryRun">Only describes the change.</param>
     /// <param name="cancellationToken">Cancels the wait; retries that were already requested continue.</param>
-    /// <exception cref="CpctlException">Failed (1): a node was changed at the same time.</exception>
     public async Task RunAsync(bool dryRun, CancellationToken cancellationToken)
     {
         var failed = (await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken))
@@ -35,13 +35,14 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
 
         foreach (var node in failed)
         {
-            var (name, revision) = (node.Metadata.Name, node.Status!.FailedRevision);
-            if (!dryRun)
-                await RetryAsync(node, cancellationToken);
+            var name = node.Metadata.Name!;
+            var revision = dryRun
+                ? node.Status!.FailedRevision
+                : await RetryPipeline.SpecChange.OnConflictAsync(token => RetryAsync(name, token), time, cancellationToken);
             await news.WriteLineAsync(
-                dryRun
-                    ? TerminalLine.Of($"would have {name} try revision {revision} once more")
-                    : TerminalLine.Of($"{name} tries revision {revision} once more")
+                revision is null ? TerminalLine.Of($"{name} no longer needs a retry")
+                : dryRun ? TerminalLine.Of($"would have {name} try revision {revision} once more")
+                : TerminalLine.Of($"{name} tries revision {revision} once more")
             );
         }
 
@@ -76,28 +77,15 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
         return failed.Length > 0;
     }
 
-    private async Task RetryAsync(ControlPlaneNode node, CancellationToken cancellationToken)
+    /// <returns>The revision that the node retries; null if the node has left, or got another target meanwhile.</returns>
+    private async Task<long?> RetryAsync(string name, CancellationToken cancellationToken)
     {
-        // The patch fails if the operator has assigned another target meanwhile, which needs no retry.
-        var patch = new JsonObject
-        {
-            ["metadata"] = new JsonObject { ["resourceVersion"] = node.Metadata.ResourceVersion },
-            ["spec"] = new JsonObject { ["retry"] = (node.Spec.Retry ?? 0) + 1 },
-        };
-        try
-        {
-            await api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, node.Metadata.Name!, patch, cancellationToken);
-        }
-        catch (KubernetesApiException e) when (e.IsConflict)
-        {
-            throw new CpctlException(
-                ExitCode.Failed,
-                $"{node.Metadata.Name} was changed at the same time",
-                e.Message,
-                "Check `cpctl rollout status`, and try again if the node is still listed as failed.",
-                e
-            );
-        }
+        if (await api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, name, cancellationToken) is not { } node || !HasFailed(node))
+            return null;
+
+        var patch = new JsonObject { ["spec"] = new JsonObject { ["retry"] = (node.Spec.Retry ?? 0) + 1 } };
+        await NodePatch.SendAsync(api, node, patch, cancellationToken);
+        return node.Status!.FailedRevision;
     }
 
     /// <summary>Waits for the retries to start, so that an immediate `cpctl rollout status` does not show the old failure.</summary>

@@ -37,8 +37,8 @@ public sealed record RetryPipeline
     public static RetryPipeline SignersChange { get; } = new("signers-change") { Attempts = 5 };
 
     /// <summary>
-    /// Retries, without delay, an update of the ControlPlane that depends on what was read. Such updates often conflict with the
-    /// operator's status writes.
+    /// Retries, without delay, a command's update of an object that depends on what was read. Such updates often conflict with the status
+    /// writes of the operator and the agents.
     /// </summary>
     public static RetryPipeline SpecChange { get; } = new("spec-change") { Attempts = 10 };
 
@@ -68,6 +68,10 @@ public sealed record RetryPipeline
 
     /// <summary>The maximum number of attempts, including the first; null for no limit.</summary>
     public int? Attempts { get; private init; }
+
+    /// <summary>Repeats a change while the API server answers Conflict. The change must read its object anew on each attempt.</summary>
+    public Task<T> OnConflictAsync<T>(Func<CancellationToken, Task<T>> change, TimeProvider time, CancellationToken cancellationToken) =>
+        RunAsync(change, e => e is KubernetesApiException { IsConflict: true }, time, cancellationToken);
 
     /// <param name="isTemporary">Whether an exception is worth another try; every other one is thrown at once.</param>
     /// <param name="isFailure">Whether a result counts as a failure; null for none.</param>

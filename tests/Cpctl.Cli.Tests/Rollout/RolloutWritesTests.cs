@@ -49,6 +49,28 @@ public sealed class RolloutWritesTests : IDisposable
         Assert.All(["cp2", "cp3"], name => Assert.Null(Node(name).Spec.Retry));
     }
 
+    [Theory]
+    [InlineData(5, true, "cp1 tries revision 5 once more\n")]
+    [InlineData(6, false, "cp1 no longer needs a retry\n")]
+    public async Task Retry_NodeIsWrittenMeanwhile_DecidesAgain(int target, bool retries, string output)
+    {
+        _simulation.PutNode("cp1", target: 5, runs: 4, failed: 5);
+        _simulation.Api.Refuse = (verb, _) =>
+        {
+            if (verb is not ("get" or "list"))
+            {
+                _simulation.Api.Refuse = (_, _) => null;
+                _simulation.PutNode("cp1", target, runs: 4, failed: 5);
+            }
+
+            return null;
+        };
+
+        Assert.Equal(0, await RetryAsync());
+
+        Assert.Equal((retries, output), (Node("cp1").Spec.Retry == 1, _simulation.Output.ToString()));
+    }
+
     [Fact]
     public async Task Retry_DryRun_OnlySaysWhatItWouldDo()
     {
