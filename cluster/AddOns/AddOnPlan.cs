@@ -24,7 +24,7 @@ internal static class AddOnPlan
     )
     {
         var present = live is null ? wanted : AddOnState.Live(live) with { IsPaused = false };
-        var attempt = $"{wanted.Id}/{cluster.Metadata.Annotations?.GetValueOrDefault(RolloutLine.RetryAnnotation)}";
+        var attempt = $"{wanted.Id}/{RolloutRetry.LastOf(cluster)}";
         var hold = WaveHold.OfSpec(cluster);
         if (present.Id == wanted.Id && present.Previous is null)
             return (wanted, new WaveStep.Settled());

@@ -82,7 +82,9 @@ public sealed record PoolView(
         WaveMember[] machines = [.. nodes.Zip(members, PoolMachine.Member)];
 
         // A node keeps its kubelet from an image until its machine has the package. The package that it had before may be years old.
-        var kubelets = members.Where((_, i) => package is null || !RunsImage(nodes[i]) || machines[i].Has(machine.Configuration.Id));
+        var kubelets = members
+            .Select((member, i) => WorkerWave.AfterRetry(member, nodes[i], cluster))
+            .Where((_, i) => package is null || !RunsImage(nodes[i]) || machines[i].Has(machine.Configuration.Id));
 
         // Nodes that only give a former pool's settings back do not wait for the many that never had any.
         if (pool == Unpooled && kubelet is null)

@@ -47,10 +47,12 @@ public sealed record WorkerWave(string? Settings, IReadOnlyList<WaveMember> Memb
             .Where(node => node.IsReady() || (isBare && node.LacksNetworkPlugin()))
             .Select(node => node.Metadata.Name)
             .ToHashSet(StringComparer.Ordinal);
-        var workers = nodes
-            .Where(node => node.Spec is { Role: NodeRoles.Worker, Leave: not true })
-            .Select(node => (node.Spec.Pool, Member: Member(node, wanted, ready.Contains(node.Metadata.Name), now)))
-            .ToArray();
+        var workers = (
+            from node in nodes
+            where node.Spec is { Role: NodeRoles.Worker, Leave: not true }
+            let member = Member(node, wanted, ready.Contains(node.Metadata.Name), now)
+            select (node.Spec.Pool, Member: AfterRetry(member, node, cluster))
+        ).ToArray();
         WaveMember[] members = [.. workers.Select(worker => worker.Member)];
         if (wanted is null)
             return new(null, members, new WaveStep.Wait("the image of cpctl is not known yet"));
@@ -74,6 +76,10 @@ public sealed record WorkerWave(string? Settings, IReadOnlyList<WaveMember> Memb
     /// <summary>Whether the worker is applying settings from the ControlPlane.</summary>
     internal static bool IsChanging(ControlPlaneNode node) =>
         Given(node) != node.Status?.WorkerSettingsId && PoolView.FailureOf(node) is null;
+
+    /// <summary>Applies <see cref="RolloutRetry.SkipIfOff"/> to a worker whose last report was a failed change.</summary>
+    internal static WaveMember AfterRetry(WaveMember member, ControlPlaneNode node, ControlPlane cluster) =>
+        node.Spec.Role == NodeRoles.Worker && PoolView.FailureOf(node) is not null ? RolloutRetry.SkipIfOff(member, node, cluster) : member;
 
     internal RolloutLine Line(ControlPlane cluster) =>
         WaveBoard.Line(

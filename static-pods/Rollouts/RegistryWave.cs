@@ -26,7 +26,7 @@ public static class RegistryWave
             where node is { Spec.Leave: not true, Status.RegistriesId: not null } && AgentLiveness.DiagnosticsOf(node) is not null
             group node by node.Spec.PoolRegistries into alike
             let wanted = IdOf(new NodeRegistries(cluster.Spec.Registries, alike.Key).Text)
-            let members = alike.Select(node => Member(node, wanted, now)).ToArray()
+            let members = alike.Select(node => RolloutRetry.SkipIfOff(Member(node, wanted, now), node, cluster)).ToArray()
             let next = WavePlan.Next(wanted, WavePlan.BatchOf(cluster.Spec.Rollout, members.Length), WaveHold.OfSpec(cluster), members)
             select (Pool: alike.Key, Step: next, Updated: members.Count(member => member.Has(wanted)), Total: members.Length)
         ).ToArray();

@@ -21,6 +21,24 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
 
     private readonly RolloutObjects _objects = new(api);
 
+    /// <summary>
+    /// Makes a rollout pass over a failed node that has been off since before the user's last retry. Only the node's agent can clear its
+    /// failure, which would otherwise stop the rollout for as long as the node is off.
+    /// </summary>
+    public static WaveMember SkipIfOff(WaveMember failed, ControlPlaneNode node, ControlPlane cluster) =>
+        !failed.Answers
+        && node.Status?.LastHeartbeat is { } heartbeat
+        && string.CompareOrdinal(LastOf(cluster), CompactTime.Milliseconds(heartbeat)) > 0
+            ? failed with
+            {
+                Failure = null,
+                IsSkipped = true,
+            }
+            : failed;
+
+    /// <summary>The time of the last retry as a <see cref="CompactTime"/>, by the user's clock; empty if there was none.</summary>
+    public static string LastOf(ControlPlane cluster) => cluster.Metadata.Annotations?.GetValueOrDefault(RolloutLine.RetryAnnotation) ?? "";
+
     /// <param name="dryRun">Only describes the change.</param>
     /// <param name="cancellationToken">Cancels the wait; retries that were already requested continue.</param>
     public async Task RunAsync(bool dryRun, CancellationToken cancellationToken)
@@ -29,7 +47,8 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
             .Where(HasFailed)
             .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
             .ToArray();
-        var hasOthers = await RetryByAnnotationAsync(dryRun, cancellationToken);
+        var hasWorker = Array.Exists(failed, node => node.Spec.Role == NodeRoles.Worker);
+        var hasOthers = await RetryByAnnotationAsync(hasWorker, dryRun, cancellationToken);
         if (failed.Length == 0 && !hasOthers)
             await news.WriteLineAsync("nothing to retry: no node failed to apply its target revision");
 
@@ -58,14 +77,15 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
         node.Status is { FailedRevision: { } revision } status
         && (node.Spec.Role == NodeRoles.Worker ? status.Phase == AgentPhases.Failed : revision == node.Spec.TargetRevision);
 
+    /// <param name="hasWorker">A worker has failed, so <see cref="SkipIfOff"/> needs the time of this retry.</param>
     /// <returns>Whether a change of registries, kube-proxy or DNS has failed.</returns>
-    private async Task<bool> RetryByAnnotationAsync(bool dryRun, CancellationToken cancellationToken)
+    private async Task<bool> RetryByAnnotationAsync(bool hasWorker, bool dryRun, CancellationToken cancellationToken)
     {
         var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
         var failed = (controlPlane?.Status?.Rollouts ?? [])
             .Where(line => line is { Phase: RolloutLine.Failed, Name: RolloutLine.Registries or RolloutLine.KubeProxy or RolloutLine.Dns })
             .ToArray();
-        if (failed.Length > 0 && !dryRun)
+        if ((failed.Length > 0 || hasWorker) && !dryRun)
         {
             var annotations = new JsonObject { [RolloutLine.RetryAnnotation] = CompactTime.Milliseconds(time.GetUtcNow()) };
             var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };

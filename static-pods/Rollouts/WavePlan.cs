@@ -43,10 +43,10 @@ public static class WavePlan
         var room = (hasWorker ? maxUnavailable : 1) - busy.Count(node => !node.IsControlPlane);
 
         // Nodes that failed or have not finished earlier settings go first, because those may be why they are not Ready. Unready nodes with
-        // proved settings go last: they may have another fault and would block the others.
+        // proved settings go last: they may have another fault and would block the others. A node that failed and is off is left out.
         var able = outdated
             .Except(busy)
-            .Where(node => !node.IsSkipped && (node.IsReady || node.Answers || node.Given != node.Runs))
+            .Where(node => !node.IsSkipped && (node.IsReady || node.Answers || (node.Given != node.Runs && node.Failure is null)))
             .OrderBy(node => node.Rank)
             .ThenByDescending(node => node.Given != node.Runs)
             .ThenByDescending(node => node.IsCordoned)
@@ -55,7 +55,7 @@ public static class WavePlan
             .ToArray();
         return room > 0 && able.Length > 0 ? Give(able.Take(room)) with { Subjects = able }
             : busy.Length > 0 ? new WaveStep.Wait($"{Names(busy)} changes, or is not Ready") { Subjects = busy }
-            : new WaveStep.Wait($"{Names(outdated)} is not Ready, and changes when it is");
+            : new WaveStep.Wait($"{Names(members.Where(node => !node.Has(wanted)))} is not Ready, and changes when it is");
     }
 
     private static WaveStep.Give Give(IEnumerable<WaveMember> nodes) =>

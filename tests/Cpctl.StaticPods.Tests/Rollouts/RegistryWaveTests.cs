@@ -31,6 +31,19 @@ public sealed class RegistryWaveTests
         Assert.Equal(expected, string.Join(' ', line.Changing.Prepend(line.Phase)));
     }
 
+    [Theory]
+    [InlineData(90, "old-failed-off old old", "w1 went back to its previous settings: no pull")]
+    [InlineData(-1, "old-failed old old", "w1 went back to its previous settings: no pull")]
+    [InlineData(1, "old-failed-off old old", "w2 change to the new settings")]
+    [InlineData(1, "old-failed-off new new", "w1 is not Ready, and changes when it is")]
+    public void Line_FailedNode_IsPassedOverOnlyByARetryAfterItWentOff(int minutesAgo, string nodes, string expected)
+    {
+        var cluster = Waves.Retried(minutesAgo);
+        cluster.Spec.Registries = Wanted;
+
+        Assert.Equal(expected, RegistryWave.Line(cluster, [.. nodes.Split(' ').Select(Node)], Waves.Now)!.Message);
+    }
+
     [Fact]
     public void Line_SpecHasNoRegistries_ExistsOnlyUntilTheNodesHaveNone()
     {
@@ -61,6 +74,8 @@ public sealed class RegistryWaveTests
         node.Status!.RegistriesId = words[0] == "new" ? wanted : RegistryWave.IdOf("[]");
         if (words.Contains("failed"))
             (node.Status.FailedRegistriesId, node.Status.RegistryProblem) = (wanted, "no pull");
+        if (words.Contains("off"))
+            node.Status.LastHeartbeat = node.Status.Diagnostics!.ReportedAt = Waves.Now.AddHours(-1);
         if (words.Contains("blind"))
             node.Status.Diagnostics!.ObservedAt = null;
         if (words.Contains("earlier"))

@@ -53,6 +53,8 @@ public sealed class WavePlanTests
     [InlineData("a node that another wave changes takes a place", 1, "w1 new/new; w2 old/old occupied; w3 old/old", "Wait")]
     [InlineData("and is not given a second change", 2, "w1 new/new; w2 old/old occupied; w3 old/old", "Give w3")]
     [InlineData("a skipped node neither takes a place nor begins", 1, "w1 new/- skipped; w2 old/old skipped; w3 old/old", "Give w3")]
+    [InlineData("a failure stops the pool while its node is off", 1, "w1 new/old failed off; w2 old/old", "Stopped")]
+    [InlineData("a correction does not wait for a failed node that is off", 1, "w1 bad/old failed off; w2 old/old", "Give w2")]
     [InlineData("all have them", 1, "cp1 new/new; w1 new/new off", "Settled")]
     [InlineData("an empty pool", 1, "", "Settled")]
     public void Next_Pool_IsTheRightStep(string why, int maxUnavailable, string nodes, string expected) =>

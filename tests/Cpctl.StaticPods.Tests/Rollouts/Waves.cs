@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
 using Cpctl.StaticPods.Tests.Rendering;
 
 namespace Cpctl.StaticPods.Tests.Rollouts;
@@ -36,6 +37,13 @@ internal static class Waves
                 LatestRevision = 2,
             },
         };
+    }
+
+    public static ControlPlane Retried(int minutesAgo)
+    {
+        var (cluster, time) = (Cluster(), CompactTime.Milliseconds(Now.AddMinutes(-minutesAgo)));
+        cluster.Metadata.Annotations = new Dictionary<string, string> { [RolloutLine.RetryAnnotation] = time };
+        return cluster;
     }
 
     public static KubeNode Node(string name, string kubelet = Version, string ready = ConditionStatus.True) =>

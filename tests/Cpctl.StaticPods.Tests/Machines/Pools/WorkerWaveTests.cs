@@ -49,6 +49,14 @@ public sealed class WorkerWaveTests
         Assert.Equal(expected, Text(Wave(Waves.Cluster(), [node, .. Workers("w1 old")]).Step));
     }
 
+    [Theory]
+    [InlineData(90, "w1 failed silent; w2 old", "Stopped")]
+    [InlineData(1, "w1 failed silent; w2 old", "Give w2")]
+    [InlineData(1, "w1 corrected silent; w2 new; w3 old", "Give w3")]
+    [InlineData(1, "w1 given silent; w2 old", "Wait")]
+    public void Of_Retry_PassesOverAWorkerThatFailedAndWentOff(int minutesAgo, string workers, string expected) =>
+        Assert.Equal(expected, Text(Wave(Waves.Retried(minutesAgo), Workers(workers)).Step));
+
     [Fact]
     public void Behind_SilentWorker_Counts() => Assert.Equal(["w1"], Wave(Waves.Cluster(), Workers("w1 old silent; w2 new")).Behind);
 
