@@ -12,6 +12,9 @@ namespace Cpctl.StaticPods.Rollouts;
 /// </summary>
 internal static class GatePlan
 {
+    /// <summary>How long a reboot keeps the grant from its own node's revision. It covers a shutdown and the components' start.</summary>
+    private static readonly TimeSpan RebootSettles = TimeSpan.FromMinutes(3);
+
     public static GateTurn Next(RolloutState state)
     {
         var gate = state.Gate with { Record = Tended(state, state.Gate) };
@@ -80,6 +83,11 @@ internal static class GatePlan
         || (node.IsHeldUp && claim.Operation != Disruptions.Reboot)
         || (!node.IsObserved && claim.Operation is Disruptions.Rollout or Disruptions.Restart);
 
+    /// <summary>Whether the node is on but unhealthy, and a revision that may repair it waits for the grant.</summary>
+    private static bool AwaitsCorrection(RolloutNode node, GateRecord record) =>
+        node is { IsObserved: true, IsShuttingDown: false, Ready: false }
+        && record.Waiting.Any(ticket => ticket.Claim.Operation == Disruptions.Rollout && ticket.Claim.Node == node.Name);
+
     private static bool IsFinished(RolloutNode node, Claim claim) =>
         claim.Operation == Disruptions.Rollout
             ? long.TryParse(claim.Id, CultureInfo.InvariantCulture, out var revision) && node.Target >= revision
@@ -104,7 +112,8 @@ internal static class GatePlan
         if (IsStalled(node, claim))
             return held.IsConfirmed ? record : record.Without(claim);
 
-        if (held.Held >= state.LongestHold && !record.IsOverdue(claim))
+        var limit = claim.Operation == Disruptions.Reboot && AwaitsCorrection(node, record) ? RebootSettles : state.LongestHold;
+        if (held.Held >= limit && !record.IsOverdue(claim))
             record = record with { Overdue = [.. record.Overdue, claim] };
 
         var renews = held.IsDueForRenewal && !DisruptionGate.MustGiveWay(gate with { Record = record }, claim);

@@ -181,6 +181,22 @@ public sealed class GatePlanTests
         Assert.True(DisruptionGate.Decide(gate with { Record = expired }, repair).IsAllowed);
     }
 
+    [Theory]
+    [InlineData(3, false, true)]
+    [InlineData(2, false, false)]
+    [InlineData(3, true, false)]
+    public void Next_NodeStaysUnhealthyAfterItsReboot_GivesWayToItsRevision(int minutes, bool isShuttingDown, bool givesWay)
+    {
+        var broken = Asks(1, Reboot, "r") with { RequestIsAllowed = true, Ready = false, IsShuttingDown = isShuttingDown };
+        RolloutNode[] nodes = [broken, Node(2, 1), Node(3, 1)];
+        var held = Held(Rebooting) with { Held = TimeSpan.FromMinutes(minutes) };
+
+        var record = NextFrom(2, Next(2, held, nodes).Record with { Holder = held }, nodes).Record;
+
+        Assert.Equal(givesWay, record.Holder == held);
+        Assert.Equal(givesWay, NextFrom(2, record with { Holder = null }, nodes).Step is RolloutStep.SetTarget { Node: "cp1" });
+    }
+
     private static Ticket Held(Claim claim) => Ticket.Of(claim, default) with { Age = Ticket.RenewalInterval };
 
     private static RolloutNode Asks(int number, string operation, string id, bool stopsEtcd = true) =>
