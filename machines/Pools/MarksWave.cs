@@ -3,18 +3,23 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Machines.Pools;
 
-/// <summary>Rolls out a pool's labels and taints (its marks): to one Node first, and to the others while that one is Ready. Pure.</summary>
+/// <summary>Rolls out a pool's labels and taints (its marks): to one Node first, and to the others after its trial. Pure.</summary>
 /// <param name="Step">The next step.</param>
-/// <param name="Waiting">The nodes that must keep their present marks for now.</param>
-internal sealed record MarksWave(WaveStep Step, IReadOnlySet<string> Waiting)
+/// <param name="Waiting">The nodes that must not have the pool's marks for now.</param>
+/// <param name="Trials">The running or failed trials to store, by node. Every other node has none.</param>
+internal sealed record MarksWave(WaveStep Step, IReadOnlySet<string> Waiting, IReadOnlyDictionary<string, MarksTrial> Trials)
 {
     private const string Marked = "marked";
+    private const string NotReady = "its Node was not Ready with the pool's labels and taints within spec.rollout.verifyTimeout";
 
     /// <summary>
     /// The age up to which a Node gets its pool's labels and taints at once, without waiting for their rollout. Without its pool's taints,
     /// a new Node would attract the wrong pods.
     /// </summary>
     private static readonly TimeSpan NewFor = TimeSpan.FromMinutes(1);
+
+    /// <summary>Whether a trial is running. It ends by time, without an event.</summary>
+    public bool IsOnTrial => Trials.Any(trial => trial.Value.FailedAttempt is null && !Waiting.Contains(trial.Key));
 
     public static MarksWave Of(
         NodePoolSpec pool,
@@ -25,13 +30,17 @@ internal sealed record MarksWave(WaveStep Step, IReadOnlySet<string> Waiting)
     )
     {
         var marks = PoolLabelsAndTaints.Of(pool);
-        var members = (
+        var id = MarksTrial.IdOf(marks);
+        var observed = (
             from node in nodes
             join kubeNode in kubeNodes on node.Metadata.Name equals kubeNode.Metadata.Name
             where kubeNode.Metadata.CreationTimestamp is null || now - kubeNode.Metadata.CreationTimestamp >= NewFor
-            let id = marks.On(kubeNode, node.Spec) is null ? Marked : null
-            select new WaveMember(node.Metadata.Name!, IsControlPlane: false, id, id, kubeNode.IsReady(), Answers: true, Failure: null)
+            let isMarked = marks.On(kubeNode, node.Spec) is null
+            let stored = MarksTrial.Of(node)
+            let trial = stored is not null && stored.Id == id ? stored.Next(kubeNode, isMarked, cluster, now) : null
+            select (Node: kubeNode, node.Spec, Trial: trial, Member: Member(kubeNode, isMarked, trial))
         ).ToArray();
+        WaveMember[] members = [.. observed.Select(one => one.Member)];
 
         // A marked Node that is not Ready holds up others only while all Ready Nodes lack the marks. A network plugin may need a label.
         var isSuspect = members.Any(node => node.IsReady) && !members.Any(node => node.IsReady && node.Has(Marked));
@@ -41,12 +50,29 @@ internal sealed record MarksWave(WaveStep Step, IReadOnlySet<string> Waiting)
             .. members.Select(node => node with { IsSkipped = node.Has(Marked) && (!isSuspect || off.Contains(node.Name)) }),
         ];
         var step = WavePlan.Next(Marked, pool.MaxUnavailable, WaveHold.OfSpec(cluster), paced);
-        var waiting = members.Where(node => !node.Has(Marked)).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
+        var waiting = members.Where(node => node.Given is null).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
         waiting.ExceptWith((step as WaveStep.Give)?.Nodes ?? []);
-        return new(step, waiting);
+        var trials = new Dictionary<string, MarksTrial>(StringComparer.Ordinal);
+        foreach (var (node, spec, trial, member) in observed)
+        {
+            if (isSuspect && member.Given is null && !waiting.Contains(member.Name))
+                trials[member.Name] = new(id, now, trial?.Previous ?? marks.Replaced(node, spec), FailedAttempt: null);
+            else if (trial is not null)
+                trials[member.Name] = trial;
+        }
+
+        waiting.UnionWith(members.Where(node => node.Failure is not null).Select(node => node.Name));
+        return new(step, waiting, trials);
     }
 
     /// <summary>Whether the Node's kubelet has stopped reporting, as on a machine that is off. Such a Node holds up no other.</summary>
-    private static bool IsOff(KubeNode node) =>
+    public static bool IsOff(KubeNode node) =>
         node.Status?.Conditions.Any(condition => condition is { Type: "Ready", Status: ConditionStatus.Unknown }) == true;
+
+    private static WaveMember Member(KubeNode node, bool isMarked, MarksTrial? trial)
+    {
+        var failure = trial?.FailedAttempt is null ? null : NotReady;
+        var given = isMarked || failure is not null ? Marked : null;
+        return new(node.Metadata.Name!, IsControlPlane: false, given, trial is null ? given : null, node.IsReady(), Answers: true, failure);
+    }
 }

@@ -22,6 +22,8 @@ public sealed partial class NodePoolController : ControlPlaneController
     /// <summary>The interval between periodic reconciles, which are needed because an agent that goes silent causes no event.</summary>
     private static readonly TimeSpan ResyncInterval = TimeSpan.FromMinutes(1);
 
+    private static readonly TimeSpan TrialInterval = TimeSpan.FromSeconds(2);
+
     private readonly IKubernetesClient _client;
     private readonly Informer<NodePool> _pools;
     private readonly Informer<ControlPlaneNode> _nodes;
@@ -82,6 +84,7 @@ public sealed partial class NodePoolController : ControlPlaneController
                         "spec.poolLabels",
                         "spec.poolTaints",
                         "metadata.annotations.cpctl.dev/restored",
+                        "metadata.annotations.cpctl.dev/marks-trial",
                     ],
                     "what the node has from its pool, and a worker's settings"
                 ),
@@ -105,7 +108,7 @@ public sealed partial class NodePoolController : ControlPlaneController
         var nodes = _nodes.List();
         var secrets = await _secrets.ReadAsync(_pools.List(), cancellationToken);
         var (views, workers, changes) = Decide(controlPlane, nodes, secrets);
-        if (changes.Count > 0 || nodes.Any(HasLeftovers))
+        if (changes.Count > 0 || nodes.Any(HasLeftovers) || views.Exists(view => view.Marks?.Step is WaveStep.Give))
         {
             // The cache may lag behind this controller's own writes, so decide again from a fresh list before acting.
             nodes = [.. (await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)).Select(WithOwnClock)];
@@ -125,12 +128,18 @@ public sealed partial class NodePoolController : ControlPlaneController
         }
 
         foreach (var node in nodes.Where(HasLeftovers))
-            await MarkAsync(await GiveRegistriesAsync(node, null, cancellationToken), PoolLabelsAndTaints.None, cancellationToken);
+        {
+            var given = await StoreAsync(await GiveRegistriesAsync(node, null, cancellationToken), null, cancellationToken);
+            await MarkAsync(given, PoolLabelsAndTaints.None, cancellationToken);
+        }
+
         List<RolloutLine> lines = workers.Members.Count == 0 ? [] : [workers.Line(controlPlane)];
+        var isOnTrial = false;
         foreach (var view in views.OrderBy(view => view.Pool.Metadata.Name, StringComparer.Ordinal))
         {
             var isPool = view.Pool != PoolView.Unpooled;
             var refusal = isPool && view.Problems.Count == 0 ? await MarkAsync(view, cancellationToken) : null;
+            isOnTrial |= refusal is null && view is { Problems.Count: 0, Marks.IsOnTrial: true };
             var status = view.Status(_kubeNodes.List(), refusal, _time.GetUtcNow());
             lines.Add(view.Line(controlPlane, status));
             if (isPool)
@@ -140,7 +149,7 @@ public sealed partial class NodePoolController : ControlPlaneController
         if (RegistryWave.Line(controlPlane, _nodes.List(), _time.GetUtcNow()) is { } registries)
             lines.Add(registries);
         _board.Publish(WaveSource.Nodes, lines);
-        return ReconcileResult.After(ResyncInterval);
+        return ReconcileResult.After(isOnTrial ? TrialInterval : ResyncInterval);
     }
 
     private (List<PoolView> Views, WorkerWave Workers, IReadOnlyList<NodeChange> Changes) Decide(
@@ -170,7 +179,8 @@ public sealed partial class NodePoolController : ControlPlaneController
 
     /// <summary>Whether a node without a pool still has a former pool's registries, labels or taints.</summary>
     private static bool HasLeftovers(ControlPlaneNode node) =>
-        node.Spec is { Pool: null } and ({ PoolRegistries: not null } or { PoolLabels: not null } or { PoolTaints: not null });
+        node.Spec is { Pool: null } and ({ PoolRegistries: not null } or { PoolLabels: not null } or { PoolTaints: not null })
+        || (node.Spec.Pool is null && MarksTrial.Of(node) is not null);
 
     /// <summary>
     /// Writes the pool's registry settings into the node's spec. The agent applies them only when their rollout
@@ -185,6 +195,9 @@ public sealed partial class NodePoolController : ControlPlaneController
             ? node
             : await PatchAsync(node, NodePatch.Of("poolRegistries", registries, ApiJson.Default.String), cancellationToken);
 
+    private async Task<ControlPlaneNode> StoreAsync(ControlPlaneNode node, MarksTrial? trial, CancellationToken cancellationToken) =>
+        MarksTrial.Patch(node, trial) is { } patch ? await PatchAsync(node, patch, cancellationToken) : node;
+
     private Task<ControlPlaneNode> PatchAsync(ControlPlaneNode node, JsonObject patch, CancellationToken cancellationToken) =>
         NodePatch.SendAsync(_client, node, patch, cancellationToken);
 
@@ -196,7 +209,11 @@ public sealed partial class NodePoolController : ControlPlaneController
             foreach (var node in view.Nodes)
             {
                 var given = await GiveRegistriesAsync(node, NodeRegistries.Write(view.Pool.Spec.Registries), cancellationToken);
-                if (!view.Marks!.Waiting.Contains(node.Metadata.Name!))
+                var trial = view.Marks!.Trials.GetValueOrDefault(node.Metadata.Name!);
+                given = await StoreAsync(given, trial, cancellationToken);
+                if (trial is { FailedAttempt: not null })
+                    await MarkAsync(given, trial.Previous, cancellationToken);
+                else if (!view.Marks.Waiting.Contains(node.Metadata.Name!))
                     await MarkAsync(given, PoolLabelsAndTaints.Of(view.Pool.Spec), cancellationToken);
             }
 

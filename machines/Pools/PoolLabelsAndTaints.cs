@@ -79,6 +79,15 @@ internal sealed record PoolLabelsAndTaints(IReadOnlyDictionary<string, string> L
         return patch;
     }
 
+    /// <summary>The Node's present labels and taints that <see cref="On"/> may change. Applying them undoes that change.</summary>
+    public PoolLabelsAndTaints Replaced(KubeNode node, ControlPlaneNodeSpec noted) =>
+        new(
+            (node.Metadata.Labels ?? None.Labels)
+                .IntersectBy(Labels.Keys.Concat(noted.PoolLabels ?? []), label => label.Key, StringComparer.Ordinal)
+                .ToDictionary(StringComparer.Ordinal),
+            [.. (node.Spec?.Taints ?? []).IntersectBy(Taints.Select(IdOf).Concat(noted.PoolTaints ?? []), IdOf, StringComparer.Ordinal)]
+        );
+
     private static string Text(Taint taint) => $"{IdOf(taint)}={taint.Value}";
 
     private static JsonObject? Note(ControlPlaneNodeSpec noted, IEnumerable<string> labels, IEnumerable<string> taints)

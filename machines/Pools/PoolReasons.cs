@@ -29,6 +29,10 @@ public static class PoolReasons
     /// <summary>The API server refuses the labels or taints.</summary>
     public const string MarksRefused = "MarksRefused";
 
+    /// <summary>The first Node was not Ready with the labels and taints, and fell back. No other node gets them.</summary>
+    public const string MarksFailed = "MarksFailed";
+
     /// <summary>The reasons that require a user's action.</summary>
-    public static IReadOnlyList<string> Obstacles { get; } = [Invalid, KubeletFailed, MachineFailed, DrainBlocked, Drifted, MarksRefused];
+    public static IReadOnlyList<string> Obstacles { get; } =
+    [Invalid, KubeletFailed, MachineFailed, DrainBlocked, Drifted, MarksRefused, MarksFailed];
 }

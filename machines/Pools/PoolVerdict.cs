@@ -22,6 +22,8 @@ internal static class PoolVerdict
             return (PoolReasons.KubeletFailed, $"{kubelet.Reason}; no other node gets these settings (correct the pool)");
         if (refusal is not null)
             return (PoolReasons.MarksRefused, refusal);
+        if (pool.Marks?.Step is WaveStep.Stopped marks)
+            return (PoolReasons.MarksFailed, $"{marks.Reason} (correct the pool, or {RolloutRetry.Advice})");
         if (DrainProgress.Blocked(pool.Nodes) is { } blocked)
             return (PoolReasons.DrainBlocked, blocked);
         if (pool.OpenStep is { } open)

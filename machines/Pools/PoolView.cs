@@ -138,7 +138,12 @@ public sealed record PoolView(
     {
         var (condition, open) = (status.Conditions[0], OpenStep);
         var step =
-            condition.Reason is PoolReasons.Invalid or PoolReasons.KubeletFailed or PoolReasons.MachineFailed or PoolReasons.MarksRefused
+            condition.Reason
+                is PoolReasons.Invalid
+                    or PoolReasons.KubeletFailed
+                    or PoolReasons.MachineFailed
+                    or PoolReasons.MarksRefused
+                    or PoolReasons.MarksFailed
                 ? new WaveStep.Stopped(condition.Message!)
             : open is null ? Step
             : open with { Reason = condition.Message! };

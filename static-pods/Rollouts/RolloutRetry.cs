@@ -12,6 +12,9 @@ namespace Cpctl.StaticPods.Rollouts;
 /// <param name="news">Receives a line for each node that retries.</param>
 public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextWriter news)
 {
+    /// <summary>The remedy in the message of a pool's failure that this command retries. The command recognizes such pools by it.</summary>
+    public const string Advice = "run `cpctl rollout retry` when the cause is gone";
+
     /// <summary>
     /// How long the command waits for the retries to start. A reachable agent starts within a second; an unreachable one starts when it
     /// returns.
@@ -78,12 +81,16 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
         && (node.Spec.Role == NodeRoles.Worker ? status.Phase == AgentPhases.Failed : revision == node.Spec.TargetRevision);
 
     /// <param name="hasWorker">A worker has failed, so <see cref="SkipIfOff"/> needs the time of this retry.</param>
-    /// <returns>Whether a change of registries, kube-proxy or DNS has failed.</returns>
+    /// <returns>Whether a change of registries, kube-proxy, DNS, or a pool's labels and taints has failed.</returns>
     private async Task<bool> RetryByAnnotationAsync(bool hasWorker, bool dryRun, CancellationToken cancellationToken)
     {
         var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
         var failed = (controlPlane?.Status?.Rollouts ?? [])
-            .Where(line => line is { Phase: RolloutLine.Failed, Name: RolloutLine.Registries or RolloutLine.KubeProxy or RolloutLine.Dns })
+            .Where(line => line.Phase == RolloutLine.Failed)
+            .Where(line =>
+                line.Name is RolloutLine.Registries or RolloutLine.KubeProxy or RolloutLine.Dns
+                || line.Message.Contains(Advice, StringComparison.Ordinal)
+            )
             .ToArray();
         if ((failed.Length > 0 || hasWorker) && !dryRun)
         {
@@ -93,7 +100,14 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
         }
 
         foreach (var name in failed.Select(line => line.Name))
-            await news.WriteLineAsync(dryRun ? $"would have {name} try its change once more" : $"{name} tries its change once more");
+        {
+            await news.WriteLineAsync(
+                dryRun
+                    ? TerminalLine.Of($"would have {name} try its change once more")
+                    : TerminalLine.Of($"{name} tries its change once more")
+            );
+        }
+
         return failed.Length > 0;
     }
 

@@ -28,6 +28,24 @@ public sealed class MarksWaveTests
         Assert.Equal(expected, string.Join(' ', wave.Waiting.Order().Prepend(wave.Step.GetType().Name)));
     }
 
+    [Theory]
+    [InlineData("tainted", 4, "Wait 1")]
+    [InlineData("tainted", 5, "Settled 0")]
+    [InlineData("tainted-down", 299, "Wait 1")]
+    [InlineData("tainted-down", 300, "Stopped 1")]
+    [InlineData("tainted-off", 300, "Settled 0")]
+    public void Of_FirstNodeOnTrial_IsJudgedByItsReadyCondition(string state, int seconds, string expected)
+    {
+        var (pool, node) = (new NodePoolSpec { Taints = [new() { Key = "gpu", Effect = "NoSchedule" }] }, Waves.Worker("w1"));
+        var trial = MarksWave.Of(pool, Waves.Cluster(), [node], [Node("bare", 0)], Waves.Now).Trials["w1"];
+        var stored = MarksTrial.Patch(node, trial)!["metadata"]!["annotations"]![MarksTrial.Annotation]!.ToString();
+        node.Metadata.Annotations = new Dictionary<string, string> { [MarksTrial.Annotation] = stored };
+
+        var wave = MarksWave.Of(pool, Waves.Cluster(), [node], [Node(state, 0)], Waves.Now.AddSeconds(seconds));
+
+        Assert.Equal(expected, $"{wave.Step.GetType().Name} {wave.Trials.Count}");
+    }
+
     private static KubeNode Node(string text, int index)
     {
         var words = text.Split('-');

@@ -4,6 +4,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rollouts;
 using Cpctl.StaticPods.Tests.Cluster.Status;
 using Cpctl.StaticPods.Tests.Rendering;
 using Cpctl.StaticPods.Tests.Rollouts;
@@ -84,6 +85,10 @@ public sealed class NodePoolControllerTests
         Assert.Equal("2 1 2 False RollingOut", Status());
 
         await _cluster.ReconcilePoolsAsync();
+        Assert.Equal(["own"], Labels("w2").Keys);
+
+        _cluster.Time.Advance(TimeSpan.FromSeconds(5));
+        await _cluster.ReconcilePoolsAsync();
         await _cluster.ReconcilePoolsAsync();
         Assert.Equal(("yes", "2 2 2 True AsExpected"), (Labels("w2")["site"], Status()));
 
@@ -95,6 +100,49 @@ public sealed class NodePoolControllerTests
         await _cluster.ReconcilePoolsAsync();
         Assert.Equal(["own"], Labels("w1").Keys);
         Assert.Null(_cluster.Node("w1").Spec.PoolLabels);
+    }
+
+    [Fact]
+    public async Task Reconcile_FirstNodeIsNotReadyWithNewLabels_FallsBackUntilARetry()
+    {
+        await _cluster.WellAsync();
+        await _cluster.ReconcileStatusAsync();
+        PutSpec("w1", spec => spec with { PoolLabels = ["own"] });
+        PutPool(null, label: "site");
+        await _cluster.ReconcilePoolsAsync();
+        PutReady("w1", ConditionStatus.False);
+        await _cluster.ReconcilePoolsAsync();
+        Assert.Equal(["site"], Labels("w1").Keys);
+
+        _cluster.Time.Advance(TimeSpan.FromMinutes(5));
+        await _cluster.ReconcilePoolsAsync();
+        PutReady("w1", ConditionStatus.True);
+        await _cluster.ReconcilePoolsAsync();
+        Assert.All(["w1", "w2"], name => Assert.Equal(KeyValuePair.Create("own", "1"), Assert.Single(Labels(name))));
+        Assert.Equal("2 0 2 False MarksFailed", Status());
+
+        var cluster = _cluster.ControlPlane;
+        cluster.Status!.Rollouts =
+        [
+            new()
+            {
+                Name = "pool/gpu",
+                Phase = RolloutLine.Failed,
+                Message = Pool().Status!.Conditions[0].Message!,
+            },
+        ];
+        _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, cluster);
+        var retry = new RolloutRetry(_cluster.Kubernetes, _cluster.Time, TextWriter.Null);
+        var retrying = retry.RunAsync(dryRun: false, TestContext.Current.CancellationToken);
+        while (!retrying.IsCompleted)
+        {
+            _cluster.Time.Advance(TimeSpan.FromSeconds(1));
+            await Task.Yield();
+        }
+
+        await retrying;
+        await _cluster.ReconcilePoolsAsync();
+        Assert.Equal(["site"], Labels("w1").Keys);
     }
 
     [Fact]
@@ -201,6 +249,13 @@ public sealed class NodePoolControllerTests
                 },
             }
         );
+
+    private void PutReady(string name, string ready)
+    {
+        var node = _cluster.Kubernetes.Get(ResourceTypes.Nodes, null, name);
+        node.Status = new() { Conditions = [new() { Type = "Ready", Status = ready }] };
+        _cluster.Kubernetes.Put(ResourceTypes.Nodes, node);
+    }
 
     private void PutSpec(string name, Func<ControlPlaneNodeSpec, ControlPlaneNodeSpec> change) =>
         _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, _cluster.Node(name) with { Spec = change(_cluster.Node(name).Spec) });

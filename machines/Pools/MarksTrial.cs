@@ -1,0 +1,67 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Machines.Pools;
+
+/// <summary>
+/// The trial of a pool's labels and taints on their first Node. It is stored on the ControlPlaneNode before the Node changes, so that any
+/// operator can undo the change. Pure.
+/// </summary>
+/// <param name="Id">Identifies the labels and taints on trial.</param>
+/// <param name="Since">When the Node got them.</param>
+/// <param name="Previous">What the Node returns to if the trial fails.</param>
+/// <param name="FailedAttempt">The value of <see cref="RolloutRetry.LastOf"/> when the trial failed; null while it has not failed.</param>
+internal sealed record MarksTrial(string Id, DateTimeOffset Since, PoolLabelsAndTaints Previous, string? FailedAttempt)
+{
+    public const string Annotation = "cpctl.dev/marks-trial";
+
+    public static string IdOf(PoolLabelsAndTaints marks) =>
+        PoolKubelet.IdOf(JsonSerializer.Serialize(marks, MarksJson.Default.PoolLabelsAndTaints))!;
+
+    /// <summary>Reads the node's trial; null if it has none, or the annotation is malformed.</summary>
+    public static MarksTrial? Of(ControlPlaneNode node)
+    {
+        try
+        {
+            return Stored(node) is { } text ? JsonSerializer.Deserialize(text, MarksJson.Default.MarksTrial) : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>The patch that stores a trial or, for null, removes it. Null if the node needs no change.</summary>
+    public static JsonObject? Patch(ControlPlaneNode node, MarksTrial? trial)
+    {
+        var text = trial is null ? null : JsonSerializer.Serialize(trial, MarksJson.Default.MarksTrial);
+        var annotations = new JsonObject { [Annotation] = text };
+        return text == Stored(node) ? null : new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
+    }
+
+    /// <summary>The trial's next state; null when it has passed, the user retries it, or its Node went off before it failed.</summary>
+    /// <param name="isMarked">Whether the Node has the labels and taints that are on trial.</param>
+    public MarksTrial? Next(KubeNode node, bool isMarked, ControlPlane cluster, DateTimeOffset now)
+    {
+        var (rollout, attempt) = (cluster.Spec.Rollout, RolloutRetry.LastOf(cluster));
+        if (FailedAttempt is not null)
+            return FailedAttempt == attempt ? this : null;
+        if (!isMarked)
+            return this;
+        if (MarksWave.IsOff(node))
+            return null;
+        if (node.IsReady())
+            return now - Since >= TimeSpan.FromSeconds(rollout.MinReadySeconds) ? null : this;
+        return GoDuration.TryParse(rollout.VerifyTimeout, out var limit) && now - Since >= limit
+            ? this with
+            {
+                FailedAttempt = attempt,
+            }
+            : this;
+    }
+
+    private static string? Stored(ControlPlaneNode node) => node.Metadata.Annotations?.GetValueOrDefault(Annotation);
+}
