@@ -43,7 +43,18 @@ public static class ClusterErrors
                 ExitCode.Refused,
                 "the cluster does not permit this",
                 e.Message,
-                "Use a kubeconfig with more permissions, such as /etc/kubernetes/admin.conf.",
+                "Use a kubeconfig with more permissions, such as /etc/kubernetes/admin.conf. If that is refused too, wait a minute "
+                    + "for the operator to restore its role binding, or run `cpctl certs break-glass` on a control-plane node.",
+                e
+            );
+        }
+        catch (KubernetesApiException e) when (e is { IsNotFound: true, Reason: "", Path: { } path })
+        {
+            throw new CpctlException(
+                ExitCode.Failed,
+                $"the API server does not serve {path}",
+                e.Message,
+                "If one of cpctl's CustomResourceDefinitions was deleted, wait a minute: the operator restores it.",
                 e
             );
         }
