@@ -41,8 +41,11 @@ internal sealed class SignersFollower(
     /// <exception cref="IOException">That generation is not available.</exception>
     public async Task<SignerSet?> SyncAsync(long atLeast, CancellationToken cancellationToken)
     {
-        var own = OnDisk() ?? await RestoreAsync(cancellationToken);
-        if (own is null || (own.IsAuthenticated && own.Generation >= Math.Max(atLeast, published() ?? 0)))
+        if ((OnDisk() ?? RestoreFromSpare() ?? await RestoreAsync(cancellationToken)) is not { } own)
+            return null;
+
+        KeepSpare(own);
+        if (own.IsAuthenticated && own.Generation >= Math.Max(atLeast, published() ?? 0))
             return own;
 
         try
@@ -55,6 +58,7 @@ internal sealed class SignersFollower(
             )
             {
                 offered.Save(paths);
+                KeepSpare(offered);
                 FailureTracker.Current?.Succeeded(Activity);
                 AgentLog.SignersTakenUp(logger, offered.Generation);
                 own = offered;
@@ -94,6 +98,33 @@ internal sealed class SignersFollower(
         }
     }
 
+    /// <summary>Keeps a second copy on disk, because only this node can recreate its copy in the API if that is lost too.</summary>
+    private void KeepSpare(SignerSet signers)
+    {
+        try
+        {
+            AtomicFile.Write(paths.SpareSignersFile, signers.ToJson(), FileModes.Secret);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            FailureTracker.Current?.Notice("keeping a spare copy of the cluster's keys", e, ErrorLifetime);
+        }
+    }
+
+    private SignerSet? RestoreFromSpare() =>
+        FileRepair.TryLoad(() => SignerSet.FromJson(File.ReadAllBytes(paths.SpareSignersFile))) is { } spare
+        && spare.ClusterId == node.ClusterId
+            ? SaveRestored(spare, "the spare copy")
+            : null;
+
+    private SignerSet SaveRestored(SignerSet restored, string source)
+    {
+        restored.Save(paths);
+        FailureTracker.Current?.Succeeded(Activity);
+        AgentLog.SignersRestored(logger, restored.Generation, source);
+        return restored;
+    }
+
     /// <summary>
     /// Restores this node's lost file of CA and signing keys from the copy in the API that is encrypted to this node. As during a join, the
     /// copy is verified with the CA certificate on disk.
@@ -112,12 +143,7 @@ internal sealed class SignersFollower(
             foreach (var pinned in trusted)
             {
                 if (await TryOpenAsync(key, pinned, cancellationToken) is { } restored && restored.ClusterId == node.ClusterId)
-                {
-                    restored.Save(paths);
-                    FailureTracker.Current?.Succeeded(Activity);
-                    AgentLog.SignersRestored(logger, restored.Generation);
-                    return restored;
-                }
+                    return SaveRestored(restored, "the copy that is sealed to it");
             }
         }
         catch (Exception e) when (e is CryptographicException or KubernetesApiException or KubernetesTransportException)

@@ -80,8 +80,8 @@ internal static partial class AgentLog
     [LoggerMessage(4028, LogLevel.Error, "the signers on this node can't be read and were archived: {Reason}")]
     public static partial void SignersDamaged(ILogger logger, string reason);
 
-    [LoggerMessage(4029, LogLevel.Warning, "this node had no signers: restored generation {Generation} from the copy that is sealed to it")]
-    public static partial void SignersRestored(ILogger logger, long generation);
+    [LoggerMessage(4029, LogLevel.Warning, "this node had no signers: restored generation {Generation} from {Source}")]
+    public static partial void SignersRestored(ILogger logger, long generation, string source);
 
     [LoggerMessage(4024, LogLevel.Warning, "newer signers are published but can't be read yet: {Reason}")]
     public static partial void SignersNotRead(ILogger logger, string reason);

@@ -55,6 +55,9 @@ public sealed class NodePaths
     public string FirstMachineFile => At("var/lib/cpctl/first-machine");
     public string SignersDirectory => At("var/lib/cpctl/signers");
     public string SignersFile => At("var/lib/cpctl/signers/signers.json");
+
+    /// <summary>The spare copy of the CAs' keys. It stays beside its original, so that one directory holds them.</summary>
+    public string SpareSignersFile => At("var/lib/cpctl/signers/signers.spare.json");
     public string SealingKeyFile => At("var/lib/cpctl/signers/sealing.key");
     public string ClusterSigningCertificate => At("var/lib/cpctl/signers/cluster-ca.crt");
     public string ClusterSigningKey => At("var/lib/cpctl/signers/cluster-ca.key");

@@ -19,6 +19,8 @@ namespace Cpctl.Cluster.OwnObjects;
 /// </summary>
 public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
 {
+    public string NodeName => node.Name;
+
     /// <exception cref="InvalidOperationException">The node has no signers.</exception>
     public SignerSet Signers => SignerSet.TryLoad(paths) ?? throw new InvalidOperationException($"{paths.SignersFile} is missing");
 

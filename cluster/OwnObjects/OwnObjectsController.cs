@@ -95,7 +95,23 @@ public sealed partial class OwnObjectsController(
         var isTurn = now.Leads && !_wasTurn;
         if (isTurn || (now.Problem is not null && _hadProblem))
             await EnsureAsync(cancellationToken);
+        else if (now is { Leads: false, Problem: null })
+            await EnsureOwnBoxAsync(cancellationToken);
         (_wasTurn, _hadProblem) = (isTurn, now.Problem is not null);
+    }
+
+    /// <summary>
+    /// Adds this node's entry to a signers Secret that the leader has recreated, because the leader does not know this node's key.
+    /// </summary>
+    internal async Task EnsureOwnBoxAsync(CancellationToken cancellationToken)
+    {
+        var secret = await TryReadAsync(() =>
+            client.TryGetAsync(ResourceTypes.Secrets, ClusterNames.SystemNamespace, ClusterNames.SignersSecret, cancellationToken)
+        );
+        if (secret is null || secret.Data?.ContainsKey(cluster.NodeName) == true)
+            return;
+        if (await cluster.EnsureSealedAsync(client, await ControlPlaneNodesAsync(cancellationToken), cancellationToken))
+            LogSealed(logger);
     }
 
     /// <exception cref="KubernetesApiException">The API server rejected a request. The next pass starts over, which is safe because
@@ -171,9 +187,7 @@ public sealed partial class OwnObjectsController(
         var controlPlane = await TryReadAsync(() =>
             client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken)
         );
-        var nodes = await TryReadAsync(async () =>
-            await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, $"!{ClusterNames.WorkerLabel}", cancellationToken)
-        ) ?? [];
+        var nodes = await ControlPlaneNodesAsync(cancellationToken);
         var missing = (
             await OwnObjectsCheck.MissingAsync(client, cluster.Manifests(controlPlane, nodes).Select(Existence), cancellationToken)
         )
@@ -202,6 +216,11 @@ public sealed partial class OwnObjectsController(
             LogSealed(logger);
         await EnsureFlowControlAsync(cancellationToken);
     }
+
+    private async Task<IReadOnlyList<ControlPlaneNode>> ControlPlaneNodesAsync(CancellationToken cancellationToken) =>
+        await TryReadAsync(async () =>
+            await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, $"!{ClusterNames.WorkerLabel}", cancellationToken)
+        ) ?? [];
 
     private async Task EnsureNodesAsync(
         ControlPlane? controlPlane,

@@ -130,7 +130,7 @@ internal static class NodeRules
         select (
             ConditionReasons.SignersMissing,
             $"the cluster's keys on {node.Metadata.Name} can't be used: {node.Status!.Signers!.Problem} (its agent restores "
-                + "them from the copy that is sealed to the node; if it can't, run `cpctl reset` there and join the node again)"
+                + "them from a spare copy or from the API; if it can't, run `cpctl reset` there and join the node again)"
         );
 
     private static IEnumerable<(string, string)> KmsPlugins(StatusInputs inputs) =>

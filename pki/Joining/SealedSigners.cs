@@ -241,7 +241,7 @@ public sealed class SealedSigners(IKubernetesClient client)
             "the published signers are rejected",
             $"Secret {ClusterNames.SystemNamespace}/{ClusterNames.SignersSecret} was not written by an operator: {why}",
             "Find out who writes Secrets there (see docs/security.md). "
-                + "Then delete the Secret and restart the operators: each seals the signers to its own node again."
+                + "Then delete the Secret: each operator seals the signers to its own node again."
         );
 
     private static Secret First(SignerSet signers, string node, byte[] box)

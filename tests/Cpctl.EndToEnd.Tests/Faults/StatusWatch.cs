@@ -89,7 +89,8 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
 
         var state = $"  status: {(saysHealthy ? "healthy" : "not healthy")}; oracle: {failure ?? "content"}; components: {broken ?? "-"}";
         if (state != _logged)
-            Log.Progress.Say(_logged = state);
+            Log.Progress.Say(saysHealthy ? state : $"{state}; {Text(claims)}");
+        _logged = state;
         return (claims, failure ?? broken);
 
         StatusVerdict Judge(StatusVerdict before, string? problem)
@@ -122,7 +123,9 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
             await nodes[0].GetAsync("customresourcedefinitions", $"{definition}.cpctl.dev");
         if ((await nodes[0].ListAsync("nodes")).FirstOrDefault(node => (bool?)node["spec"]?["unschedulable"] == true) is { } cordoned)
             return $"{cordoned["metadata"]!["name"]} is cordoned";
-        await nodes[0].GetAsync("secrets", "signers", "cpctl-system");
+        var signers = await nodes[0].GetAsync("secrets", "signers", "cpctl-system");
+        if (nodes.FirstOrDefault(node => signers["data"]?[node.Name] is null) is { } unsealed)
+            return $"the signers are not sealed to {unsealed.Name}";
         var info = (string?)(await nodes[0].GetAsync("configmaps", "cluster-info", "kube-public"))["data"]?["kubeconfig"];
         var endpoint = (string?)(await nodes[0].ControlPlaneAsync())["spec"]?["controlPlaneEndpoint"];
         return info?.Contains($"https://{endpoint}", StringComparison.Ordinal) == true ? null : $"cluster-info does not name {endpoint}";

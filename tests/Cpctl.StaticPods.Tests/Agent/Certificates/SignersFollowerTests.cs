@@ -72,6 +72,30 @@ public sealed class SignersFollowerTests : IDisposable
     }
 
     [Fact]
+    public async Task TakeUp_TheFileAndTheBoxAreLost_TheNewestGenerationIsRestoredFromTheSpare()
+    {
+        _own.Save(_paths);
+        await OfferAsync(_own.With(AuthorityKind.Etcd, _own.Etcd));
+        await _sut.SyncAsync(1, Cancellation);
+        var before = File.ReadAllText(_paths.SignersFile);
+        await new SealedSigners(_kubernetes).RemoveAsync(TestSpecs.Node.Name, own: null, Cancellation);
+        File.Delete(_paths.SignersFile);
+
+        Assert.Equal(1, (await _sut.SyncAsync(0, Cancellation))!.Generation);
+        Assert.Equal(before, File.ReadAllText(_paths.SignersFile));
+        Assert.Equal(FileModes.Secret, File.GetUnixFileMode(_paths.SpareSignersFile));
+    }
+
+    [Fact]
+    public async Task TakeUp_TheSpareIsOfAnotherCluster_HasNone()
+    {
+        SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System).Save(_paths);
+        File.Move(_paths.SignersFile, _paths.SpareSignersFile);
+
+        Assert.Null(await _sut.SyncAsync(0, Cancellation));
+    }
+
+    [Fact]
     public async Task TakeUp_NothingIsPublished_AsksNobody()
     {
         _own.Save(_paths);

@@ -39,7 +39,7 @@ internal static class NodePathRepairs
         {
             ["NodeRepairTests, beside the matrix"] =
                 "MembershipFile EtcdDataDirectory EvictedNodesFile AgentJournal KubeletProgramsDirectory AgentLock LocksDirectory",
-            ["SignersFollowerTests"] = "SignersFile",
+            ["SignersFollowerTests"] = "SignersFile SpareSignersFile",
             ["LaunchProgramsTests"] = "BinDirectory",
             ["HostRepairTests and HostRepairWatchTests"] = "KubeletGuardFile KubeletDropInFile MachineUnitsMarker",
             ["MachineFilesTests"] = "MachineRequestFile MachineStateFile MachineLedgerFile",

@@ -6,6 +6,7 @@ using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Tests;
 using Cpctl.Cluster.OwnObjects;
 using Cpctl.Pki.Joining;
+using Cpctl.Pki.Sealing;
 using Cpctl.Pki.Signers;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -282,6 +283,21 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         await EnsureAsync();
 
         Assert.Null(await new SealedSigners(_api).RecipientAsync("cp1", TestContext.Current.CancellationToken));
+    }
+
+    [Fact]
+    public async Task OwnBox_OfAnOperatorThatDoesNotLead_IsAddedOnlyToTheLeadersSecret()
+    {
+        var (signers, cancellationToken) = (new SealedSigners(_api), TestContext.Current.CancellationToken);
+        await _sut.EnsureOwnBoxAsync(cancellationToken);
+        Assert.Null(await signers.GenerationAsync(cancellationToken));
+
+        using var leader = SealingKey.Create();
+        await signers.PutAsync(SignerSet.TryLoad(_node.Paths)!, "cp2", leader.PublicKey, cancellationToken);
+        await _sut.EnsureOwnBoxAsync(cancellationToken);
+
+        Assert.NotNull(await signers.RecipientAsync("cp1", cancellationToken));
+        Assert.NotNull(await signers.RecipientAsync("cp2", cancellationToken));
     }
 
     private ConfigMap Info() => _api.Get(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name);
