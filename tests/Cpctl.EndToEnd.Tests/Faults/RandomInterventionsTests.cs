@@ -65,7 +65,7 @@ public sealed class RandomInterventionsTests(SharedCluster cluster)
             if (_summary.Findings.Count > findings)
                 await Task.WhenAll(cluster.Nodes.Select(node => Evidence.KeepAsync(node, $"round-{_summary.Rounds}")));
             if (!isWell)
-                Assert.Null(await ControlPlaneHealth.ProblemOrSilenceAsync(cluster.Nodes));
+                Assert.Null(await LastingProblemAsync());
         }
 
         _summary.Pods += oracle.Pods;
@@ -126,9 +126,15 @@ public sealed class RandomInterventionsTests(SharedCluster cluster)
         }
     }
 
+    /// <summary>Returns what would make every later round fail too: a missing component, or a status that stays unhealthy.</summary>
+    private async Task<string?> LastingProblemAsync() =>
+        await StatusClaim.OfAsync(cluster.Nodes[0]) is { IsHealthy: false } claim
+            ? string.Join("; ", claim.Lines)
+            : await ControlPlaneHealth.ProblemOrSilenceAsync(cluster.Nodes);
+
     private async Task ReinstallUnlessWholeAsync()
     {
-        if (await ControlPlaneHealth.ProblemOrSilenceAsync(cluster.Nodes) is not { } problem)
+        if (await LastingProblemAsync() is not { } problem)
             return;
         Log.Progress.Say($"installing a new cluster, because this one does not recover: {problem}");
         _summary.Reinstallations++;

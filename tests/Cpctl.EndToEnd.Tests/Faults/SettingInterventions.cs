@@ -46,7 +46,7 @@ internal static class SettingInterventions
     private static Intervention Bad(string name, string spec, string correction) =>
         InterventionCatalogue.OnApi(name, InterventionKind.Request, _ => $"{PatchSpec(spec)} || true", _ => PatchSpec(correction)) with
         {
-            NamedBy = "^(?=.*revision).*(fail|fell back)|SpecValid",
+            NamedBy = "^(?=.*revision).*(fail|fell back)|spec is invalid",
             Needs = InterventionNeeds.Rollout,
             AtMost = 2,
         };
