@@ -3,6 +3,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Access;
 using Cpctl.Api.Kubernetes.Http;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Leaves;
@@ -98,6 +99,18 @@ public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
         if (await sealedSigners.RecipientAsync(node.Name, cancellationToken) is not null)
             return false;
         using var key = SealingKey.LoadOrCreate(paths);
-        return await sealedSigners.PutAsync(Signers, node.Name, key.PublicKey, cancellationToken);
+        var own = Signers;
+        if (await sealedSigners.PutAsync(own, node.Name, key.PublicKey, cancellationToken))
+            return true;
+
+        if (await sealedSigners.GenerationAsync(cancellationToken) is { } published && published != own.Generation)
+        {
+            Attempt.Fail(
+                $"{node.Name} has generation {own.Generation} of the cluster's keys, and the API has {published} without a copy for it",
+                "run `cpctl reset` on each node with the older generation, and join it again"
+            );
+        }
+
+        return false;
     }
 }

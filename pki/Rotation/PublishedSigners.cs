@@ -62,8 +62,22 @@ internal sealed partial class PublishedSigners(
 
     /// <summary>Publishes the next generation of the cluster's CAs and keys to every control-plane node that was not evicted.</summary>
     /// <returns>False when the Secret has changed since it was read.</returns>
-    internal async Task<bool> ReplaceAsync(Secret secret, SignerSet signers, SignerSet next, CancellationToken cancellationToken) =>
-        await _sealed.ReplaceAsync(secret, signers, next, await _evicted.ListAsync(cancellationToken), cancellationToken);
+    /// <exception cref="InvalidOperationException">A node has no copy in the Secret, so it could never get the next generation.</exception>
+    internal async Task<bool> ReplaceAsync(Secret secret, SignerSet signers, SignerSet next, CancellationToken cancellationToken)
+    {
+        var boxes = SealedSigners.VerifiedBoxes(secret, signers);
+        var without = nodes
+            .List()
+            .Where(one => one.Spec is { Role: NodeRoles.ControlPlane, Leave: not true })
+            .Select(one => one.Metadata.Name!)
+            .FirstOrDefault(name => !boxes.ContainsKey(name));
+        return without is null
+            ? await _sealed.ReplaceAsync(secret, signers, next, await _evicted.ListAsync(cancellationToken), cancellationToken)
+            : throw new InvalidOperationException(
+                $"the next keys are held back, because Secret {ClusterNames.SystemNamespace}/{ClusterNames.SignersSecret} has no copy for "
+                    + $"{without}. The operator there adds it; if the node is gone, run `cpctl node remove {without}`"
+            );
+    }
 
     /// <summary>
     /// Decrypts the cluster's CAs and keys from the signers Secret. Records an Event and returns null when they fail verification against

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Pki.Joining;
 using Cpctl.Pki.Rotation;
 using Cpctl.Pki.Sealing;
 using Cpctl.Pki.Signers;
@@ -17,6 +18,24 @@ public sealed class RotationControllerTests
         var before = simulation.Cluster.Kubernetes.Writes.Count;
         await simulation.RotateAsync();
         Assert.Equal(before, simulation.Cluster.Kubernetes.Writes.Count);
+    }
+
+    [Fact]
+    public async Task Rotate_SecretWasRecreatedWithoutANode_PublishesNothingUntilTheNodeHasItsCopy()
+    {
+        using var simulation = await SimulatedRotation.CreateAsync(2);
+        var (api, token) = (simulation.Cluster.Kubernetes, TestContext.Current.CancellationToken);
+        await api.DeleteAsync(ResourceTypes.Secrets, ClusterNames.SystemNamespace, ClusterNames.SignersSecret, token);
+        simulation.Request(RotationName.FrontProxy);
+
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(simulation.RotateAsync);
+
+        Assert.Contains("has no copy for cp2", refusal.Message, StringComparison.Ordinal);
+        var late = simulation.Nodes[1];
+        using var key = late.Key;
+        Assert.True(await new SealedSigners(api).PutAsync(late.Signers, late.Name, key.PublicKey, token));
+        await simulation.SettleAsync();
+        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
     }
 
     [Theory]
