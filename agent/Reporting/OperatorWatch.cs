@@ -36,6 +36,10 @@ public sealed partial class OperatorWatch(
     /// </summary>
     private static readonly TimeSpan DirectReadAfter = TimeSpan.FromSeconds(15);
 
+    /// <summary>How long the operator's problem must last. Shorter ones occur whenever a rollout replaces it or an API server.</summary>
+    private static readonly TimeSpan ProblemGrace = TimeSpan.FromSeconds(10);
+
+    private long? _problemSince;
     private (DateTimeOffset? At, string? By) _renewed;
     private long _since = time.GetTimestamp();
     private bool _isApiDown;
@@ -56,7 +60,7 @@ public sealed partial class OperatorWatch(
     /// <summary>Checks once whether an operator still renews the ControlPlane's status, and updates the conditions if none does.</summary>
     internal async Task CheckAsync(CancellationToken cancellationToken)
     {
-        Status = await ask(cancellationToken);
+        Status = WithoutBriefProblem(await ask(cancellationToken));
         StatusAge = StatusAge.Renewed();
         Note(look());
         if (Silence < DirectReadAfter && !_isApiDown)
@@ -79,6 +83,12 @@ public sealed partial class OperatorWatch(
         {
             Attempt.Fail(e);
         }
+    }
+
+    private OperatorStatus WithoutBriefProblem(OperatorStatus status)
+    {
+        _problemSince = status.Problem is null ? null : _problemSince ?? time.GetTimestamp();
+        return _problemSince is { } since && time.GetElapsedTime(since) < ProblemGrace ? status with { Problem = null } : status;
     }
 
     private async Task ReportAsync(ControlPlane current, CancellationToken cancellationToken)

@@ -15,6 +15,7 @@ public class OperatorWatchTests
     private readonly FakeTimeProvider _time = new(new DateTimeOffset(2026, 1, 1, 12, 0, 0, TimeSpan.Zero));
     private readonly FakeKubernetes _api = new();
     private readonly OperatorWatch _sut;
+    private string? _problem;
 
     public OperatorWatchTests()
     {
@@ -30,7 +31,7 @@ public class OperatorWatchTests
         _sut = new OperatorWatch(
             _api,
             () => ControlPlane,
-            _ => Task.FromResult(new OperatorStatus { Leads = true }),
+            _ => Task.FromResult(new OperatorStatus { Leads = true, Problem = _problem }),
             _time,
             NullLogger.Instance
         );
@@ -54,6 +55,20 @@ public class OperatorWatchTests
         Assert.Equal(("Unknown", "OperatorSilent"), (conditions["Available"].Status, conditions["Available"].Reason));
         Assert.Equal(("Unknown", "OperatorSilent"), (conditions["Progressing"].Status, conditions["Progressing"].Reason));
         Assert.Equal(4, conditions["Available"].ObservedGeneration);
+    }
+
+    [Fact]
+    public async Task Check_OperatorHasAProblem_ReportsItOnlyWhenItLasts()
+    {
+        var reported = new List<string?>();
+        foreach (var problem in new[] { "restarts", "restarts", null, "refused", "refused", "refused", null })
+        {
+            _problem = problem;
+            await PassAsync(TimeSpan.FromSeconds(5));
+            reported.Add(_sut.Status!.Problem);
+        }
+
+        Assert.Equal([null, null, null, null, null, "refused", null], reported);
     }
 
     [Fact]
