@@ -5,6 +5,7 @@ using Cpctl.Agent.ClusterApi;
 using Cpctl.Agent.Endpoint;
 using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Failover;
+using Cpctl.Agent.LostObjects;
 using Cpctl.Agent.MainLoop;
 using Cpctl.Agent.Reporting;
 using Cpctl.Agent.Scraping;
@@ -70,8 +71,15 @@ internal static class ControlPlaneAgent
         return new(core, role);
     }
 
-    private static AgentApi Api(AgentCore core) =>
-        new(core.Client, core.Node, new OwnSigners(core.Options.Paths).Current, core.Wakeup, core.Options.Time, core.ApiLogger);
+    private static AgentApi Api(AgentCore core)
+    {
+        var (paths, time) = (core.Options.Paths, core.Options.Time);
+        var api = new AgentApi(core.Client, core.Node, new OwnSigners(paths).Current, core.Wakeup, time, core.ApiLogger);
+
+        // Without this, a ControlPlane that is restored from the copy would lack the edits since the last poll.
+        api.OnEdit(new ControlPlaneCopy(paths, time).Keep);
+        return api;
+    }
 
     private static ServiceRouteWatch Route(AgentCore core, ApiServerSlots slots) =>
         new(

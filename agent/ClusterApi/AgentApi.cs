@@ -46,6 +46,14 @@ internal sealed class AgentApi : IAgentApi
 
     public ControlPlane? ControlPlane => _controlPlanes.Get(null, ControlPlane.OnlyName);
 
+    /// <summary>Calls the handler for each new spec of the ControlPlane. Call it before <see cref="RunAsync"/>.</summary>
+    public void OnEdit(Action<ControlPlane> handler) =>
+        _controlPlanes.Subscribe(change =>
+        {
+            if (change.Type != WatchEventType.Deleted && change.Object.Metadata.Generation != change.Previous?.Metadata.Generation)
+                handler(change.Object);
+        });
+
     public Task RunAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(_nodes.RunAsync(cancellationToken), _controlPlanes.RunAsync(cancellationToken));
 
