@@ -43,7 +43,7 @@ internal static class EtcdInterventions
         // On another node, because the member of the drawn one may be among what was killed.
         new("NOSPACE raised by hand", InterventionKind.Refusal, target => target.Other.BashAsync(Alarm))
         {
-            Needs = InterventionNeeds.Writes | InterventionNeeds.EtcdData,
+            Needs = InterventionNeeds.Writes | InterventionNeeds.EtcdData | InterventionNeeds.Operators,
         },
         ByHand(
             "a learner added by hand",

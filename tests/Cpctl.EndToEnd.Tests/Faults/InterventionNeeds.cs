@@ -39,4 +39,12 @@ internal enum InterventionNeeds
 
     /// <summary>The fault changes kube-proxy or a set of manifests, or blocks such changes with an invalid spec.</summary>
     AddOns = 1 << 10,
+
+    /// <summary>
+    /// The fault takes away what an operator needs to start, or only an operator that has started ends it. Together they need a person.
+    /// </summary>
+    Operators = 1 << 11,
+
+    /// <summary>The fault kills the agent's container, or keeps containers from starting until the host undoes it after minutes.</summary>
+    Containers = 1 << 12,
 }

@@ -16,7 +16,11 @@ internal static class NodeInterventions
         .. new[] { "etcd", "kube-apiserver", "kube-controller", "kube-scheduler", "kubelet", "containerd" }.Select(process =>
             OnNode($"{process} killed", $"pkill -9 -x {process} || true")
         ),
-        .. new[] { "agent", "operator" }.Select(role => OnNode($"{role} killed", $"pkill -9 -f '^/usr/bin/cpctl {role}' || true")),
+        OnNode("agent killed", KillAgent) with
+        {
+            Needs = InterventionNeeds.Containers,
+        },
+        OnNode("operator killed", "pkill -9 -f '^/usr/bin/cpctl operator' || true"),
         OnHost(
             "all operators and agents of a node stopped for a while",
             "pkill -STOP -f '^/usr/bin/cpctl (agent|operator)' || true",
@@ -26,7 +30,10 @@ internal static class NodeInterventions
             NamedBy = "^(?=.*NODE).*agent",
         },
         OnNode("signers lost", "rm -f /var/lib/cpctl/signers/signers.json"),
-        OnNode("the agent's journal torn", $"printf '{{\"time\":\"20' >> /var/lib/cpctl/journal/agent.jsonl; {KillAgent}"),
+        OnNode("the agent's journal torn", $"printf '{{\"time\":\"20' >> /var/lib/cpctl/journal/agent.jsonl; {KillAgent}") with
+        {
+            Needs = InterventionNeeds.Containers,
+        },
         OnNode(
             "copies beside manifests",
             $"cd {ManifestFolder}; cp kube-scheduler.yaml{{,.bak}} && cp kube-controller-manager.yaml{{,~}} && cp $(ls etcd*.yaml | head -1) etcd-r1-backup.yaml",
@@ -59,7 +66,7 @@ internal static class NodeInterventions
             await target.Other.AsAdministratorAsync($"kubectl delete node {target.Node.Name} --wait=false --ignore-not-found");
             await target.Node.KillAsync(TestContext.Current.CancellationToken);
             await target.Node.StartAsync(TestContext.Current.CancellationToken);
-        }) { Needs = InterventionNeeds.Boot | InterventionNeeds.Writes },
+        }) { Needs = InterventionNeeds.Boot | InterventionNeeds.Writes | InterventionNeeds.Agent },
         new(
             "a recovery asked for where others serve",
             InterventionKind.Machine,

@@ -31,15 +31,25 @@ internal static class ObjectInterventions
         },
         Of("roles and bindings of cpctl deleted", _ =>
             "kubectl get clusterrolebindings,clusterroles -o name | grep cpctl | grep -v cpctl-load | xargs -r kubectl delete --wait=false --ignore-not-found"
-        ),
+        ) with
+        {
+            Needs = InterventionNeeds.Operators,
+        },
         Of("ControlPlaneNodes deleted with their definition", _ =>
             "kubectl delete crd controlplanenodes.cpctl.dev --wait=false --ignore-not-found"
-        ),
+        ) with
+        {
+            Needs = InterventionNeeds.Operators,
+        },
         Of("EtcdBackups deleted with their definition", _ => "kubectl delete crd etcdbackups.cpctl.dev --wait=false --ignore-not-found"),
         Of("the ControlPlane replaced by force", _ =>
             "kubectl get controlplane cluster -o json > /run/cluster.json; kubectl replace --force -f /run/cluster.json"
         ),
-        Of("a Node deleted", target => $"kubectl delete node {target.Node.Name} --wait=false --ignore-not-found"),
+        // Deleting the Node of a machine that stays silent is the documented way to remove it.
+        Of("a Node deleted", target => $"kubectl delete node {target.Node.Name} --wait=false --ignore-not-found") with
+        {
+            Needs = InterventionNeeds.Agent | InterventionNeeds.Boot,
+        },
         Of("a Node's labels removed", target => $"kubectl label node {target.Node.Name} node-role.kubernetes.io/control-plane- || true"),
         Of("leases of cpctl deleted", _ => "kubectl -n cpctl-system delete lease --all --wait=false"),
         Of("the namespace cpctl-system deleted", _ => "kubectl delete namespace cpctl-system --wait=false --ignore-not-found") with

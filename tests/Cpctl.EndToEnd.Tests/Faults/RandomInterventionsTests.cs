@@ -17,7 +17,8 @@ public sealed class RandomInterventionsTests(SharedCluster cluster)
     /// </summary>
     private const int RoundsOfALoad = 4;
 
-    private static readonly TimeSpan UndoLimit = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan UndoLimit = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan SettleLimit = TimeSpan.FromMinutes(12);
 
     private static readonly LoadOptions Load = new()
     {
@@ -48,6 +49,13 @@ public sealed class RandomInterventionsTests(SharedCluster cluster)
         }
 
         await TryAsync("the rotations", () => Eviction.EverythingIsRotatedAsync(cluster.Nodes[0]));
+
+        // A round counts as recovered while a rotation runs, so one that hangs shows only here.
+        await TryAsync("the end", () =>
+            Eventually.HoldsAsync("no rotation or rollout is left", SettleLimit, async () =>
+                await StatusClaim.OfAsync(cluster.Nodes[0]) is { IsComplete: true, Rotates: false } ? null : "one is under way"
+            )
+        );
         foreach (var line in _summary.Lines())
             Log.Progress.Say(line);
         Assert.True(_summary.Findings.Count == 0, string.Join(Environment.NewLine, _summary.Findings));

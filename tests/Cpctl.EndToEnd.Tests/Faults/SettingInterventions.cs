@@ -1,3 +1,5 @@
+using Cpctl.DevCluster.Installation;
+
 namespace Cpctl.EndToEnd.Tests.Faults;
 
 /// <summary>Edits of the ControlPlane for the soak test: valid ones, and ones that nodes must roll back.</summary>
@@ -28,8 +30,11 @@ internal static class SettingInterventions
         Bad(
             "a kubelet setting with which no pod starts",
             """{"kubelet":{"resolvConf":"/etc/no-such-file"}}""",
-            """{"kubelet":{"resolvConf":null}}"""
-        ),
+            $$"""{"kubelet":{"resolvConf":"{{KubeletSettings.ResolvConf}}"} }"""
+        ) with
+        {
+            Needs = InterventionNeeds.Rollout | InterventionNeeds.Containers | InterventionNeeds.Agent,
+        },
     ];
 
     /// <param name="spec">JSON, which the shell gets in single quotes.</param>
