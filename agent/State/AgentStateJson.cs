@@ -7,7 +7,8 @@ namespace Cpctl.Agent.State;
     JsonSerializerDefaults.Web,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     WriteIndented = true,
-    RespectNullableAnnotations = true
+    RespectNullableAnnotations = true,
+    GenerationMode = JsonSourceGenerationMode.Metadata
 )]
 [JsonSerializable(typeof(AgentState))]
 [JsonSerializable(typeof(StagedIndex))]

@@ -6,7 +6,8 @@ namespace Cpctl.Bootstrap.Support;
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    WriteIndented = true
+    WriteIndented = true,
+    GenerationMode = JsonSourceGenerationMode.Metadata
 )]
 [JsonSerializable(typeof(NodeReport))]
 internal sealed partial class SupportJson : JsonSerializerContext;

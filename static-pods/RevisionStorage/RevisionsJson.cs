@@ -6,7 +6,8 @@ namespace Cpctl.StaticPods.RevisionStorage;
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     IgnoreReadOnlyProperties = true,
     RespectNullableAnnotations = true,
-    RespectRequiredConstructorParameters = true
+    RespectRequiredConstructorParameters = true,
+    GenerationMode = JsonSourceGenerationMode.Metadata
 )]
 [JsonSerializable(typeof(RevisionDocument))]
 [JsonSerializable(typeof(Dictionary<string, byte[]>))]

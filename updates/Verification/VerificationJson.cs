@@ -7,7 +7,8 @@ namespace Cpctl.Updates.Verification;
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     AllowDuplicateProperties = false,
-    RespectNullableAnnotations = true
+    RespectNullableAnnotations = true,
+    GenerationMode = JsonSourceGenerationMode.Metadata
 )]
 [JsonSerializable(typeof(TestObject))]
 [JsonSerializable(typeof(ResourceList<TestObject>))]

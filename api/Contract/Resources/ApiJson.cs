@@ -13,7 +13,8 @@ namespace Cpctl.Api.Contract.Resources;
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     AllowDuplicateProperties = false,
     RespectNullableAnnotations = true,
-    Converters = [typeof(TimeConverter)]
+    Converters = [typeof(TimeConverter)],
+    GenerationMode = JsonSourceGenerationMode.Metadata
 )]
 [JsonSerializable(typeof(ControlPlane))]
 [JsonSerializable(typeof(ResourceList<ControlPlane>))]
