@@ -99,11 +99,11 @@ public sealed record Toolchain(
         CancellationToken cancellationToken
     )
     {
-        await Scripts.RunAsync("images/engine.sh", [], progress, cancellationToken);
         // First, because a version that no source has must fail at once.
         var kubernetes = await KubernetesRelease.FindAsync(version, progress, cancellationToken);
         // Publishing takes longest, and the rest waits for downloads much of the time.
         var publishing = withCpctl ? CpctlBinary.FindAsync(progress, cancellationToken) : null;
+        await Scripts.RunAsync("images/engine.sh", [], progress, cancellationToken);
         var etcd = await EtcdRelease.FindAsync(progress, cancellationToken);
         var engineImages = new EngineImages(progress, cancellationToken);
         var factory = new ImageFactory(progress, cancellationToken);
@@ -113,6 +113,7 @@ public sealed record Toolchain(
         var bare = new Toolchain(kubernetes, etcd, Cpctl: null, images, CpctlImage: null, CpctlPackage: null, nodeImage, loadBalancerImage);
         if (publishing is null)
             return bare;
+        await factory.ProgramRootAsync();
         var cpctl = await publishing;
         return bare with
         {

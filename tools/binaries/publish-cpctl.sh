@@ -23,7 +23,7 @@ flock 9
 # shellcheck source=debian-packages.sh
 . "$here/debian-packages.sh"
 need_tools gcc objcopy:binutils
-[ -e /usr/include/zlib.h ] || { DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends zlib1g-dev >/dev/null; }
+[ -e /usr/include/zlib.h ] || { DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=600 -qq install -y --no-install-recommends zlib1g-dev >/dev/null; }
 
 work=$(mktemp -d "$target.publish.XXXXXX")
 trap 'rm -rf "$work"' EXIT

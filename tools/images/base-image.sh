@@ -15,7 +15,8 @@ need_tools debootstrap
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-if ! debootstrap --variant=minbase "$suite" "$work/root" "$(debian_mirror)" > "$work/log" 2>&1; then
+# Publishing cpctl runs beside this and takes longer, so it goes first.
+if ! nice debootstrap --variant=minbase "$suite" "$work/root" "$(debian_mirror)" > "$work/log" 2>&1; then
   tail -20 "$work/log" >&2
   exit 1
 fi

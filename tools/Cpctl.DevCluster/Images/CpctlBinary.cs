@@ -27,7 +27,7 @@ public sealed record CpctlBinary(string Path, string Version, string Hash)
     ];
     private static readonly string[] SourceFiles = ["Directory.Build.props", "Directory.Packages.props", "global.json"];
 
-    /// <summary>Publishes the program when its sources changed since it was last published; about three minutes.</summary>
+    /// <summary>Publishes the program when its sources changed since it was last published, which takes minutes.</summary>
     public static async Task<CpctlBinary> FindAsync(Progress progress, CancellationToken cancellationToken)
     {
         var path = DevPaths.Variable(Variable) ?? await PublishedAsync(progress, cancellationToken);
@@ -40,7 +40,7 @@ public sealed record CpctlBinary(string Path, string Version, string Hash)
         var path = System.IO.Path.Combine(DevPaths.Cache, "cpctl", hash, "cpctl");
         if (!File.Exists(path))
         {
-            await progress.StepAsync("publishing cpctl (Native AOT, about three minutes)", () =>
+            await progress.StepAsync("publishing cpctl (Native AOT, some minutes)", () =>
                 Processes.Scripts.RunAsync(
                     "binaries/publish-cpctl.sh",
                     [System.IO.Path.GetDirectoryName(path)!],

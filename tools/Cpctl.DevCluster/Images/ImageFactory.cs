@@ -120,9 +120,12 @@ internal sealed class ImageFactory(Progress progress, CancellationToken cancella
     /// <summary>The image of cpctl: the published program over a root with the libraries it loads at run time.</summary>
     public async Task<ImageArchive> CpctlImageAsync(CpctlBinary cpctl)
     {
-        var recipe = CpctlRecipe(ImageNames.Cpctl(cpctl.Version, cpctl.Hash), await RootAsync("program", ProgramRoot), cpctl.Path);
+        var recipe = CpctlRecipe(ImageNames.Cpctl(cpctl.Version, cpctl.Hash), await ProgramRootAsync(), cpctl.Path);
         return await WriteAsync(recipe, $"cpctl-{cpctl.Version}-{cpctl.Hash}");
     }
+
+    /// <summary>Returns the cached folder with the libraries of cpctl's image. It can be fetched while cpctl is still published.</summary>
+    public Task<string> ProgramRootAsync() => RootAsync("program", ProgramRoot);
 
     /// <param name="name">The image's name.</param>
     /// <param name="root">What <see cref="FetchProgramRootAsync"/> fetched.</param>
