@@ -12,6 +12,7 @@ namespace Cpctl.Agent.Machine;
 internal sealed class MachineServiceWatch(NodePaths paths, FailureTracker failures, TimeProvider time) : IController
 {
     private const string Activity = "the machine service";
+    private const string SlowActivity = "finishing a step of the machine service";
     private const string SpareActivity = "keeping the machine service's spare copies";
     private const string Remedy = "Run `systemctl status cpctl-machine` and `journalctl -u cpctl-machine` on the node.";
 
@@ -42,26 +43,40 @@ internal sealed class MachineServiceWatch(NodePaths paths, FailureTracker failur
         {
             (_run, _report) = (default, default);
             failures.Succeeded(Activity);
+            failures.Succeeded(SlowActivity);
             failures.Succeeded(SpareActivity);
             return;
         }
 
         var run = MachineRunRecorder.Read(paths);
         var (sinceRun, sinceReport) = (Unchanged(paths.MachineRunFile, ref _run), Unchanged(paths.MachineReportFile, ref _report));
+
+        // The service's record counts only while the service renews it, and has finished no step since.
+        var slow = sinceRun < Silence && sinceReport >= Silence ? run.Slow : null;
+        var isHung = slow is not null && slow.Elapsed >= slow.Limit;
+        if (slow is not null && !isHung)
+            failures.Notice(SlowActivity, new FailureStatus { Error = Describe(slow), Remedy = $"It may still finish. {Remedy}" });
+        else
+            failures.Succeeded(SlowActivity);
+
         if (run.Starts >= CrashLoop)
             failures.ReportNow(Activity, $"it keeps restarting: {run.Error ?? "it was killed"}", Remedy);
         else if (sinceRun >= Silence && sinceReport >= Silence)
             failures.Failed(Activity, run.Error is null ? "it is not running" : $"it is not running: {run.Error}", Remedy);
+        else if (isHung)
+            failures.ReportNow(Activity, $"it hangs: {Describe(slow!)}", $"Check for a disk or mount that hangs. {Remedy}");
         else if (sinceReport >= StepLimit)
             failures.ReportNow(Activity, "its current step has not finished within 15m", Remedy);
         else
             failures.Succeeded(Activity);
 
         if (FileRepair.TryLoad(() => MachineJson.Load(paths.MachineReportFile, MachineJson.Default.MachineReport))?.SpareProblem is { } why)
-            failures.Notice(SpareActivity, new FailureStatus { Error = why, Remedy = "Check that the disk is writable and has room." });
+            failures.Notice(SpareActivity, new FailureStatus { Error = why, Remedy = FileRepair.SpareRemedy });
         else
             failures.Succeeded(SpareActivity);
     }
+
+    private static string Describe(MachineWork work) => $"{work.What} has not finished after {GoDuration.Format(work.Elapsed)}";
 
     /// <summary>How long a file has not been written, by the monotonic clock: the wall clock may jump.</summary>
     private TimeSpan Unchanged(string file, ref (DateTime Written, long Seen) last)

@@ -143,7 +143,7 @@ internal sealed class NodeUpkeep(
         memory.Repair(_files);
         var problems = _repair.Run(node);
         if (_repair.SpareProblem is { } error)
-            failures.Notice(SpareActivity, new FailureStatus { Error = error, Remedy = "Check that the disk is writable and has room." });
+            failures.Notice(SpareActivity, new FailureStatus { Error = error, Remedy = FileRepair.SpareRemedy });
         else
             failures.Succeeded(SpareActivity);
 

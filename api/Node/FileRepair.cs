@@ -11,6 +11,9 @@ namespace Cpctl.Api.Node;
 /// <param name="log">Receives one sentence for each repair.</param>
 public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string> log)
 {
+    /// <summary>What an administrator can do when a spare copy can't be written.</summary>
+    public const string SpareRemedy = "Check that the disk is writable and has room.";
+
     private const string Suffix = "-damaged";
     private const UnixFileMode WritableByOthers = UnixFileMode.GroupWrite | UnixFileMode.OtherWrite;
 

@@ -31,7 +31,7 @@ internal static class MachineCommand
         {
             await MachineRunRecorder.RunAsync(
                 services.Paths,
-                () => MachineService.RunAsync(services.Paths, services.Console.Error, services.Time, cancellationToken),
+                progress => MachineService.RunAsync(services.Paths, services.Console.Error, progress, services.Time, cancellationToken),
                 services.Time
             );
         }

@@ -3,7 +3,10 @@ using Cpctl.Api.Node;
 namespace Cpctl.Machines.Service;
 
 /// <summary>Runs the host's programs non-interactively, each with a time limit.</summary>
-internal sealed class HostPrograms(Func<string, IReadOnlyList<string>, CancellationToken, Task<ProgramRun>> run)
+internal sealed class HostPrograms(
+    Func<string, IReadOnlyList<string>, CancellationToken, Task<ProgramRun>> run,
+    MachineProgress? progress = null
+)
 {
     /// <summary>Exit code of timeout(1).</summary>
     private const int TimedOut = 124;
@@ -13,8 +16,14 @@ internal sealed class HostPrograms(Func<string, IReadOnlyList<string>, Cancellat
     /// <param name="limit">
     /// A duration in the format of timeout(1). The default is longer than systemd gives a unit to stop and start.
     /// </param>
-    public Task<ProgramRun> TryAsync(IReadOnlyList<string> command, CancellationToken cancellationToken, string limit = "200s") =>
-        run("env", ["LC_ALL=C", "DEBIAN_FRONTEND=noninteractive", "timeout", "--kill-after=10s", limit, .. command], cancellationToken);
+    public async Task<ProgramRun> TryAsync(IReadOnlyList<string> command, CancellationToken cancellationToken, string limit = "200s")
+    {
+        string[] arguments = ["LC_ALL=C", "DEBIAN_FRONTEND=noninteractive", "timeout", "--kill-after=10s", limit, .. command];
+        progress?.BeginProgram(command, limit);
+        var result = await run("env", arguments, cancellationToken);
+        progress?.BeginFileAccess();
+        return result;
+    }
 
     /// <returns>What the program printed.</returns>
     /// <exception cref="MachineException">It failed.</exception>

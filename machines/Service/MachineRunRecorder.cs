@@ -15,13 +15,14 @@ public static class MachineRunRecorder
     private static readonly TimeSpan Steady = TimeSpan.FromSeconds(25);
 
     /// <summary>Runs the service and passes its exceptions on, so that systemd restarts it.</summary>
-    public static async Task RunAsync(NodePaths paths, Func<Task> serve, TimeProvider time)
+    public static async Task RunAsync(NodePaths paths, Func<MachineProgress, Task> serve, TimeProvider time)
     {
         var before = Read(paths);
-        var run = before with { Starts = before.Starts + 1 };
+        var run = before with { Starts = before.Starts + 1, Slow = null };
         Save(paths, run, time);
         var started = time.GetTimestamp();
-        var serving = Task.Run(serve);
+        var progress = new MachineProgress(time);
+        var serving = Task.Run(() => serve(progress));
         while (!serving.IsCompleted)
         {
             var reported = File.GetLastWriteTimeUtc(paths.MachineReportFile);
@@ -29,7 +30,7 @@ public static class MachineRunRecorder
             await serving.WaitAsync(Interval, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (isPastStart && File.GetLastWriteTimeUtc(paths.MachineReportFile) != reported)
                 run = new MachineRun();
-            Save(paths, run, time);
+            Save(paths, run with { Slow = progress.Slow }, time);
         }
 
         Save(paths, serving.Exception?.InnerException is { } error ? run with { Error = error.Message } : new MachineRun(), time);

@@ -69,10 +69,16 @@ public sealed class MachineService
 
     /// <summary>Runs until the request is removed, or the agent installs another release of cpctl, which systemd then starts.</summary>
     /// <exception cref="InvalidDataException">The request is damaged; the agent writes it again.</exception>
-    public static async Task RunAsync(NodePaths paths, TextWriter output, TimeProvider time, CancellationToken cancellationToken)
+    public static async Task RunAsync(
+        NodePaths paths,
+        TextWriter output,
+        MachineProgress progress,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         using var journal = new Journal(paths.MachineJournal, time, limit: 1 << 20);
-        var service = new MachineService(paths, new HostPrograms(ProgramRun.RunAsync), Log, time);
+        var service = new MachineService(paths, new HostPrograms(ProgramRun.RunAsync, progress), Log, time);
         var program = Path.Combine(paths.BinDirectory, "cpctl");
         var release = File.GetLastWriteTimeUtc(program);
         while (
@@ -80,6 +86,7 @@ public sealed class MachineService
             && MachineJson.Load(paths.MachineRequestFile, MachineJson.Default.MachineRequest) is { } request
         )
         {
+            progress.BeginFileAccess();
             var goesOn = await service.StepAsync(request, cancellationToken);
             service.SaveReport();
             if (!goesOn)

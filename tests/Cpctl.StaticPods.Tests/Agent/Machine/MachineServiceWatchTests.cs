@@ -1,6 +1,7 @@
 using Cpctl.Agent.Machine;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
+using Cpctl.Machines.Configuration;
 using Cpctl.Machines.Service;
 using Cpctl.StaticPods.Tests.Machines.Service;
 using Microsoft.Extensions.Time.Testing;
@@ -35,14 +36,14 @@ public sealed class MachineServiceWatchTests : IDisposable
             _sut.Check();
             Assert.Empty(_failures.Lasting);
             await Assert.ThrowsAsync<IOException>(() =>
-                MachineRunRecorder.RunAsync(_paths, () => throw new IOException("disk full"), _time)
+                MachineRunRecorder.RunAsync(_paths, _ => throw new IOException("disk full"), _time)
             );
         }
 
         _sut.Check();
         Assert.Equal("it keeps restarting: disk full", Assert.Single(_failures.Lasting).Error);
 
-        await MachineRunRecorder.RunAsync(_paths, () => Task.CompletedTask, _time);
+        await MachineRunRecorder.RunAsync(_paths, _ => Task.CompletedTask, _time);
         _sut.Check();
         Assert.Empty(_failures.Lasting);
     }
@@ -75,7 +76,7 @@ public sealed class MachineServiceWatchTests : IDisposable
     public async Task Recorder_DuringALongStep_RenewsTheSignOfLife()
     {
         var step = new TaskCompletionSource();
-        var recording = MachineRunRecorder.RunAsync(_paths, () => step.Task, _time);
+        var recording = MachineRunRecorder.RunAsync(_paths, _ => step.Task, _time);
         var first = File.GetLastWriteTimeUtc(_paths.MachineRunFile);
 
         _time.Advance(TimeSpan.FromSeconds(5));
@@ -83,6 +84,38 @@ public sealed class MachineServiceWatchTests : IDisposable
         Assert.True(SpinWait.SpinUntil(() => File.GetLastWriteTimeUtc(_paths.MachineRunFile) != first, TimeSpan.FromMinutes(1)));
         step.SetResult();
         await recording;
+    }
+
+    [Fact]
+    public async Task Check_ProgramDoesNotEnd_IsANoticeAndThenAFaultThatNamesIt()
+    {
+        var (progress, end) = (new MachineProgress(_time), new TaskCompletionSource<ProgramRun>());
+        var running = new HostPrograms((_, _, _) => end.Task, progress).TryAsync(
+            ["modprobe", "nfs"],
+            TestContext.Current.CancellationToken
+        );
+
+        Record(progress, seconds: 50);
+        var slow = Assert.Single(_failures.Lasting);
+        Assert.True(slow.IsNotice);
+        Assert.StartsWith("`modprobe nfs` has not finished after ", slow.Error, StringComparison.Ordinal);
+
+        Record(progress, seconds: 165);
+        var hung = Assert.Single(_failures.Lasting);
+        Assert.Equal((false, "it hangs: `modprobe nfs` has not finished after 3m35s"), (hung.IsNotice, hung.Error));
+
+        end.SetResult(new ProgramRun(0, "", ""));
+        await running;
+        Record(progress, seconds: 5);
+        Assert.Empty(_failures.Lasting);
+    }
+
+    [Fact]
+    public void Check_StepHangsOutsideAProgram_IsAFault()
+    {
+        Record(new MachineProgress(_time), seconds: 45);
+
+        Assert.Equal("it hangs: the access to its files has not finished after 45s", Assert.Single(_failures.Lasting).Error);
     }
 
     [Theory]
@@ -103,6 +136,17 @@ public sealed class MachineServiceWatchTests : IDisposable
         await ServeAsync(seconds: 25);
         Assert.Empty(_failures.Lasting);
         Assert.True(File.Exists(spare));
+    }
+
+    /// <summary>Renews the service's record as the recorder does, while no step finishes.</summary>
+    private void Record(MachineProgress progress, int seconds)
+    {
+        for (var passed = 0; passed < seconds; passed += 5)
+        {
+            _time.Advance(TimeSpan.FromSeconds(5));
+            MachineJson.Renew(_paths.MachineRunFile, new MachineRun(Slow: progress.Slow), MachineJson.Default.MachineRun, _time);
+            _sut.Check();
+        }
     }
 
     private async Task ServeAsync(int seconds)

@@ -1,0 +1,31 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Machines.Configuration;
+
+namespace Cpctl.Machines.Service;
+
+/// <summary>Tracks what the machine service is doing, and for how long. The service writes it, and the recorder reads it.</summary>
+public sealed class MachineProgress(TimeProvider time)
+{
+    /// <summary>The duration from which work counts as slow. It is also longer than timeout(1) waits before it kills a program.</summary>
+    private static readonly TimeSpan SlowAfter = TimeSpan.FromSeconds(15);
+
+    private const string FileAccess = "the access to its files";
+
+    private static readonly TimeSpan FileLimit = TimeSpan.FromSeconds(45);
+
+    private volatile Work _work = new(FileAccess, time.GetTimestamp(), FileLimit);
+
+    /// <summary>The current work; null unless it is slow.</summary>
+    internal MachineWork? Slow =>
+        _work is var work && time.GetElapsedTime(work.Began) is var elapsed && elapsed >= SlowAfter
+            ? new MachineWork(work.What, TimeSpan.FromSeconds(Math.Floor(elapsed.TotalSeconds)), work.Limit)
+            : null;
+
+    internal void BeginProgram(IReadOnlyList<string> command, string limit) =>
+        _work = new($"`{string.Join(' ', command)}`", time.GetTimestamp(), GoDuration.Parse(limit) + SlowAfter);
+
+    /// <summary>Records that a step begins or a program has ended. Between programs, the service only reads and writes files.</summary>
+    internal void BeginFileAccess() => _work = new(FileAccess, time.GetTimestamp(), FileLimit);
+
+    private sealed record Work(string What, long Began, TimeSpan Limit);
+}
