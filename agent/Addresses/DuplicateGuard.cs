@@ -70,10 +70,10 @@ internal sealed class DuplicateGuard(
             return await IsUndecidedAsync(cancellationToken);
 
         _wasFenced = true;
-        await fence.EnforceAsync(cancellationToken);
+        var problem = await fence.EnforceAsync(cancellationToken);
         var own = IsOwn(node.Ip) ? node.Ip : PrimaryAddress()?.ToString() ?? "an unknown address";
         var stored = await PatchAsync(
-            DuplicatePatch.Seen(own, time.GetUtcNow(), fence.SharesAddress ? fence.OwnBootId : null),
+            DuplicatePatch.Seen(own, time.GetUtcNow(), fence.SharesAddress ? fence.OwnBootId : null, problem),
             cancellationToken
         );
         var first = stored is { Spec.Ip: { Length: > 0 } recorded } ? recorded : fence.First ?? node.Ip;

@@ -23,6 +23,7 @@ internal sealed class NodeFence(NodePaths paths, NodeIdentity node, ICri cri, Lo
     private const string SharedMark = "shared";
 
     private long _rounds;
+    private string? _problem;
 
     /// <summary>The address of the original machine, of which this one is a clone; null while this machine is not fenced.</summary>
     public string? First => Words?[0];
@@ -49,7 +50,25 @@ internal sealed class NodeFence(NodePaths paths, NodeIdentity node, ICri cri, Lo
     /// <summary>
     /// Stops this clone's control plane, and its copies of the pods that the cluster has scheduled to the original machine.
     /// </summary>
-    public async Task EnforceAsync(CancellationToken cancellationToken)
+    /// <returns>Why that failed; null if it did not.</returns>
+    public async Task<string?> EnforceAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await StopAsync(cancellationToken);
+            _problem = null;
+        }
+        catch (Exception e) when (e is CriException or IOException or UnauthorizedAccessException)
+        {
+            AgentLog.StepFailed(logger, "stop the pods of the first machine", e.Message);
+            _problem = e.Message;
+        }
+
+        view.Update(Report());
+        return _problem;
+    }
+
+    private async Task StopAsync(CancellationToken cancellationToken)
     {
         var manifests = new ManifestDirectory(paths, time);
         foreach (var manifest in manifests.Read().Where(manifest => manifest.Component != ComponentNames.Agent))
@@ -61,22 +80,15 @@ internal sealed class NodeFence(NodePaths paths, NodeIdentity node, ICri cri, Lo
         if (++_rounds == 2)
             KubeletRestart.Request(paths);
 
-        try
-        {
-            var copies = (await cri.ListSandboxesAsync(null, cancellationToken))
-                .Where(sandbox => sandbox.IsReady && sandbox.Annotations.GetValueOrDefault("kubernetes.io/config.source") == "api")
-                .ToList();
+        var copies = (await cri.ListSandboxesAsync(null, cancellationToken))
+            .Where(sandbox => sandbox.IsReady && sandbox.Annotations.GetValueOrDefault("kubernetes.io/config.source") == "api")
+            .ToList();
 
-            // A kubelet that restarts without an API server forgets these pods, and does not start them again.
-            if (copies.Count > 0)
-                KubeletRestart.Request(paths);
-            foreach (var sandbox in copies)
-                await cri.StopSandboxAsync(sandbox.Id, cancellationToken);
-        }
-        catch (CriException e)
-        {
-            AgentLog.StepFailed(logger, "stop the pods of the first machine", e.Message);
-        }
+        // A kubelet that restarts without an API server forgets these pods, and does not start them again.
+        if (copies.Count > 0)
+            KubeletRestart.Request(paths);
+        foreach (var sandbox in copies)
+            await cri.StopSandboxAsync(sandbox.Id, cancellationToken);
     }
 
     /// <summary>Builds the status that a fenced clone shows to local commands.</summary>
@@ -94,6 +106,8 @@ internal sealed class NodeFence(NodePaths paths, NodeIdentity node, ICri cri, Lo
                 },
                 Status = new ControlPlaneNodeStatus { Phase = AgentPhases.Waiting, LastHeartbeat = time.GetUtcNow() },
             },
-            Waiting = $"another machine works as {node.Name} at {First}, so this one runs nothing",
+            Waiting =
+                $"another machine works as {node.Name} at {First}, "
+                + (_problem is null ? "so this one runs nothing" : $"but this one can't stop its pods: {_problem}"),
         };
 }

@@ -10,12 +10,13 @@ namespace Cpctl.Cluster.Nodes;
 /// </summary>
 public static class DuplicatePatch
 {
-    public static JsonObject Seen(string address, DateTimeOffset now, string? bootId = null) =>
+    public static JsonObject Seen(string address, DateTimeOffset now, string? bootId = null, string? problem = null) =>
         Of(
             new JsonObject
             {
                 ["address"] = address,
                 ["bootId"] = bootId,
+                ["problem"] = problem,
                 ["seenAt"] = Rfc3339.Seconds(now),
             }
         );

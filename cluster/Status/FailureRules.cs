@@ -17,30 +17,9 @@ internal static class FailureRules
     public static IEnumerable<(string Reason, string Message)> Problems(IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now) =>
         Listed(nodes, now, areNotices: false);
 
-    /// <summary>
-    /// Lists notices, which do not degrade the cluster: failing maintenance tasks on nodes, and workers whose agents have stopped
-    /// reporting.
-    /// </summary>
-    public static IEnumerable<(string Reason, string Message)> Notices(StatusInputs inputs)
-    {
-        foreach (var (_, message) in Listed(inputs.Nodes.Concat(inputs.Workers), inputs.Now, areNotices: true))
-            yield return (NoticeReasons.UpkeepFailing, message);
-
-        var silent = inputs
-            .Workers.Where(node =>
-                node is { Spec.Leave: not true, Status.LastHeartbeat: not null } && AgentLiveness.IsLate(node, inputs.Now)
-            )
-            .Select(node => node.Metadata.Name)
-            .ToList();
-        if (silent.Count > 0)
-        {
-            yield return (
-                NoticeReasons.WorkersSilent,
-                $"the state of {FewNames.Of(silent)} is unknown: the agent there does not report "
-                    + "(if the machine is up, run `cpctl machine repair` on it)"
-            );
-        }
-    }
+    /// <summary>Lists the failures of work that the cluster can do without.</summary>
+    public static IEnumerable<(string Reason, string Message)> Notices(StatusInputs inputs) =>
+        Listed(inputs.Nodes.Concat(inputs.Workers), inputs.Now, areNotices: true).Select(one => (NoticeReasons.UpkeepFailing, one.Message));
 
     private static IEnumerable<(string Reason, string Message)> Listed(
         IEnumerable<ControlPlaneNode> nodes,
@@ -82,7 +61,7 @@ internal static class FailureRules
     }
 
     /// <summary>Truncates and escapes an error text from a node's status, because any worker can write its own status.</summary>
-    private static string Shorten(string text) => VisibleText.OfLine(text.Length <= LongestText ? text : $"{text[..LongestText]}...");
+    public static string Shorten(string text) => VisibleText.OfLine(text.Length <= LongestText ? text : $"{text[..LongestText]}...");
 
     private sealed record NodeFailure(string Node, bool IsWorker, string Process, FailureStatus Failure);
 }

@@ -64,10 +64,11 @@ internal static class NodeRules
         from node in inputs.Nodes.Concat(inputs.Workers)
         where node.Status?.Duplicate is not null
         let boot = node.Status!.Duplicate!.BootId is { } id ? $" whose /run/cpctl/boot-id is {id}" : ""
+        let state = node.Status!.Duplicate!.Problem is { } why ? $"can't stop its pods: {FailureRules.Shorten(why)}" : "stands still"
         select (
             ConditionReasons.DuplicateMachine,
             $"two machines claim to be {node.Metadata.Name}: the one at {node.Spec.Ip} keeps its place, and the one at "
-                + $"{node.Status!.Duplicate!.Address}{boot} stands still (switch that one off, or run `cpctl reset` on it)"
+                + $"{node.Status!.Duplicate!.Address}{boot} {state} (switch that one off, or run `cpctl reset` on it)"
         );
 
     private static IEnumerable<(string, string)> FailedRevisions(StatusInputs inputs) =>

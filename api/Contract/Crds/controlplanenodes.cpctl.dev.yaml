@@ -585,6 +585,9 @@ spec:
                   bootId:
                     type: string
                     description: The second machine's boot id, if it has the same address as the first.
+                  problem:
+                    type: string
+                    description: Why the second machine can't stop its pods.
                   seenAt:
                     type: string
                     format: date-time

@@ -133,6 +133,9 @@ public sealed record DuplicateStatus
     /// <summary>The duplicate machine's boot id, which tells it apart from the original when both have the same IP address.</summary>
     public string? BootId { get; set; }
 
+    /// <summary>Why the duplicate machine can't stop its pods; null if it can.</summary>
+    public string? Problem { get; set; }
+
     /// <summary>
     /// When the duplicate machine was last seen, by the clock of whoever wrote this record. The operator removes the record if this time
     /// stops advancing.

@@ -3,6 +3,8 @@ using Cpctl.Agent.Addresses;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Cluster.Status;
 using Cpctl.FakeApi;
 using Cpctl.StaticPods.Tests.Agent.Simulated;
 using Cpctl.StaticPods.Tests.Rendering;
@@ -55,6 +57,24 @@ public sealed class DuplicateGuardTests : IDisposable
         Assert.Equal(["cpctl-agent-r1.yaml"], Directory.GetFiles(_machine.Paths.ManifestsDirectory).Select(Path.GetFileName));
         Assert.Equal((First, Second), (Stored.Status!.Address, Stored.Status.Duplicate?.Address));
         Assert.True(File.Exists(_machine.Paths.KubeletRestartFile));
+    }
+
+    [Fact]
+    public async Task Hold_CloneCannotStopItsPods_StatusNamesTheErrorUntilItCan()
+    {
+        await _machine.AfterFirstRevisionAsync();
+        _answering.Add(First);
+        var guard = Guard(Second);
+
+        _machine.Node.Cri.ListFailure = new CriException("the runtime is down", isUnreachable: true);
+        Assert.True(await guard.IsHeldAsync(Cancellation));
+        Assert.Contains($"{Second} can't stop its pods: the runtime is down (", Problem(), StringComparison.Ordinal);
+
+        _machine.Node.Cri.ListFailure = null;
+        Assert.True(await guard.IsHeldAsync(Cancellation));
+        Assert.Contains($"{Second} stands still", Problem(), StringComparison.Ordinal);
+
+        string Problem() => NodeRules.Judge(new ControlPlane(), [Stored], _time.GetUtcNow(), cause: null)[0];
     }
 
     [Fact]

@@ -15,6 +15,8 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
 
     public Func<bool> ReachesRegistry { get; set; } = () => true;
 
+    public CriException? ListFailure { get; set; }
+
     public string? ImageOfSandboxes { get; set; }
 
     public CriSettings Settings { get; set; } = new();
@@ -27,7 +29,7 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
     public Task<IReadOnlyList<CriSandbox>> ListSandboxesAsync(
         IReadOnlyDictionary<string, string>? labels,
         CancellationToken cancellationToken
-    ) => Task.FromResult<IReadOnlyList<CriSandbox>>([.. node.Pods.Select(ToSandbox)]);
+    ) => ListFailure is { } failure ? throw failure : Task.FromResult<IReadOnlyList<CriSandbox>>([.. node.Pods.Select(ToSandbox)]);
 
     public Task<CriSandbox?> TryGetSandboxAsync(string id, CancellationToken cancellationToken) =>
         Task.FromResult(
