@@ -3,6 +3,7 @@ using Cpctl.Agent.Logging;
 using Cpctl.Agent.Observing;
 using Cpctl.Agent.Planning;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Pki.Leaves;
@@ -68,6 +69,7 @@ internal sealed class ExpiredClients(PodObserver pods, ICri cri, NodePaths paths
         {
             // The client reloads its certificate by itself within five minutes.
             AgentLog.CertificatesFailed(logger, e.Message);
+            FailureTracker.Current?.Notice("restarting components whose certificates had expired", e);
         }
     }
 }

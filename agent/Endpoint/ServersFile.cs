@@ -1,3 +1,4 @@
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 
 namespace Cpctl.Agent.Endpoint;
@@ -28,6 +29,7 @@ internal sealed class ServersFile(NodePaths paths)
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             // Keep the last valid list.
+            FailureTracker.Current?.Notice("reading the list of API servers", e, FailureTracker.ReportAfter);
         }
 
         return _good;

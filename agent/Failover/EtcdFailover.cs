@@ -1,5 +1,6 @@
 using Cpctl.Agent.Logging;
 using Cpctl.Agent.Nftables;
+using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node;
 using Cpctl.Etcd.Client;
 using Microsoft.Extensions.Logging;
@@ -113,6 +114,7 @@ internal sealed class EtcdFailover : IEtcdFailover, IDisposable
         {
             // The rule expires, and the API server returns to its own etcd a little early.
             AgentLog.FailoverNotRenewed(_logger, e.Message);
+            FailureTracker.Current?.Notice("keeping the API server on another node's etcd", e);
         }
     }
 
