@@ -12,7 +12,10 @@ internal static class AddOnCheck
     /// <summary>How long a pod may be missing, or unready with a known fault, before that is reported.</summary>
     private static readonly TimeSpan Failing = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long a pod may be unready without a known fault before that is reported. It may be pulling its image.</summary>
+    /// <summary>How long a pod may be unready without a known fault before that is reported.</summary>
+    private static readonly TimeSpan Unexplained = TimeSpan.FromSeconds(40);
+
+    /// <summary>How long an ordinary start may take, including the pull of the image.</summary>
     private static readonly TimeSpan Starting = TimeSpan.FromMinutes(2);
 
     /// <summary>How often a warning Event must repeat to count as a pod's fault. Starting pods often get a few.</summary>
@@ -61,7 +64,9 @@ internal static class AddOnCheck
                 ConditionReasons.PodsUnavailable,
                 $"{counts}: its pod {(node is null ? "has no node" : $"on {node} is not ready")}: {cause ?? "it does not start"} "
                     + $"(see `kubectl -n {AddOn.Namespace} describe pod {pod.Metadata.Name}` and its log)",
-                cause is null ? Starting : Failing + cluster.GraceOf(node)
+                cause is not null ? Failing + cluster.GraceOf(node)
+                    : IsOrdinaryStart(pod, cluster, isNeeded: available == 0) ? Starting
+                    : Unexplained
             );
         }
     }
@@ -81,6 +86,18 @@ internal static class AddOnCheck
         // A pod with an address shows that the cluster has had a network plugin.
         var awaitsPlugin = cluster.HasNoNetworkPlugin && pod.Status?.PodIP is null;
         return isNeeded && !awaitsPlugin && !cluster.KubeNodes.Any(one => cluster.IsChanging(one.Metadata.Name));
+    }
+
+    /// <summary>
+    /// Whether a pod has a reason to be starting: its node is being changed, has just joined or booted, or the pod is new and others serve
+    /// meanwhile, as in a rollout.
+    /// </summary>
+    private static bool IsOrdinaryStart(Pod pod, ObservedCluster cluster, bool isNeeded)
+    {
+        var ready = cluster.Find(pod.Spec?.NodeName)?.Status?.Conditions.FirstOrDefault(one => one.Type == "Ready");
+        return cluster.IsChanging(pod.Spec?.NodeName)
+            || cluster.Now - ready?.LastTransitionTime < Starting
+            || (!isNeeded && cluster.Now - pod.Metadata.CreationTimestamp < Starting);
     }
 
     /// <returns>Null if the pod shows no fault.</returns>

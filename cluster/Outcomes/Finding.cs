@@ -9,6 +9,9 @@ internal sealed record Finding(string Key, string Reason, string Message, TimeSp
 {
     private const int MaxQuoteLength = 300;
 
+    /// <summary>Whether the Node is Ready, and only under pressure. A kubelet usually ends that by evicting pods.</summary>
+    public bool IsPressure { get; init; }
+
     /// <summary>Joins the reason and message that another program gave into one short line.</summary>
     public static string Quote(string? reason, string? message)
     {

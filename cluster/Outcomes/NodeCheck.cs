@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Status;
 
 namespace Cpctl.Cluster.Outcomes;
 
-/// <summary>Finds Nodes that take no pods, because of their own conditions or a kubelet that is being changed. Pure.</summary>
+/// <summary>Finds Nodes with bad conditions, kubelets that fail during a change, and silent workers. Pure.</summary>
 internal static class NodeCheck
 {
     public const string NetworkRemedy = "check the network plugin on this node";
@@ -25,9 +25,21 @@ internal static class NodeCheck
         [
             .. controlPlane.Select(node => Of(node, ConditionReasons.NodeNotReady, cluster)).OfType<Finding>(),
             .. ChangedKubelets(cluster),
+            .. SilentWorkers(cluster),
             .. cluster.Workers.Select(node => Of(node, ConditionReasons.WorkersNotReady, cluster)).OfType<Finding>(),
         ];
     }
+
+    /// <summary>Finds workers without a heartbeat. The finding replaces that of the Node, which turns NotReady only later.</summary>
+    private static IEnumerable<Finding> SilentWorkers(ObservedCluster cluster) =>
+        from name in cluster.Workers.Select(node => node.Metadata.Name!).Intersect(cluster.SilentWorkers, StringComparer.Ordinal)
+        select new Finding(
+            $"node/{name}",
+            ConditionReasons.WorkersSilent,
+            $"the agent of worker {name} does not report (start the machine, or run `cpctl machine repair` on it; "
+                + $"if it is off on purpose, run `kubectl cordon {name}`)",
+            TimeSpan.Zero
+        );
 
     /// <summary>Finds kubelets that do not work during a change. With a bad setting, the Node can stay Ready while no pod starts.</summary>
     private static IEnumerable<Finding> ChangedKubelets(ObservedCluster cluster) =>
@@ -65,7 +77,10 @@ internal static class NodeCheck
                 $"Node {name} {(condition.Type == "Ready" ? "is not Ready" : $"has the condition {condition.Type}")}: "
                     + $"{Finding.Quote(condition.Reason, condition.Message)} ({Remedy(node, condition)})",
                 ReportAfter + cluster.GraceOf(name)
-            );
+            )
+            {
+                IsPressure = node.IsReady() && condition.Type != "NetworkUnavailable",
+            };
     }
 
     private static string Remedy(KubeNode node, Condition condition) =>

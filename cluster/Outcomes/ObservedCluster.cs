@@ -41,6 +41,14 @@ internal sealed class ObservedCluster
         var staying = states.Where(node => node is { IsNew: false, IsLeaving: false, IsShuttingDown: false }).Select(node => node.Name);
         Serving = [.. Reporting.IntersectBy(staying, node => node.Metadata.Name!, StringComparer.Ordinal)];
         Settled = [.. Reporting.Where(node => !IsChanging(node.Metadata.Name))];
+        SilentWorkers =
+        [
+            .. nodes
+                .Where(node => node is { Spec: { Role: NodeRoles.Worker, Leave: not true }, Status.LastHeartbeat: not null })
+                .Where(node => AgentLiveness.IsLate(node, now))
+                .Select(node => node.Metadata.Name!)
+                .Order(StringComparer.Ordinal),
+        ];
     }
 
     public ControlPlaneSpec Spec { get; }
@@ -56,6 +64,9 @@ internal sealed class ObservedCluster
     /// <summary>The Nodes outside the control plane that are not cordoned, and so are expected to take pods.</summary>
     public IEnumerable<KubeNode> Workers =>
         KubeNodes.Where(node => !_controlPlane.Contains(node.Metadata.Name!) && node.Spec?.Unschedulable != true);
+
+    /// <summary>The names of the workers whose agents have stopped reporting, including those that are cordoned or have no Node.</summary>
+    public IReadOnlyList<string> SilentWorkers { get; }
 
     /// <summary>The control-plane nodes whose agents have reported recently. Silent nodes are reported by other status rules.</summary>
     public IReadOnlyList<ControlPlaneNode> Reporting { get; }

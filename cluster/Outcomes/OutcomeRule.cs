@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Cluster.Status;
 
@@ -25,6 +26,7 @@ public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimePr
     private Action? _changed;
     private bool _hadNetwork;
     private volatile int _workers;
+    private volatile IReadOnlyList<string> _retiredWorkers = [];
     private volatile bool _hasNoNetworkPlugin;
 
     public void Subscribe(Action changed) => _changed += changed;
@@ -32,7 +34,7 @@ public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimePr
     public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now)
     {
         const string type = ConditionTypes.DataPlaneReady;
-        if (_checked.IsOutdated && _ofWork.Lasting is not { Count: > 0 } && !AreMostWorkersDown())
+        if (_checked.IsOutdated && _ofWork.Lasting is not { Count: > 0 } && !WorkerFaults().Any())
             return new Verdict(type, ConditionStatus.Unknown, ConditionReasons.ChecksOutdated, "the operator has not checked it recently");
 
         if (_ofWork.Lasting is null)
@@ -43,9 +45,9 @@ public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimePr
                 : new Verdict(type, ConditionStatus.Unknown, ConditionReasons.Starting, "the operator has not checked it yet");
         }
 
-        (string Reason, string Message)[] faults = [.. Listed(ConditionReasons.PodsUnavailable), .. AreMostWorkersDown() ? Workers() : []];
+        (string Reason, string Message)[] faults = [.. Listed(ConditionReasons.PodsUnavailable), .. WorkerFaults()];
         return faults.Length == 0
-            ? Verdict.True(type, ConditionReasons.AsExpected, "no fault of kube-proxy, DNS or most workers")
+            ? Verdict.True(type, ConditionReasons.AsExpected, "no fault of kube-proxy, DNS or workers")
             : Verdict.False(type, faults[0].Reason, string.Join("; ", faults.Select(fault => fault.Message)));
     }
 
@@ -66,8 +68,17 @@ public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimePr
             );
         }
 
-        foreach (var workers in AreMostWorkersDown() ? [] : Workers())
+        foreach (var workers in AreWorkersDown() ? [] : Workers())
             yield return workers;
+
+        if (_retiredWorkers is { Count: > 0 } silent)
+        {
+            yield return (
+                NoticeReasons.WorkersSilent,
+                $"the state of {FewNames.Of(silent)} is unknown: the agent there does not report "
+                    + "(if the machine is up, run `cpctl machine repair` on it)"
+            );
+        }
     }
 
     /// <summary>Gives an operator that has just become the leader time for its first check.</summary>
@@ -92,6 +103,7 @@ public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimePr
             HasNoNetworkPlugin = !_hadNetwork && KubeNode.HaveNoNetworkPlugin(kubeNodes),
         };
         (_workers, _hasNoNetworkPlugin) = (cluster.Workers.Count(), cluster.HasNoNetworkPlugin);
+        _retiredWorkers = [.. cluster.SilentWorkers.Except(cluster.Workers.Select(node => node.Metadata.Name!), StringComparer.Ordinal)];
         if (_ofNodes.Observe([.. NodeCheck.Of(cluster), .. ApiServerCheck.Of(cluster)], reported))
             _changed?.Invoke();
 
@@ -113,7 +125,15 @@ public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimePr
     private List<Finding> Lasting(string reason) =>
         [.. (_ofNodes.Lasting ?? []).Concat(_ofWork.Lasting ?? []).Where(finding => finding.Reason == reason)];
 
-    private bool AreMostWorkersDown() => Lasting(ConditionReasons.WorkersNotReady).Count * 2 > _workers;
+    /// <summary>Whether any worker is not Ready, or most are under pressure.</summary>
+    private bool AreWorkersDown()
+    {
+        var findings = Lasting(ConditionReasons.WorkersNotReady);
+        return findings.Exists(finding => !finding.IsPressure) || findings.Count * 2 > _workers;
+    }
+
+    private IEnumerable<(string Reason, string Message)> WorkerFaults() =>
+        Listed(ConditionReasons.WorkersSilent).Concat(AreWorkersDown() ? Workers() : []);
 
     private IEnumerable<(string Reason, string Message)> Workers() =>
         from listed in Listed(ConditionReasons.WorkersNotReady)
@@ -124,7 +144,7 @@ public sealed class OutcomeRule(IKubernetesClient client, Action reapply, TimePr
 
     private IEnumerable<(string Reason, string Message)> Listed(string reason)
     {
-        var findings = Lasting(reason);
+        var findings = Lasting(reason).OrderBy(finding => finding.IsPressure).ToList();
         var more = findings.Count > MaxListed ? FormattableString.Invariant($"; and {findings.Count - MaxListed} more") : "";
         return findings.Count == 0 ? [] : [(reason, string.Join("; ", findings.Take(MaxListed).Select(finding => finding.Message)) + more)];
     }

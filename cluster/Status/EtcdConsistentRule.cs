@@ -1,6 +1,7 @@
 using System.Globalization;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Etcd.Client;
 
 namespace Cpctl.Cluster.Status;
@@ -8,6 +9,9 @@ namespace Cpctl.Cluster.Status;
 /// <summary>Decides whether all etcd members hold the same data.</summary>
 internal static class EtcdConsistentRule
 {
+    /// <summary>The age at which a comparison is outdated. It allows for one that fails, and for the time that the next one takes.</summary>
+    private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(25);
+
     public static Verdict Decide(StatusInputs inputs)
     {
         if (inputs.ControlPlane.Status?.Etcd is not { } etcd)
@@ -25,6 +29,17 @@ internal static class EtcdConsistentRule
 
         if (ContentDifference.Text(etcd) is { } difference)
             return Verdict.False(ConditionTypes.EtcdConsistent, ConditionReasons.EtcdContentDiffers, difference);
+
+        if (etcd.Comparison?.CheckedAt is { } checkedAt && inputs.Now - checkedAt >= Lifetime)
+        {
+            return new Verdict(
+                ConditionTypes.EtcdConsistent,
+                ConditionStatus.Unknown,
+                ConditionReasons.ComparisonOutdated,
+                $"etcd's members have not been compared since {Rfc3339.Seconds(checkedAt)} "
+                    + "(the notices and the log of cpctl-operator on the node of etcd's leader show why)"
+            );
+        }
 
         return etcd.Comparison is not { } comparison ? NotCompared("the members have not been compared yet")
             : ContentDifference.NotCompared(etcd) is { Count: > 0 } missing

@@ -164,6 +164,7 @@ public static class StatusAssessment
             ("NodePoolsApplied", ConditionStatus.False) => $"node pools are not applied: {Text(condition)}",
             ("RolloutsComplete", _) when condition.Reason == ConditionReasons.ChangeFailed => $"a change failed: {Text(condition)}",
             ("EtcdConsistent", ConditionStatus.False) => $"etcd's members differ: {Text(condition)}",
+            ("EtcdConsistent", _) when condition.Reason == ConditionReasons.ComparisonOutdated => Text(condition),
             ("EndpointReachable", _)
                 when condition.Reason == ConditionReasons.Unreachable && now - condition.LastTransitionTime > EndpointGrace => Text(
                 condition

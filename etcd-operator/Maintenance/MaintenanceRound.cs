@@ -137,6 +137,9 @@ internal sealed class MaintenanceRound(
         // Compare sooner when a member has gone down or come back: the others may diverge while it is away.
         var answering = view.Voters.Where(voter => voter.IsHealthy).Select(voter => voter.Id).ToHashSet();
         var soon = _differed || _failedComparisons == 1 || !answering.SetEquals(_comparedMembers);
+
+        // A result that did not reach the status is repeated before the published one is outdated.
+        soon |= _failedComparisons == 0 && now - controlPlane.Status?.Etcd?.Comparison?.CheckedAt >= options.CompareInterval * 2;
         if (_compared is { } last && now - last < (soon ? options.CompareRetryInterval : options.CompareInterval))
             return;
 

@@ -48,9 +48,11 @@ public static class ConditionReasons
     public const string ChecksOutdated = "ChecksOutdated";
     public const string PodsUnavailable = "PodsUnavailable";
     public const string WorkersNotReady = "WorkersNotReady";
+    public const string WorkersSilent = "WorkersSilent";
 
     // EtcdConsistent (which also uses EtcdContentDiffers)
     public const string NotCompared = "NotCompared";
+    public const string ComparisonOutdated = "ComparisonOutdated";
     public const string CorruptAlarm = "CorruptAlarm";
 
     // EndpointReachable (which also uses Starting)

@@ -22,7 +22,7 @@ public static class ConditionTypes
     public const string EndpointReachable = "EndpointReachable";
 
     /// <summary>
-    /// The condition that the pods of cpctl's kube-proxy and DNS are available, and most workers are Ready. The control plane does not
+    /// The condition that the pods of cpctl's kube-proxy and DNS are available, and the workers are Ready. The control plane does not
     /// depend on it.
     /// </summary>
     public const string DataPlaneReady = "DataPlaneReady";

@@ -11,7 +11,7 @@ public static class NoticeReasons
     public const string EtcdSlow = "EtcdSlow";
     public const string SetKept = "SetKept";
     public const string UpkeepFailing = "UpkeepFailing";
-    public const string WorkersSilent = "WorkersSilent";
+    public const string WorkersSilent = ConditionReasons.WorkersSilent;
     public const string NoNetworkPlugin = "NoNetworkPlugin";
     public const string WorkersNotReady = ConditionReasons.WorkersNotReady;
 }

@@ -1,5 +1,7 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Maintenance;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
@@ -54,6 +56,63 @@ public sealed class MaintenanceRoundTests
         await UntilAsync(cluster, "nothing is taken back while it is down", found =>
             found.Compared is ["cp1", "cp3"] && found.Differing is ["cp2"]
         );
+    }
+
+    [Fact]
+    public async Task Run_HashingFailsTwice_IsANoticeThatOutlastsTheRoundsBetween()
+    {
+        await using var cluster = await TestCluster.StartAsync("testing", "cp1");
+        using var pool = new EtcdMemberPool(cluster.Certificates.Client, new EtcdTimeouts { WholeDatabase = TimeSpan.Zero });
+        var failures = FailureTracker.Current = new FailureTracker(_time);
+        var run = Alone(cluster, pool, checkedAt: null);
+
+        await run();
+        Assert.Empty(failures.Lasting);
+        await run();
+        await run();
+
+        var failure = Assert.Single(failures.Lasting);
+        Assert.Equal(("comparing the etcd members' data", true), (failure.Activity, failure.IsNotice));
+        Assert.Null(Comparison?.CheckedAt);
+    }
+
+    [Fact]
+    public async Task Run_ResultIsNotPublishedAndTheLastOneIsOld_ComparesAgainSoon()
+    {
+        await using var cluster = await TestCluster.StartAsync("testing", "cp1");
+        var run = Alone(cluster, cluster.Pool, _time.GetUtcNow().AddHours(-1));
+        _kubernetes.Refuse = (_, _) => new KubernetesTransportException("no answer", null);
+        await run();
+
+        _kubernetes.Refuse = (_, _) => null;
+        await run();
+
+        Assert.Equal(_time.GetUtcNow(), Comparison?.CheckedAt);
+    }
+
+    /// <summary>Returns a function that runs one round on the only member, cp1, after the short comparison interval.</summary>
+    private Func<Task> Alone(TestCluster cluster, EtcdMemberPool pool, DateTimeOffset? checkedAt)
+    {
+        var url = cluster.Node("cp1").ClientUrl;
+        var etcd = new EtcdClusterStatus
+        {
+            Members = [new() { Name = "cp1", ClientURLs = [url] }],
+            Comparison = new() { CheckedAt = checkedAt },
+        };
+        var controlPlane = new ControlPlane
+        {
+            Metadata = new() { Name = "cluster" },
+            Status = new() { Etcd = etcd },
+        };
+        _kubernetes.Put(ResourceTypes.ControlPlanes, controlPlane);
+        var events = new EventRecorder(_kubernetes, "cpctl-operator", null, _time, NullLogger.Instance);
+        var reporter = new MaintenanceReporter(_kubernetes, events, NullLogger<MaintenanceReporter>.Instance);
+        var round = new MaintenanceRound(pool, url, reporter, MaintenanceOptions.Default, _time);
+        return () =>
+        {
+            _time.Advance(MaintenanceOptions.Default.CompareRetryInterval);
+            return round.RunAsync(controlPlane, [], Cancellation);
+        };
     }
 
     private static ControlPlaneStatus Known(TestCluster cluster) =>

@@ -1,8 +1,10 @@
 using System.Collections;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Membership;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Etcd.Tests.Real;
 
@@ -49,6 +51,41 @@ public sealed class MembershipRoundTests
                     Etcd = new() { PeerURL = cluster.Node(name).PeerUrl, WantsToJoin = name == "cp4" },
                 },
             };
+    }
+
+    [Fact]
+    public async Task Run_DeadVoterHasNoNodeAndTheDefinitionCannotBeRead_KeepsItAndReportsTheError()
+    {
+        await using var cluster = await TestCluster.OfVotersAsync("testing", 3);
+        var (kubernetes, time, log) = (new FakeKubernetes(), new FakeTimeProvider(), NullLogger.Instance);
+        var leader = (await cluster.ObserveAsync()).Leader!.Info;
+        var etcd = new EtcdClusterStatus { Members = [new() { Name = leader.Name, ClientURLs = [leader.ClientUrl!] }] };
+        var controlPlane = new ControlPlane
+        {
+            Metadata = new() { Name = "cluster" },
+            Status = new() { Etcd = etcd },
+        };
+        kubernetes.Put(ResourceTypes.ControlPlanes, controlPlane);
+        kubernetes.Refuse = (_, path) =>
+            path.Contains("customresourcedefinitions", StringComparison.Ordinal)
+                ? new KubernetesTransportException("no answer", null)
+                : null;
+        var events = new EventRecorder(kubernetes, "cpctl-operator", null, time, log);
+        var round = new MembershipRound(kubernetes, events, cluster.Pool, MembershipLimits.Default, time, log);
+        var failures = FailureTracker.Current = new FailureTracker(time);
+        await cluster.Node(leader.Name == "cp3" ? "cp2" : "cp3").Process.KillAsync();
+
+        for (var rounds = 0; rounds < 2; rounds++)
+        {
+            await new Attempt("membership", Attempt.DefaultLimit, time).RunAsync(
+                token => round.RunAsync(controlPlane, [], cluster.Release.Version, token),
+                TestContext.Current.CancellationToken
+            );
+            time.Advance(TimeSpan.FromMinutes(2));
+        }
+
+        Assert.Contains("no answer", Assert.Single(failures.Lasting).Error, StringComparison.Ordinal);
+        Assert.Equal(3, (await cluster.ObserveAsync()).Members.Count);
     }
 
     /// <summary>

@@ -145,12 +145,19 @@ public sealed class OutcomeRuleTests
     }
 
     [Theory]
-    [InlineData(500, false)]
-    [InlineData(501, true)]
-    public async Task Observe_WorkersAreDown_AreOneShortLineAndAFaultOnlyIfMostAre(int down, bool isFault)
+    [InlineData("Ready", "Unknown", 4, true)]
+    [InlineData("DiskPressure", "True", 500, false)]
+    [InlineData("DiskPressure", "True", 501, true)]
+    public async Task Observe_WorkersAreDown_AreOneShortLineAndAFaultUnlessFewAreUnderPressure(
+        string type,
+        string status,
+        int down,
+        bool isFault
+    )
     {
+        Condition[] bad = type == "Ready" ? [Condition(type, status)] : [Condition(type, status), Condition("Ready", "True")];
         for (var number = 0; number < 1000; number++)
-            _cluster.AddKubeNode($"w{number}").Status!.Conditions = [Condition("Ready", number < down ? "Unknown" : "True")];
+            _cluster.AddKubeNode($"w{number}").Status!.Conditions = number < down ? bad : [Condition("Ready", "True")];
         await _cluster.WatchAsync(20);
 
         var (line, other) = isFault ? (_cluster.Faults, _cluster.Notices) : (_cluster.Notices, _cluster.Faults);
@@ -299,7 +306,7 @@ public sealed class OutcomeRuleTests
     [InlineData("ImagePullBackOff", 0, 30, "ImagePullBackOff")]
     [InlineData("CrashLoopBackOff", 0, 30, "CrashLoopBackOff")]
     [InlineData("ContainerCreating", 3, 30, "FailedMount: no ConfigMap")]
-    [InlineData("ContainerCreating", 1, 120, "it does not start")]
+    [InlineData("ContainerCreating", 1, 40, "it does not start")]
     public async Task Observe_OnePodIsNotReady_NamesNodeAndCause(string waiting, int warnings, int seconds, string cause)
     {
         _cluster.PutPod("kube-proxy", "cp2", Waiting(waiting));
@@ -310,6 +317,28 @@ public sealed class OutcomeRuleTests
             seconds,
             $"PodsUnavailable: DaemonSet kube-system/kube-proxy has 2 of 3 pods available: its pod on cp2 is not ready: {cause}"
         );
+    }
+
+    [Theory]
+    [InlineData("node boots", 120)]
+    [InlineData("node changes", 120)]
+    [InlineData("pod is new", 120)]
+    [InlineData("all pods are new", 40)]
+    public async Task Observe_PodStarts_HasTimeToPullItsImageIfTheStartIsOrdinary(string start, int seconds)
+    {
+        string[] nodes = start == "all pods are new" ? ["cp1", "cp2", "cp3"] : ["cp2"];
+        foreach (var node in nodes)
+        {
+            await _cluster.Api.DeleteAsync(ResourceTypes.Pods, "kube-system", $"kube-proxy-{node}", Cancellation);
+            _cluster.PutPod("kube-proxy", node, Waiting("ContainerCreating"), isNew: start.EndsWith("new", StringComparison.Ordinal));
+        }
+
+        if (start == "node boots")
+            _cluster.KubeNodes[1].Status!.Conditions[0].LastTransitionTime = _cluster.Time.GetUtcNow();
+        if (start == "node changes")
+            _cluster.Nodes[1].Spec.TargetRevision = 2;
+
+        await ReportsAfterAsync(seconds, "PodsUnavailable: DaemonSet kube-system/kube-proxy");
     }
 
     [Fact]

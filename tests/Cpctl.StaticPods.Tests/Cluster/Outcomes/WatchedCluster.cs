@@ -36,6 +36,9 @@ internal sealed class WatchedCluster
 
     public List<ControlPlaneNode> Nodes { get; } = [];
 
+    /// <summary>The workers' ControlPlaneNodes, whose heartbeats are not renewed.</summary>
+    public List<ControlPlaneNode> Workers { get; } = [];
+
     public List<KubeNode> KubeNodes { get; } = [];
 
     public HashSet<string> Renewing { get; } = [ComponentNames.Scheduler, ComponentNames.ControllerManager];
@@ -108,12 +111,12 @@ internal sealed class WatchedCluster
     }
 
     /// <param name="status">That of a ready pod if null.</param>
-    public void PutPod(string app, string node, PodStatus? status = null, bool isScheduled = true) =>
+    public void PutPod(string app, string node, PodStatus? status = null, bool isScheduled = true, bool isNew = false) =>
         Api.Put(
             ResourceTypes.Pods,
             new Pod
             {
-                Metadata = Metadata($"{app}-{node}", "app", app),
+                Metadata = Metadata($"{app}-{node}", "app", app) with { CreationTimestamp = Time.GetUtcNow().AddDays(isNew ? 0 : -1) },
                 Spec = new() { NodeName = isScheduled ? node : null, HostNetwork = app == "kube-proxy" },
                 Status = status ?? new() { Conditions = [Condition("Ready", "True")] },
             }
@@ -186,6 +189,6 @@ internal sealed class WatchedCluster
             );
         }
 
-        return Rule.ObserveAsync(ControlPlane, Nodes, KubeNodes, TestContext.Current.CancellationToken);
+        return Rule.ObserveAsync(ControlPlane, [.. Nodes, .. Workers], KubeNodes, TestContext.Current.CancellationToken);
     }
 }

@@ -68,6 +68,33 @@ public sealed class EtcdConsistentRuleTests
         Assert.Equal("CorruptAlarm", EtcdConsistentRule.Decide(Inputs(etcd)).Reason);
     }
 
+    [Theory]
+    [InlineData(24, "cp1 cp2", "", "True AsExpected", 0)]
+    [InlineData(24, "cp1", "", "Unknown NotCompared", 0)]
+    [InlineData(25, "cp1 cp2", "", "Unknown ComparisonOutdated", 1)]
+    [InlineData(25, "cp1 cp2", "cp2", "False EtcdContentDiffers", 1)]
+    public void Decide_OldComparison_IsUnknownAndAProblem(int minutes, string compared, string differing, string expected, int problems)
+    {
+        var inputs = Inputs(
+            new EtcdClusterStatus
+            {
+                Members = [new EtcdMemberStatus { Name = "cp1" }, new EtcdMemberStatus { Name = "cp2" }],
+                Comparison = new EtcdComparisonStatus
+                {
+                    CheckedAt = DateTimeOffset.UnixEpoch.AddMinutes(-minutes),
+                    Compared = compared.Split(' '),
+                    Differing = differing.Split(' ', StringSplitOptions.RemoveEmptyEntries),
+                },
+            }
+        );
+
+        var verdict = EtcdConsistentRule.Decide(inputs);
+        inputs.ControlPlane.Status!.Conditions = [verdict.After(null, 1, inputs.Now)];
+
+        Assert.Equal(expected, $"{verdict.Status} {verdict.Reason}");
+        Assert.Equal(problems, StatusAssessment.OfCluster(inputs.ControlPlane, [], inputs.Now).Problems.Count);
+    }
+
     private static StatusInputs Inputs(EtcdClusterStatus etcd) =>
         new()
         {

@@ -212,19 +212,19 @@ public sealed class FailingNodeTests
     [Theory]
     [InlineData(false, 45)]
     [InlineData(true, 100)]
-    public async Task WorkersAgentStops_IsANotice(bool isOfEarlierRelease, int seconds)
+    public async Task WorkersAgentStops_IsLate(bool isOfEarlierRelease, int seconds)
     {
         await RunAsync(5);
         var worker = Node() with { Spec = new ControlPlaneNodeSpec { Role = NodeRoles.Worker } };
         if (isOfEarlierRelease)
             worker = worker with { Status = worker.Status! with { Diagnostics = null } };
         await RunAsync(seconds - 10);
-        Assert.Empty(FailureRules.Notices(Inputs(Node()) with { Workers = [worker] }));
+        Assert.False(AgentLiveness.IsLate(worker, _time.GetUtcNow()));
 
         await RunAsync(5);
 
         Assert.Equal(!isOfEarlierRelease, AgentLiveness.IsObserved(worker, _time.GetUtcNow()));
-        Assert.Equal(NoticeReasons.WorkersSilent, Assert.Single(FailureRules.Notices(Inputs(Node()) with { Workers = [worker] })).Reason);
+        Assert.True(AgentLiveness.IsLate(worker, _time.GetUtcNow()));
     }
 
     [Theory]
