@@ -9,7 +9,7 @@ namespace Cpctl.Cluster.Status;
 /// <summary>Decides whether all etcd members hold the same data.</summary>
 internal static class EtcdConsistentRule
 {
-    /// <summary>The age at which a comparison is outdated. It allows for one that fails, and for the time that the next one takes.</summary>
+    /// <summary>The age at which a comparison is outdated. It allows for one that fails and a slow one after it.</summary>
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(25);
 
     public static Verdict Decide(StatusInputs inputs)
