@@ -208,6 +208,8 @@ internal sealed class ManifestRun(IKubernetesClient client, IObjectClient admin)
         catch (KubernetesApiException e)
         {
             _problems.Add($"{reference}, which is in no set any more, can't be deleted: {RefusalClassifier.Explain(e)}");
+            if (!OwnSets.Contains(set))
+                _usersRefusals.Add(_problems[^1]);
             return false;
         }
     }

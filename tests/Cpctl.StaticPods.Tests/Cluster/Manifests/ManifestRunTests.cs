@@ -319,6 +319,15 @@ public class ManifestRunTests
         Assert.True(RolloutsRule.Decide(ManifestsWave.Lines(_cluster, report), _cluster.Metadata.Generation).IsTrue);
     }
 
+    [Fact]
+    public async Task Run_RefusedDeletion_FailsTheLine()
+    {
+        await RunAsync(Set("a", Map("one"), Map("two")));
+        Refuse("one");
+
+        Assert.Equal((RolloutLine.Failed, 1, 2), Progress(await RunAsync(Set("a", Map("two")))));
+    }
+
     private (string Phase, int Updated, int Total) Progress(ManifestsReport report)
     {
         _cluster.Spec.Manifests = [new() { Name = "a", ConfigMap = "of-a" }];
