@@ -14,19 +14,29 @@ namespace Cpctl.Machines.Pools;
 /// <param name="Since">When the Node got them.</param>
 /// <param name="Previous">What the Node returns to if the trial fails.</param>
 /// <param name="FailedAttempt">The value of <see cref="RolloutRetry.LastOf"/> when the trial failed; null while it has not failed.</param>
-internal sealed record MarksTrial(string Id, DateTimeOffset Since, PoolLabelsAndTaints Previous, string? FailedAttempt)
+/// <param name="Format">The version of the annotation's format.</param>
+internal sealed record MarksTrial(
+    string Id,
+    DateTimeOffset Since,
+    PoolLabelsAndTaints Previous,
+    string? FailedAttempt,
+    int Format = MarksTrial.KnownFormat
+)
 {
+    public const int KnownFormat = 1;
+
     public const string Annotation = "cpctl.dev/marks-trial";
 
     public static string IdOf(PoolLabelsAndTaints marks) =>
         PoolKubelet.IdOf(JsonSerializer.Serialize(marks, MarksJson.Default.PoolLabelsAndTaints))!;
 
-    /// <summary>Reads the node's trial; null if it has none, or the annotation is malformed.</summary>
+    /// <summary>Reads the node's trial; null if it has none, or the annotation is malformed or of another format.</summary>
     public static MarksTrial? Of(ControlPlaneNode node)
     {
         try
         {
-            return Stored(node) is { } text ? JsonSerializer.Deserialize(text, MarksJson.Default.MarksTrial) : null;
+            var trial = Stored(node) is { } text ? JsonSerializer.Deserialize(text, MarksJson.Default.MarksTrial) : null;
+            return trial?.Format == KnownFormat ? trial : null;
         }
         catch (JsonException)
         {

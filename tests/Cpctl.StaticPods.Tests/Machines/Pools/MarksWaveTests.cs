@@ -1,5 +1,7 @@
+using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Machines.Pools;
+using Cpctl.Releases;
 using Cpctl.StaticPods.Tests.Rollouts;
 
 namespace Cpctl.StaticPods.Tests.Machines.Pools;
@@ -44,6 +46,19 @@ public sealed class MarksWaveTests
         var wave = MarksWave.Of(pool, Waves.Cluster(), [node], [Node(state, 0)], Waves.Now.AddSeconds(seconds));
 
         Assert.Equal(expected, $"{wave.Step.GetType().Name} {wave.Trials.Count}");
+    }
+
+    [Fact]
+    public void Trial_StoredInFormat1_IsReadWholeAndAnotherFormatIsNot()
+    {
+        var (node, stored) = (Waves.Worker("w1"), File.ReadAllText(ReleaseFixture.PathOf("", "marks-trial-format-1.json")).Trim());
+        node.Metadata.Annotations = new Dictionary<string, string> { [MarksTrial.Annotation] = stored };
+        var written = MarksTrial.Patch(Waves.Worker("w2"), MarksTrial.Of(node))!["metadata"]!["annotations"]![MarksTrial.Annotation]!;
+        ReleaseFixture.AssertWhole(JsonNode.Parse(stored)!, JsonNode.Parse(written.ToString()));
+
+        var later = stored.Replace("\"format\":1", "\"format\":2", StringComparison.Ordinal);
+        node.Metadata.Annotations = new Dictionary<string, string> { [MarksTrial.Annotation] = later };
+        Assert.Null(MarksTrial.Of(node));
     }
 
     private static KubeNode Node(string text, int index)
