@@ -1,3 +1,5 @@
+using Cpctl.StaticPods.Rollouts;
+
 namespace Cpctl.Machines.Pools;
 
 /// <summary>The condition of a NodePool and its reasons. They are public: scripts and documentation use them.</summary>
@@ -30,7 +32,7 @@ public static class PoolReasons
     public const string MarksRefused = "MarksRefused";
 
     /// <summary>The first Node was not Ready with the labels and taints, and fell back. No other node gets them.</summary>
-    public const string MarksFailed = "MarksFailed";
+    public const string MarksFailed = RolloutRetry.PoolReason;
 
     /// <summary>The reasons that require a user's action.</summary>
     public static IReadOnlyList<string> Obstacles { get; } =

@@ -23,7 +23,7 @@ internal static class PoolVerdict
         if (refusal is not null)
             return (PoolReasons.MarksRefused, refusal);
         if (pool.Marks?.Step is WaveStep.Stopped marks)
-            return (PoolReasons.MarksFailed, $"{marks.Reason} (correct the pool, or {RolloutRetry.Advice})");
+            return (PoolReasons.MarksFailed, $"{marks.Reason} (correct the pool, or run `cpctl rollout retry` when the cause is gone)");
         if (DrainProgress.Blocked(pool.Nodes) is { } blocked)
             return (PoolReasons.DrainBlocked, blocked);
         if (pool.OpenStep is { } open)

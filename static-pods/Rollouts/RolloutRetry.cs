@@ -12,8 +12,8 @@ namespace Cpctl.StaticPods.Rollouts;
 /// <param name="news">Receives a line for each node that retries.</param>
 public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextWriter news)
 {
-    /// <summary>The remedy in the message of a pool's failure that this command retries. The command recognizes such pools by it.</summary>
-    public const string Advice = "run `cpctl rollout retry` when the cause is gone";
+    /// <summary>The reason in the condition of a NodePool whose failure this command retries.</summary>
+    public const string PoolReason = "MarksFailed";
 
     /// <summary>
     /// How long the command waits for the retries to start. A reachable agent starts within a second; an unreachable one starts when it
@@ -85,13 +85,18 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
     private async Task<bool> RetryByAnnotationAsync(bool hasWorker, bool dryRun, CancellationToken cancellationToken)
     {
         var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
-        var failed = (controlPlane?.Status?.Rollouts ?? [])
-            .Where(line => line.Phase == RolloutLine.Failed)
-            .Where(line =>
-                line.Name is RolloutLine.Registries or RolloutLine.KubeProxy or RolloutLine.Dns
-                || line.Message.Contains(Advice, StringComparison.Ordinal)
-            )
-            .ToArray();
+        var lines = (controlPlane?.Status?.Rollouts ?? []).Where(line => line.Phase == RolloutLine.Failed).ToArray();
+        List<string> retried = [RolloutLine.Registries, RolloutLine.KubeProxy, RolloutLine.Dns];
+        if (Array.Exists(lines, line => line.Name.StartsWith(RolloutLine.PoolPrefix, StringComparison.Ordinal)))
+        {
+            retried.AddRange(
+                from pool in await api.ListAllAsync(ResourceTypes.NodePools, null, null, cancellationToken)
+                where pool.Status?.Conditions.Any(condition => condition.Reason == PoolReason) == true
+                select RolloutLine.PoolPrefix + pool.Metadata.Name
+            );
+        }
+
+        var failed = Array.FindAll(lines, line => retried.Contains(line.Name));
         if ((failed.Length > 0 || hasWorker) && !dryRun)
         {
             var annotations = new JsonObject { [RolloutLine.RetryAnnotation] = CompactTime.Milliseconds(time.GetUtcNow()) };
