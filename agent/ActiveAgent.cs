@@ -80,7 +80,7 @@ internal sealed class ActiveAgent : IDisposable
         ArchiveKeeper.Bytes.Observe(core.Meter, () => role.Archives?.TotalBytes);
         AddressHolder.Held.Observe(core.Meter, () => role.VirtualIP?.Status is { } status ? Convert.ToDouble(status.Held) : null);
 
-        var credentials = new RegistryCredentialsWatch(core.Client, new KubeletCredentials(paths, time), PullAgain, time, core.ApiLogger);
+        var credentials = new RegistryCredentialsWatch(core.Client, new(paths, time), core.Memory, PullAgain, time, core.ApiLogger);
         Duties =
         [
             credentials,

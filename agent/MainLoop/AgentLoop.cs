@@ -47,7 +47,7 @@ internal sealed class AgentLoop(
     private static readonly TimeSpan RateLimited = TimeSpan.FromMinutes(1);
 
     private readonly StepGrants _grants = new(parts, logger);
-    private readonly RegistryTurns _registries = new(statusReporter.NodeName, parts, api, time);
+    private readonly RegistryTurns _registries = new(statusReporter.NodeName, parts, api, time, logger);
     private readonly WaitClock _clock = new(time);
     private readonly CertificateSchedule _certificates = new(time);
     private int _failures;

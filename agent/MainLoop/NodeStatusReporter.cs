@@ -54,8 +54,8 @@ internal sealed class NodeStatusReporter(
         {
             BootId = _bootId,
             Signers = parts.Preparation.Signers,
-            RegistriesId = RegistryWave.IdOf(parts.Memory.State.Registries),
-            FailedRegistriesId = RegistryWave.IdOf(parts.Memory.FailedRegistries?.Settings),
+            RegistriesId = RegistryWave.IdOf(parts.Memory.State.Registries, parts.Memory.State.CredentialsVersion),
+            FailedRegistriesId = parts.Memory.FailedRegistries?.Id,
             RegistryProblem = parts.Memory.FailedRegistries?.Reason ?? parts.Registries.Problem,
             Operator = agent.Operator(),
             VirtualIP = agent.VirtualIP(),

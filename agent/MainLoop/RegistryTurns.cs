@@ -6,16 +6,18 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node.Registries;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rollouts;
+using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.MainLoop;
 
 /// <summary>
-/// Applies changed container registry settings to this node when their rollout (<see cref="RegistryWave"/>) reaches it. The new settings
-/// are tested with image pulls, and reverted if those fail. A new node, or a node that can't pull an image that it needs, applies them at
-/// once.
+/// Applies changed registry credentials, mirrors and CAs to this node when their rollout (<see cref="RegistryWave"/>) reaches it. The new
+/// settings are tested with image pulls, and given up if those fail. A new node, or a node that can't pull an image that it needs, applies
+/// them at once.
 /// </summary>
-internal sealed class RegistryTurns(string nodeName, NodeParts parts, IAgentApi api, TimeProvider time)
+internal sealed class RegistryTurns(string nodeName, NodeParts parts, IAgentApi api, TimeProvider time, ILogger logger)
 {
+    private readonly CredentialTurns _credentials = new(parts, time, logger);
     private bool _waitsForImage;
 
     public void Observed(NodeObservation node) =>
@@ -29,23 +31,38 @@ internal sealed class RegistryTurns(string nodeName, NodeParts parts, IAgentApi 
         var (memory, present) = (parts.Memory, parts.Memory.State.Registries);
         if (present is not null)
             await UseAsync(present, cancellationToken);
-        if (api.ControlPlane is not { } cluster || api.Registries is not { } registries)
-            return;
 
-        var (wanted, retry) = (registries.Text, cluster.Metadata.Annotations?.GetValueOrDefault(RolloutLine.RetryAnnotation));
-        if (wanted == present || (memory.FailedRegistries?.Settings, memory.FailedRegistries?.Retry) != (wanted, retry))
+        var (cluster, registries) = (api.ControlPlane, api.Registries);
+        var offered = memory.OfferedCredentials ?? new(memory.State.CredentialsVersion, null);
+        var id = RegistryWave.IdOf(registries?.Text, offered.Version);
+        var retry = cluster?.Metadata.Annotations?.GetValueOrDefault(RolloutLine.RetryAnnotation);
+        var isCurrent = id == RegistryWave.IdOf(present, memory.State.CredentialsVersion);
+        if (id is not null && (isCurrent || (memory.FailedRegistries?.Id, memory.FailedRegistries?.Retry) != (id, retry)))
             memory.FailedRegistries = null;
-        if (wanted == present || RegistryRules.Check(registries.Merge()).Any())
+
+        var isTurn = cluster is not null && id is not null && memory.FailedRegistries is null && RegistryWave.IsTurnOf(nodeName, cluster);
+        if (offered.Version != memory.State.CredentialsVersion)
+        {
+            var isUrgent = present is null || _waitsForImage;
+            if (await _credentials.FollowAsync(offered, isTurn, isUrgent, cancellationToken) is { } refusal && isTurn)
+                memory.FailedRegistries = (id, retry, refusal);
+
+            // Mirrors follow in the next iteration, because two proofs could exceed this one's time limit.
+            if (!isUrgent)
+                return;
+        }
+
+        if (registries?.Text is not { } wanted || wanted == present || RegistryRules.Check(registries.Merge()).Any())
             return;
 
         if (present is not null && !_waitsForImage)
         {
-            if (memory.FailedRegistries is not null || !RegistryWave.IsTurnOf(nodeName, cluster))
+            if (!isTurn)
                 return;
 
             if (await TryAsync(NodeRegistries.Read(present), NodeRegistries.Read(wanted), cancellationToken) is { } failure)
             {
-                memory.FailedRegistries = (wanted, retry, failure);
+                memory.FailedRegistries = (id, retry, failure);
                 await UseAsync(present, cancellationToken);
                 return;
             }

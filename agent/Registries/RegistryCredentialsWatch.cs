@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Cpctl.Agent.ClusterApi;
 using Cpctl.Agent.Logging;
+using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
@@ -12,7 +13,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Registries;
 
 /// <summary>
-/// Puts the credentials of Secret cpctl-system/registry-credentials onto this node, so that nobody has to log in to change a password.
+/// Watches Secret cpctl-system/registry-credentials, so that nobody has to log in to change a password. It offers changed credentials to
+/// the main loop, and repairs the file of those that the node has taken.
 /// </summary>
 internal sealed class RegistryCredentialsWatch : IController
 {
@@ -21,29 +23,31 @@ internal sealed class RegistryCredentialsWatch : IController
     private readonly Lock _gate = new();
     private readonly Informer<Secret> _secrets;
     private readonly KubeletCredentials _credentials;
+    private readonly AgentMemory _memory;
     private readonly Action _changed;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private Secret? _pending;
 
     /// <param name="client">A client with the agent's identity.</param>
-    /// <param name="changed">Called when the node's credentials have changed.</param>
+    /// <param name="changed">Called when the node's credentials have changed, or others are offered.</param>
     /// <param name="logger">Logs problems with the Secret.</param>
     public RegistryCredentialsWatch(
         IKubernetesClient client,
         KubeletCredentials credentials,
+        AgentMemory memory,
         Action changed,
         TimeProvider time,
         ILogger logger
     )
     {
-        (_credentials, _changed, _time, _logger) = (credentials, changed, time, logger);
+        (_credentials, _memory, _changed, _time, _logger) = (credentials, memory, changed, time, logger);
         var watched = WatchedObject.Named(RegistryCredentialsSecret.Name) with { Namespace = RevisionSecret.Namespace };
         _secrets = new Informer<Secret>(client, ResourceTypes.Secrets, watched, time, logger);
         _secrets.Subscribe(change =>
         {
             lock (_gate)
-                _pending = change.Type == WatchEventType.Deleted || Apply(change.Object) ? null : change.Object;
+                Apply(change.Type == WatchEventType.Deleted ? null : change.Object);
         });
     }
 
@@ -55,25 +59,36 @@ internal sealed class RegistryCredentialsWatch : IController
             new PeriodicLoop(Name, _time).RunAsync(_ => Retry(), RetryInterval, cancellationToken)
         );
 
-    /// <summary>Applies the Secret. An invalid Secret leaves the node's credentials unchanged.</summary>
-    /// <returns>Whether the node has the Secret's credentials now.</returns>
-    internal bool Apply(Secret secret)
+    /// <summary>Follows the Secret. An invalid or missing Secret leaves the node's credentials unchanged.</summary>
+    internal void Apply(Secret? secret)
     {
+        var version = secret?.Metadata.ResourceVersion;
+        var isTaken = version == _memory.State.CredentialsVersion;
+        CredentialsFile? file = null;
         try
         {
-            if (!_credentials.Add(RegistryCredentialsSecret.Read(secret)))
-                return true;
-            AgentLog.RegistryCredentialsTakenUp(_logger);
-            _changed();
-            return true;
+            file = secret is null ? null : RegistryCredentialsSecret.Read(secret);
+            if (isTaken && file is not null && _credentials.Add(file))
+            {
+                AgentLog.RegistryCredentialsTakenUp(_logger);
+                _changed();
+            }
+
+            _pending = null;
         }
         catch (Exception e) when (e is JsonException or InvalidDataException or IOException or UnauthorizedAccessException)
         {
             if (secret != _pending)
                 AgentLog.RegistryCredentialsRefused(_logger, e.Message);
             Attempt.Fail(e);
-            return false;
+            _pending = secret;
         }
+
+        if (_memory.OfferedCredentials is { } offered && offered.Version == version)
+            return;
+        _memory.OfferedCredentials = new(version, file);
+        if (!isTaken)
+            _changed();
     }
 
     /// <summary>Applies the Secret again, after a failure or because the node's file may have been damaged.</summary>
@@ -81,8 +96,8 @@ internal sealed class RegistryCredentialsWatch : IController
     {
         lock (_gate)
         {
-            var secret = _secrets.Get(RevisionSecret.Namespace, RegistryCredentialsSecret.Name);
-            _pending = secret is null || Apply(secret) ? null : secret;
+            if (_secrets.HasSynced)
+                Apply(_secrets.Get(RevisionSecret.Namespace, RegistryCredentialsSecret.Name));
         }
     }
 }

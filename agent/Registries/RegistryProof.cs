@@ -15,15 +15,15 @@ internal sealed class RegistryProof(ICri cri, ImagePuller puller, TimeProvider t
     /// How many of a registry's images are tried to find one for the test pull. Some can't be pulled, because they need a pod's credentials
     /// or were loaded from an archive.
     /// </summary>
-    private const int MostImages = 3;
+    internal const int MostImages = 3;
 
     /// <summary>
     /// The time limit of a test pull with the old registry settings. The pull with the new settings gets more time, so that a slow registry
     /// is not mistaken for a bad change.
     /// </summary>
-    private static readonly TimeSpan LimitBefore = TimeSpan.FromSeconds(5);
+    internal static readonly TimeSpan LimitBefore = TimeSpan.FromSeconds(5);
 
-    private static readonly TimeSpan LimitAfter = TimeSpan.FromSeconds(15);
+    internal static readonly TimeSpan LimitAfter = TimeSpan.FromSeconds(15);
 
     /// <summary>Finds an image that can be pulled now for each registry whose entry is new or changed.</summary>
     /// <exception cref="CriException">The runtime does not answer.</exception>

@@ -16,10 +16,13 @@ internal sealed class AgentMemory(NodePaths paths)
     public ImageProblem? ImageProblem { get; set; }
 
     /// <summary>
-    /// The registry settings that failed on this node and were reverted, with the retry request that was current then and the reason; null
-    /// if none failed.
+    /// The id of the registry settings that failed on this node, with the retry request that was current then and the reason; null if none
+    /// failed.
     /// </summary>
-    public (string Settings, string? Retry, string Reason)? FailedRegistries { get; set; }
+    public (string? Id, string? Retry, string Reason)? FailedRegistries { get; set; }
+
+    /// <summary>The cluster's registry credentials; null until their Secret has been looked up.</summary>
+    public OfferedCredentials? OfferedCredentials { get; set; }
 
     /// <summary>Applies and saves a change before it returns. Locks, because the local API also changes the state.</summary>
     public void Update(Func<AgentState, AgentState> change)

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node.Registries;
 using Cpctl.StaticPods.RevisionStorage;
+using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cluster.Registries;
 
@@ -11,7 +12,7 @@ namespace Cpctl.Cluster.Registries;
 public static class RegistryCredentialsSecret
 {
     /// <summary>The Secret's name. The workers' role also contains it, because this is the only Secret that they may read.</summary>
-    public const string Name = "registry-credentials";
+    public const string Name = RegistryWave.CredentialsSecret;
 
     /// <summary>The key that kubectl create secret docker-registry uses.</summary>
     private const string Key = ".dockerconfigjson";

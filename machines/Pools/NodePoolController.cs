@@ -5,6 +5,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Machines.Configuration;
+using Cpctl.Pki.Joining;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rollouts;
 using Microsoft.Extensions.Logging;
@@ -28,6 +29,7 @@ public sealed partial class NodePoolController : ControlPlaneController
     private readonly Informer<NodePool> _pools;
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly Informer<KubeNode> _kubeNodes;
+    private readonly Informer<Secret> _otherSecrets;
     private readonly MachineSecrets _secrets;
     private readonly WaveBoard _board;
     private readonly Guid _clusterId;
@@ -49,6 +51,7 @@ public sealed partial class NodePoolController : ControlPlaneController
         _pools = caches.Pools;
         _nodes = caches.Nodes;
         _kubeNodes = caches.KubeNodes;
+        _otherSecrets = caches.OtherSecrets;
         _secrets = new MachineSecrets(client, caches.OtherSecrets);
         _board = board;
         _clusterId = clusterId;
@@ -63,7 +66,8 @@ public sealed partial class NodePoolController : ControlPlaneController
         );
         Follow(caches.KubeNodes);
         Follow(caches.OtherSecrets, change =>
-            _pools.List().SelectMany(MachineSecrets.NamedBy).Contains(change.Object.Metadata.Name, StringComparer.Ordinal)
+            change.Object.Metadata.Name == RegistryWave.CredentialsSecret
+            || _pools.List().SelectMany(MachineSecrets.NamedBy).Contains(change.Object.Metadata.Name, StringComparer.Ordinal)
         );
     }
 
@@ -146,7 +150,8 @@ public sealed partial class NodePoolController : ControlPlaneController
                 await ReportAsync(view.Pool, status, cancellationToken);
         }
 
-        if (RegistryWave.Line(controlPlane, _nodes.List(), _time.GetUtcNow()) is { } registries)
+        var credentials = _otherSecrets.Get(ClusterNames.SystemNamespace, RegistryWave.CredentialsSecret)?.Metadata.ResourceVersion;
+        if (RegistryWave.Line(controlPlane, _nodes.List(), _time.GetUtcNow(), credentials) is { } registries)
             lines.Add(registries);
         _board.Publish(WaveSource.Nodes, lines);
         return ReconcileResult.After(isOnTrial ? TrialInterval : ResyncInterval);

@@ -6,31 +6,43 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Rolls out the container registry settings of the cluster and its pools in batches. Agents read the settings themselves, so the operator
+/// Rolls out registry credentials, and the mirrors and CAs of cluster and pools. Agents read the settings themselves, so the operator
 /// only lists in status.rollouts which nodes may apply them. This rollout waits for no other, because another rollout may need the new
 /// settings to pull an image. Pure.
 /// </summary>
 public static class RegistryWave
 {
-    /// <summary>The id by which a node's status reports its registry settings, computed from <see cref="NodeRegistries.Text"/>.</summary>
-    public static string? IdOf(string? text) => PoolKubelet.IdOf(text);
+    /// <summary>The name of the Secret with the cluster's registry credentials.</summary>
+    public const string CredentialsSecret = "registry-credentials";
+
+    /// <summary>The id by which a node's status reports its registry settings.</summary>
+    /// <param name="text">The node's <see cref="NodeRegistries.Text"/>.</param>
+    /// <param name="credentials">The resourceVersion of <see cref="CredentialsSecret"/>; null if there is none.</param>
+    public static string? IdOf(string? text, string? credentials = null) => text is null ? null : PoolKubelet.IdOf(text + credentials);
 
     /// <summary>
     /// Builds the entry in status.rollouts for the rollout of registry settings; null if no node has or needs such settings.
     /// </summary>
-    public static RolloutLine? Line(ControlPlane cluster, IReadOnlyList<ControlPlaneNode> nodes, DateTimeOffset now)
+    /// <param name="credentials">The resourceVersion of <see cref="CredentialsSecret"/>; null if there is none.</param>
+    public static RolloutLine? Line(
+        ControlPlane cluster,
+        IReadOnlyList<ControlPlaneNode> nodes,
+        DateTimeOffset now,
+        string? credentials = null
+    )
     {
         // An agent of an earlier release takes no turns, and leaves the id of a later one in the status.
         var groups = (
             from node in nodes
             where node is { Spec.Leave: not true, Status.RegistriesId: not null } && AgentLiveness.DiagnosticsOf(node) is not null
             group node by node.Spec.PoolRegistries into alike
-            let wanted = IdOf(new NodeRegistries(cluster.Spec.Registries, alike.Key).Text)
+            let wanted = IdOf(new NodeRegistries(cluster.Spec.Registries, alike.Key).Text, credentials)
             let members = alike.Select(node => RolloutRetry.SkipIfOff(Member(node, wanted, now), node, cluster)).ToArray()
             let next = WavePlan.Next(wanted, WavePlan.BatchOf(cluster.Spec.Rollout, members.Length), WaveHold.OfSpec(cluster), members)
             select (Pool: alike.Key, Step: next, Updated: members.Count(member => member.Has(wanted)), Total: members.Length)
         ).ToArray();
-        if (Array.TrueForAll(groups, one => one is { Pool: null, Step: WaveStep.Settled } && cluster.Spec.Registries.Count == 0))
+        var hasNone = cluster.Spec.Registries.Count == 0 && credentials is null;
+        if (Array.TrueForAll(groups, one => one is { Pool: null, Step: WaveStep.Settled } && hasNone))
             return null;
 
         // Nodes with other settings have their own first node. One group changes at a time, and a failure stops all.

@@ -597,10 +597,10 @@ spec:
                 description: Random id of the reporting machine's current boot, as in its `/run/cpctl/boot-id`.
               registriesId:
                 type: string
-                description: Identifies the mirrors and CAs of registries that the node uses.
+                description: Identifies the credentials, mirrors and CAs of registries that the node uses.
               failedRegistriesId:
                 type: string
-                description: Identifies the mirrors and CAs that the node has given up; `registryProblem` says why.
+                description: Identifies the registry settings that the node has given up; `registryProblem` says why.
               registryProblem:
                 type: string
                 description: >-

@@ -18,7 +18,7 @@ public sealed class CredentialsFile
     private readonly IReadOnlyList<(string Prefix, RegistryCredentials Credentials)> _entries;
     private readonly JsonObject _file;
 
-    private CredentialsFile(JsonObject file)
+    internal CredentialsFile(JsonObject file)
     {
         _file = file;
         Auths = file["auths"] as JsonObject ?? [];

@@ -15,18 +15,35 @@ public sealed class KubeletCredentials(NodePaths paths, TimeProvider time)
     public bool Add(CredentialsFile given)
     {
         var file = paths.RegistryCredentialsFile;
-        var before = File.Exists(file) ? TryParse(File.ReadAllText(file)) : [];
+        var before = Read();
         if (before is null)
             new Archive(paths, time).Move(file, "registry-credentials.json");
+        if (Merge(before, given) is not { } after)
+            return false;
+        AtomicFile.Write(file, after.ToJsonString(), FileModes.Secret);
+        return true;
+    }
+
+    /// <summary>The node's credentials as they are, and as <see cref="Add"/> would leave them; null if it would change nothing.</summary>
+    /// <exception cref="IOException">The file can't be read.</exception>
+    public (CredentialsFile Present, CredentialsFile Wanted)? Preview(CredentialsFile given)
+    {
+        var before = Read();
+        return Merge(before, given) is { } after ? (new CredentialsFile(before ?? []), new CredentialsFile(after)) : null;
+    }
+
+    private JsonObject? Read() =>
+        File.Exists(paths.RegistryCredentialsFile) ? TryParse(File.ReadAllText(paths.RegistryCredentialsFile)) : [];
+
+    /// <returns>Null when nothing changes.</returns>
+    private static JsonObject? Merge(JsonObject? before, CredentialsFile given)
+    {
         var after = before?.DeepClone().AsObject() ?? [];
         if (after[Auths] is not JsonObject auths)
             after[Auths] = auths = [];
         foreach (var (registry, credentials) in given.Auths)
             auths[registry] = credentials?.DeepClone();
-        if (JsonNode.DeepEquals(before, after))
-            return false;
-        AtomicFile.Write(file, after.ToJsonString(), FileModes.Secret);
-        return true;
+        return JsonNode.DeepEquals(before, after) ? null : after;
     }
 
     private static JsonObject? TryParse(string text)

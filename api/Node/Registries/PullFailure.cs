@@ -13,7 +13,7 @@ public sealed record PullFailure(string Why, string Remedy)
 
     /// <param name="said">The runtime's message. containerd's are recognized; others are quoted with a generic remedy.</param>
     /// <param name="credentials">A clause about the credentials that were used.</param>
-    internal static PullFailure Of(string said, string credentials)
+    public static PullFailure Of(string said, string credentials)
     {
         var cause = Cause(said);
         return cause switch

@@ -1,20 +1,24 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Node.Cri;
+using Cpctl.Api.Node.Registries;
 using Cpctl.StaticPods.Rollouts;
 using Cpctl.StaticPods.Tests.Agent.Simulated;
 using Cpctl.StaticPods.Tests.Rollouts;
 
 namespace Cpctl.StaticPods.Tests.Agent.MainLoop;
 
-/// <summary>The real agent gets another mirror. Its runtime pulls through any mirror but "typo".</summary>
+/// <summary>The real agent gets another mirror or password. Its runtime pulls with any but "typo".</summary>
 [Trait("Category", "Unit")]
 public sealed class RegistryTurnsTests : IDisposable
 {
     private readonly Simulation _node = new();
+    private string? _version;
 
     private string Mirror =>
         new Uri(File.ReadAllText(Path.Combine(_node.Paths.RegistryHostsDirectory, "registry.k8s.io/hosts.toml")).Split('"')[1]).Host;
+
+    private string? Password => CredentialsFile.Read(_node.Paths.RegistryCredentialsFile).For("registry.k8s.io/pause:1")?.Auth;
 
     public void Dispose() => _node.Dispose();
 
@@ -89,6 +93,102 @@ public sealed class RegistryTurnsTests : IDisposable
         Assert.Equal(["cpctl:next", "cpctl:next"], _node.Node.Cri.Pulled);
     }
 
+    [Theory]
+    [InlineData("proven", "cp1", "old new", "new")]
+    [InlineData("proven", "cp2", "old new", "old")]
+    [InlineData("paused", "cp1", "old new", "old")]
+    [InlineData("refused", "cp1", "old new", "old")]
+    [InlineData("paused", "cp2", "new", "new")]
+    [InlineData("refused", "cp2", "new", "new")]
+    [InlineData("proven", "cp2", "neither", "old")]
+    public async Task Password_Changed_WaitsForTheNodesTurnUnlessTheOldOneIsRevoked(
+        string state,
+        string turn,
+        string valid,
+        string expected
+    )
+    {
+        await InstallWithPasswordAsync();
+        _node.Node.Cri.Accepts = given => valid.Split(' ').Contains(given?.Auth);
+
+        OfferPassword("new", "2");
+        await OfferAsync("old", turn, state);
+
+        Assert.Equal((expected, expected == "new" ? 1 : 0), (Password, Line().Updated));
+    }
+
+    [Fact]
+    public async Task Password_Wrong_StopsAtTheFirstNodeUntilItIsCorrected()
+    {
+        await InstallWithPasswordAsync();
+
+        OfferPassword("typo", "2");
+        await OfferAsync("old", "cp1");
+        await OfferAsync("old", "cp1");
+
+        Assert.Equal(("old", RolloutLine.Failed, 2), (Password, Line().Phase, _node.Node.Cri.Pulled.Count));
+        Assert.Contains("with the new credentials: the registry refuses access", Line().Message, StringComparison.Ordinal);
+
+        OfferPassword("new", "3");
+        await OfferAsync("old", "cp1");
+        Assert.Equal(("new", RolloutLine.Complete), (Password, Line().Phase));
+    }
+
+    [Fact]
+    public async Task Password_OldOneIsRevokedDuringAPause_IsTakenAtTheNextCheck()
+    {
+        await InstallWithPasswordAsync();
+        OfferPassword("new", "2");
+        await OfferAsync("old", "cp2", "paused");
+
+        _node.Node.Cri.Accepts = given => given?.Auth == "new";
+        await _node.UntilAsync(() => Password == "new");
+
+        Assert.Equal(3, _node.Node.Cri.Pulled.Count);
+    }
+
+    [Fact]
+    public async Task Password_SecretIsRewrittenOrTheAgentRestarts_NeedsNoTurn()
+    {
+        await InstallWithPasswordAsync();
+
+        OfferPassword("old", "2");
+        await OfferAsync("old", "cp2", "paused");
+        _node.Kill();
+        await _node.TurnAsync();
+
+        Assert.Equal((RolloutLine.Complete, 0), (Line().Phase, _node.Node.Cri.Pulled.Count));
+    }
+
+    [Fact]
+    public async Task Password_RevisionWaitsForAnImage_IsUsedWithoutATurnDespiteAPause()
+    {
+        await InstallWithPasswordAsync();
+        _node.Node.AbsentImages.Add("cpctl:next");
+        _node.Offer(Simulation.Next(Simulation.First, spec => spec, "cpctl:next"));
+        await _node.UntilAsync(() => _node.Report!.Waiting?.Contains("can't be pulled", StringComparison.Ordinal) == true);
+
+        OfferPassword("new", "2");
+        await OfferAsync("old", "cp2", "paused");
+
+        Assert.Equal("new", Password);
+    }
+
+    private async Task InstallWithPasswordAsync()
+    {
+        await InstallAsync();
+        OfferPassword("old", "1");
+        await OfferAsync("old", "cp1");
+        _node.Node.Cri.Accepts = given => given?.Auth != "typo";
+        _node.Node.Cri.Pulled.Clear();
+    }
+
+    private void OfferPassword(string password, string version)
+    {
+        var file = CredentialsFile.Parse($$"""{"auths": {"registry.k8s.io": {"auth": "{{password}}"} } }""");
+        _node.Memory.OfferedCredentials = new(_version = version, file);
+    }
+
     private async Task InstallAsync()
     {
         await _node.AfterFirstRevisionAsync();
@@ -108,5 +208,5 @@ public sealed class RegistryTurnsTests : IDisposable
     }
 
     /// <summary>The line that the operator derives from the agent's report.</summary>
-    private RolloutLine Line() => RegistryWave.Line(_node.Api.ControlPlane!, [Waves.Observed(_node.Report!.Node)], Waves.Now)!;
+    private RolloutLine Line() => RegistryWave.Line(_node.Api.ControlPlane!, [Waves.Observed(_node.Report!.Node)], Waves.Now, _version)!;
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Cpctl.Agent.Registries;
+using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Registries;
@@ -18,16 +19,25 @@ public sealed class RegistryCredentialsWatchTests : IDisposable
 
     private NodePaths Paths => new(_root.FullName);
 
+    private AgentMemory Memory => field ??= new(Paths);
+
     public void Dispose() => _root.Delete(recursive: true);
 
     [Fact]
-    public void TakeUp_Credentials_AreOnTheNodeAndToldOnce()
+    public void Apply_ChangedSecret_IsOfferedOnceAndWrittenOnlyWhenTheNodeHasTakenIt()
     {
         var secret = RegistryCredentialsSecret.Of(CredentialsFile.Parse(Credentials)).Deserialize(ApiJson.Default.Secret)!;
+        secret.Metadata.ResourceVersion = "7";
         Apply(secret);
         Apply(secret);
-        Assert.Equal(1, _changes);
+        Assert.Equal((1, "7", false), (_changes, Memory.OfferedCredentials?.Version, File.Exists(Paths.RegistryCredentialsFile)));
+
+        Memory.Update(state => state with { CredentialsVersion = "7" });
+        Apply(secret);
         Assert.Equal("dTpw", CredentialsFile.Read(Paths.RegistryCredentialsFile).For("registry.example.org/etcd:1")?.Auth);
+
+        Apply(null);
+        Assert.Equal(new OfferedCredentials(null, null), Memory.OfferedCredentials);
     }
 
     [Theory]
@@ -38,13 +48,15 @@ public sealed class RegistryCredentialsWatchTests : IDisposable
     {
         Apply(new Secret { Data = new Dictionary<string, byte[]> { [key] = System.Text.Encoding.UTF8.GetBytes(text) } });
         Assert.Equal(0, _changes);
+        Assert.Null(Memory.OfferedCredentials!.File);
         Assert.False(File.Exists(Paths.RegistryCredentialsFile));
     }
 
-    private void Apply(Secret secret) =>
+    private void Apply(Secret? secret) =>
         new RegistryCredentialsWatch(
             new FakeKubernetes(),
             new KubeletCredentials(Paths, TimeProvider.System),
+            Memory,
             () => _changes++,
             TimeProvider.System,
             NullLogger.Instance

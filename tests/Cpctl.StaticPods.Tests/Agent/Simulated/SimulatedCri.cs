@@ -17,6 +17,9 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
 
     public CriException? ListFailure { get; set; }
 
+    /// <summary>Whether the registry accepts these credentials.</summary>
+    public Func<RegistryCredentials?, bool> Accepts { get; set; } = _ => true;
+
     public string? ImageOfSandboxes { get; set; }
 
     public CriSettings Settings { get; set; } = new();
@@ -92,6 +95,8 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
     public Task<string> PullImageAsync(string image, RegistryCredentials? credentials, CancellationToken cancellationToken)
     {
         Pulled.Add(image);
+        if (!Accepts(credentials))
+            throw new CriException("401 Unauthorized", isUnreachable: false);
         return node.AbsentImages.Contains(image) || !ReachesRegistry()
             ? throw new CriException($"{image}: {Refusal}", isUnreachable: false)
             : Task.FromResult(image);

@@ -86,6 +86,9 @@ internal sealed class Simulation : IDisposable
 
     public AgentState State => AgentState.Load(Paths);
 
+    /// <summary>The memory of the running agent.</summary>
+    public AgentMemory Memory => _memory!;
+
     public NodeReport? Report { get; private set; }
 
     /// <summary>Steps done so far, in order, by the journal.</summary>

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
+using Cpctl.Pki.Tests;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rollouts;
@@ -122,27 +123,36 @@ public sealed class NodePoolControllerTests
         Assert.Equal("2 0 2 False MarksFailed", Status());
 
         var cluster = _cluster.ControlPlane;
-        cluster.Status!.Rollouts =
-        [
-            new()
-            {
-                Name = "pool/gpu",
-                Phase = RolloutLine.Failed,
-                Message = Pool().Status!.Conditions[0].Message!,
-            },
-        ];
+        cluster.Status!.Rollouts = [new() { Name = "pool/gpu", Phase = RolloutLine.Failed }];
         _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, cluster);
-        var retry = new RolloutRetry(_cluster.Kubernetes, _cluster.Time, TextWriter.Null);
-        var retrying = retry.RunAsync(dryRun: false, TestContext.Current.CancellationToken);
-        while (!retrying.IsCompleted)
-        {
-            _cluster.Time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Yield();
-        }
-
-        await retrying;
+        var retry = new RolloutRetry(_cluster.Kubernetes, new ImpatientTime(_cluster.Time.GetUtcNow()), TextWriter.Null);
+        await retry.RunAsync(dryRun: false, TestContext.Current.CancellationToken);
         await _cluster.ReconcilePoolsAsync();
         Assert.Equal(["site"], Labels("w1").Keys);
+    }
+
+    [Fact]
+    public async Task Reconcile_RegistryCredentials_AreOneNodesTurn()
+    {
+        await _cluster.WellAsync();
+        await _cluster.ReconcileStatusAsync();
+        foreach (var node in new[] { _cluster.Node("w1"), _cluster.Node("w2") })
+        {
+            var now = node.Status!.LastHeartbeat;
+            (node.Status.RegistriesId, node.Status.Diagnostics) = (RegistryWave.IdOf("[]"), new() { ReportedAt = now, ObservedAt = now });
+            _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
+        }
+
+        var secret = new Secret
+        {
+            Metadata = new() { Name = RegistryWave.CredentialsSecret, Namespace = "cpctl-system" },
+        };
+        _cluster.Kubernetes.Put(ResourceTypes.Secrets, secret);
+        _cluster.Progress.Waves.Publish(WaveSource.AddOns, []);
+        _cluster.Progress.Waves.Publish(WaveSource.Manifests, []);
+        await _cluster.ReconcilePoolsAsync();
+
+        Assert.Equal(["w1"], _cluster.Progress.Waves.Lines!.Single(line => line.Name == RolloutLine.Registries).Changing);
     }
 
     [Fact]
