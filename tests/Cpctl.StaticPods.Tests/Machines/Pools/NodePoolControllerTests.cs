@@ -138,7 +138,7 @@ public sealed class NodePoolControllerTests
         await _cluster.ReconcileStatusAsync();
         foreach (var node in new[] { _cluster.Node("w1"), _cluster.Node("w2") })
         {
-            var now = node.Status!.LastHeartbeat;
+            var now = node.Status!.LastHeartbeat = _cluster.Time.GetUtcNow();
             (node.Status.RegistriesId, node.Status.Diagnostics) = (RegistryWave.IdOf("[]"), new() { ReportedAt = now, ObservedAt = now });
             _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
         }
