@@ -61,7 +61,7 @@ internal static class OtherWriters
                     ["Secret"],
                     "cpctl-system/registry-credentials",
                     [],
-                    "credentials for registries, also from `cpctl bootstrap`; agents put them on every node ([private "
+                    "credentials for registries, also from `cpctl bootstrap`; each agent takes them in its turn ([private "
                         + "registries](install.md#private-registries-and-mirrors))"
                 ),
                 ControlPlaneObject,
