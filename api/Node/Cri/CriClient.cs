@@ -7,6 +7,11 @@ namespace Cpctl.Api.Node.Cri;
 /// <summary>CRI v1 over the runtime's unix socket.</summary>
 public sealed class CriClient : ICri, IDisposable
 {
+    /// <summary>containerd's answer to every call after its unit has started, until it has loaded its containers.</summary>
+    private const string StillStarting = "server is not initialized yet";
+
+    private static readonly TimeSpan StartPause = TimeSpan.FromMilliseconds(100);
+
     /// <summary>
     /// The timeout of a query to the runtime. containerd answers queries in milliseconds; a hung runtime must not hang the agent.
     /// </summary>
@@ -182,10 +187,21 @@ public sealed class CriClient : ICri, IDisposable
     )
     {
         var deadline = _time.GetUtcNow().UtcDateTime + timeout;
+        var began = _time.GetTimestamp();
         try
         {
-            using var pending = call(new CallOptions(deadline: deadline, cancellationToken: cancellationToken));
-            return await pending.ResponseAsync;
+            while (true)
+            {
+                try
+                {
+                    using var pending = call(new CallOptions(deadline: deadline, cancellationToken: cancellationToken));
+                    return await pending.ResponseAsync;
+                }
+                catch (RpcException e) when (e.Status.Detail == StillStarting && _time.GetElapsedTime(began) < QueryTimeout / 2)
+                {
+                    await Task.Delay(StartPause, _time, cancellationToken);
+                }
+            }
         }
         catch (RpcException) when (cancellationToken.IsCancellationRequested)
         {

@@ -28,9 +28,12 @@ public sealed class CriClientTests : IAsyncLifetime
         _temp.Dispose();
     }
 
-    [Fact]
-    public async Task Version_OfRuntime_IsRead()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    public async Task Version_OfARuntimeThatRunsOrStarts_IsRead(int refusals)
     {
+        _runtime.RefusalsAtStart = refusals;
         _runtime.On("runtime.v1.RuntimeService/Version", VersionRequest.Parser, _ => new VersionResponse
         {
             RuntimeName = "containerd",

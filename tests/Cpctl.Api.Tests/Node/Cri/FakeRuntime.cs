@@ -11,6 +11,7 @@ namespace Cpctl.Api.Tests.Node.Cri;
 /// <summary>A fake CRI runtime: a gRPC server on a Unix socket, with one handler for each method.</summary>
 internal sealed class FakeRuntime : IAsyncDisposable
 {
+    private const string UnknownStatus = "2";
     private const string NotFoundStatus = "5";
     private readonly WebApplication _app;
     private readonly Dictionary<string, Func<byte[], IMessage?>> _handlers = new(StringComparer.Ordinal);
@@ -24,6 +25,9 @@ internal sealed class FakeRuntime : IAsyncDisposable
         _app.Run(AnswerAsync);
     }
 
+    /// <summary>How many calls are still refused, as containerd refuses them right after its start.</summary>
+    internal int RefusalsAtStart { get; set; }
+
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
     internal Task StartAsync() => _app.StartAsync(TestContext.Current.CancellationToken);
@@ -36,9 +40,16 @@ internal sealed class FakeRuntime : IAsyncDisposable
     {
         using var body = new MemoryStream();
         await context.Request.Body.CopyToAsync(body, context.RequestAborted);
-        var answer = _handlers[context.Request.Path.Value!.TrimStart('/')](body.ToArray()[5..]);
-
         context.Response.ContentType = "application/grpc";
+        if (RefusalsAtStart > 0)
+        {
+            RefusalsAtStart--;
+            context.Response.Headers["grpc-status"] = UnknownStatus;
+            context.Response.Headers["grpc-message"] = "server is not initialized yet";
+            return;
+        }
+
+        var answer = _handlers[context.Request.Path.Value!.TrimStart('/')](body.ToArray()[5..]);
         context.Response.DeclareTrailer("grpc-status");
         if (answer is not null)
         {
