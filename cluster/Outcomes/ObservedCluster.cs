@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Machines.Drains;
 using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.Cluster.Outcomes;
@@ -8,12 +9,14 @@ internal sealed class ObservedCluster
 {
     /// <summary>
     /// How long a node counts as being changed while it holds the grant, the cluster-wide permission for one control-plane node to be down.
+    /// A worker that cpctl has drained may be silent for as long.
     /// </summary>
     private static readonly TimeSpan LongestDisruption = TimeSpan.FromMinutes(10);
 
     private readonly Dictionary<string, KubeNode> _byName;
     private readonly HashSet<string> _controlPlane;
     private readonly HashSet<string> _changing;
+    private readonly HashSet<string> _longSilent;
 
     public ObservedCluster(
         ControlPlane controlPlane,
@@ -36,6 +39,10 @@ internal sealed class ObservedCluster
             .Select(node => node.Name)
             .Concat(controlPlane.Status?.Gate?.Holder is { } holder && now - holder.Since < LongestDisruption ? [holder.Node] : [])
             .Concat(own.Where(node => node.Spec.Leave == true).Select(node => node.Metadata.Name!))
+            .ToHashSet(StringComparer.Ordinal);
+        _longSilent = nodes
+            .Where(node => now - node.Status?.LastHeartbeat >= LongestDisruption)
+            .Select(node => node.Metadata.Name!)
             .ToHashSet(StringComparer.Ordinal);
         Reporting = [.. own.Where(node => states.Any(state => state.Name == node.Metadata.Name && state.IsObserved))];
         var staying = states.Where(node => node is { IsNew: false, IsLeaving: false, IsShuttingDown: false }).Select(node => node.Name);
@@ -61,9 +68,12 @@ internal sealed class ObservedCluster
     /// <summary>All Nodes, by name.</summary>
     public IReadOnlyList<KubeNode> KubeNodes { get; }
 
-    /// <summary>The Nodes outside the control plane that are not cordoned, and so are expected to take pods.</summary>
+    /// <summary>
+    /// The Nodes outside the control plane that are expected to take pods: those that are not cordoned, and those that should have returned
+    /// from a drain by cpctl.
+    /// </summary>
     public IEnumerable<KubeNode> Workers =>
-        KubeNodes.Where(node => !_controlPlane.Contains(node.Metadata.Name!) && node.Spec?.Unschedulable != true);
+        KubeNodes.Where(node => !_controlPlane.Contains(node.Metadata.Name!) && (node.Spec?.Unschedulable != true || IsOverdue(node)));
 
     /// <summary>The names of the workers whose agents have stopped reporting, including those that are cordoned or have no Node.</summary>
     public IReadOnlyList<string> SilentWorkers { get; }
@@ -92,6 +102,10 @@ internal sealed class ObservedCluster
 
     /// <summary>The extra time before a fault of this node is reported, because a change restarts its components.</summary>
     public TimeSpan GraceOf(string? node) => IsChanging(node) ? TimeSpan.FromSeconds(10) : TimeSpan.Zero;
+
+    /// <summary>Whether cpctl has cordoned the Node for a reboot or another change, from which it has not returned.</summary>
+    public bool IsOverdue(KubeNode node) =>
+        node.Metadata.Annotations?.ContainsKey(DrainController.CordonedFor) == true && _longSilent.Contains(node.Metadata.Name!);
 
     public KubeNode? Find(string? node) => node is null ? null : _byName.GetValueOrDefault(node);
 

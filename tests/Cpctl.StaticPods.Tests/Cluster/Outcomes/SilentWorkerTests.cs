@@ -46,6 +46,21 @@ public sealed class SilentWorkerTests
         Assert.StartsWith("WorkersSilent: the state of w1 is unknown", _cluster.Notices, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Observe_DrainedForARebootAndNeverBack_IsAFaultAfterTenMinutes()
+    {
+        var node = _cluster.AddKubeNode("w1");
+        node.Spec = new() { Unschedulable = true };
+        node.Metadata.Annotations = new Dictionary<string, string> { ["cpctl.dev/cordoned-for"] = "reboot" };
+        await _cluster.WatchAsync(590);
+        Assert.Empty(_cluster.Faults);
+
+        await _cluster.WatchAsync(20);
+
+        Assert.StartsWith("WorkersSilent: the agent of worker w1 does not report (", _cluster.Faults, StringComparison.Ordinal);
+        Assert.Contains("cpctl node remove w1", _cluster.Faults, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("joins")]
     [InlineData("leaves")]
