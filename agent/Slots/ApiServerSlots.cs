@@ -18,10 +18,10 @@ public sealed class ApiServerSlots : IApiServerSlots
     private static readonly SemaphoreSlim Table = new(1, 1);
 
     /// <summary>
-    /// How long an observed redirect is cached, because each read starts a process. It equals an idle agent's poll interval, so an external
-    /// change is always corrected within this time.
+    /// How long an observed redirect is cached, because each read starts a process. It equals two polls of an idle agent, so an
+    /// external change is always corrected within this time.
     /// </summary>
-    private static readonly TimeSpan Remembered = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Remembered = TimeSpan.FromSeconds(10);
 
     private readonly Nft _nft;
     private readonly Func<ServiceRoute?> _service;

@@ -19,7 +19,7 @@ public sealed class PeerApiServers(
     TimeProvider time
 ) : IController
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan IntervalAfterFailure = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(5);
 

@@ -109,7 +109,7 @@ public sealed class ApiServerSlotsTests
         Assert.Single(await File.ReadAllLinesAsync(looks, cancellationToken));
 
         await File.WriteAllTextAsync(rules, "", cancellationToken);
-        time.Advance(TimeSpan.FromSeconds(5));
+        time.Advance(TimeSpan.FromSeconds(10));
         Assert.Null(await slots.CurrentAsync(cancellationToken));
 
         // None is what an agent puts right at once.
