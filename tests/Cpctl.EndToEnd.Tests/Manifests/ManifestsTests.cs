@@ -83,7 +83,10 @@ public sealed class ManifestsTests(SharedCluster cluster) : IAsyncLifetime
         await PatchAsync("[]");
 
         await HasConditionAsync("True ObjectsKept", "Namespace manifests-test");
-        Assert.Equal("", await Node.KubectlAsync("-n manifests-test get widgets,services -o name"));
+        // Deletions wait until the operator has validated the edited spec, and the condition can come first.
+        await Eventually.HoldsAsync("the objects are deleted", WaitLimit, async () =>
+            await Node.KubectlAsync("-n manifests-test get widgets,services -o name") is { Length: > 0 } left ? left : null
+        );
         Assert.Equal(revision, (await Node.ControlPlaneAsync())["status"]!["latestRevision"]?.ToString());
     }
 
