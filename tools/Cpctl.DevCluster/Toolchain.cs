@@ -1,7 +1,7 @@
+using Cpctl.DevCluster.Engine;
 using Cpctl.DevCluster.Images;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.DevCluster.Packages;
-using Cpctl.DevCluster.Processes;
 using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.DevCluster;
@@ -103,7 +103,7 @@ public sealed record Toolchain(
         var kubernetes = await KubernetesRelease.FindAsync(version, progress, cancellationToken);
         // Publishing takes longest, and the rest waits for downloads much of the time.
         var publishing = withCpctl ? CpctlBinary.FindAsync(progress, cancellationToken) : null;
-        await Scripts.RunAsync("images/engine.sh", [], progress, cancellationToken);
+        await ContainerEngine.EnsureAsync(progress, cancellationToken);
         var etcd = await EtcdRelease.FindAsync(progress, cancellationToken);
         var engineImages = new EngineImages(progress, cancellationToken);
         var factory = new ImageFactory(progress, cancellationToken);

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Cpctl.DevCluster;
+using Cpctl.DevCluster.Clusters;
 using Cpctl.DevCluster.Images;
 using Cpctl.DevCluster.Processes;
 using Cpctl.DevCluster.Releases;
@@ -22,6 +23,9 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
     /// <summary>The number of CPU-bound programs that run in parallel: one for each core of the reference machine.</summary>
     private const int ComputingAtOnce = 2;
 
+    /// <summary>With fewer cores, the cluster of `tools/dev up` is paused during the run.</summary>
+    private const int CoresForBothClusters = 4;
+
     private static string Evidence => Path.Combine(DevPaths.Artifacts, "test");
 
     /// <returns>0 when nothing failed.</returns>
@@ -29,7 +33,8 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
     {
         var began = TimeProvider.System.GetUtcNow();
         EvidenceFolder.Renew(Evidence);
-        await Task.WhenAll(TestProgram.BuildAllAsync(progress, cancellationToken), TestTools.PrepareAsync(progress, cancellationToken));
+        await using var development = new PausedCluster();
+        await Task.WhenAll(TestProgram.BuildAllAsync(progress, cancellationToken), PrepareHostAsync(development, cancellationToken));
         // Tests use real etcd processes even in a quick run: they need no engine and no root.
         var etcd = await EtcdRelease.FindAsync(progress, cancellationToken);
         // kubectl is the oracle of the tests of kubeconfigs and manifests.
@@ -49,6 +54,13 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
         var onNodes = await RunAsync(Program(EndToEnd), await endToEnd, cancellationToken);
         RunHistory.Keep(Evidence, began);
         return RunReport.Print([.. await computing, await waiting, onNodes]);
+    }
+
+    private async Task PrepareHostAsync(PausedCluster development, CancellationToken cancellationToken)
+    {
+        await TestTools.PrepareAsync(progress, cancellationToken);
+        if (!quick && Environment.ProcessorCount < CoresForBothClusters)
+            await development.PauseAsync(ClusterSettings.Development, progress, cancellationToken);
     }
 
     private static async Task<T> EndingOthersAsync<T>(Task<T> lane, CancellationTokenSource ending)

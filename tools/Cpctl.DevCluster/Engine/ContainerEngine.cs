@@ -1,4 +1,5 @@
 using System.Net;
+using Cpctl.DevCluster.Processes;
 using Docker.DotNet;
 using Docker.DotNet.Models;
 using DotNet.Testcontainers.Builders;
@@ -61,8 +62,18 @@ internal static class ContainerEngine
     public static Task<ContainerInspectResponse?> FindAsync(string container, CancellationToken cancellationToken) =>
         OrNullAsync(() => Client.Containers.InspectContainerAsync(container, cancellationToken));
 
-    public static Task StartAsync(string container, CancellationToken cancellationToken) =>
-        Client.Containers.StartContainerAsync(container, new ContainerStartParameters(), cancellationToken);
+    /// <summary>Installs and starts the engine where that is needed.</summary>
+    public static Task EnsureAsync(Progress progress, CancellationToken cancellationToken) =>
+        Scripts.RunAsync("images/engine.sh", [], progress, cancellationToken);
+
+    /// <summary>Starts a stopped container, or resumes a paused one.</summary>
+    public static async Task StartAsync(string container, CancellationToken cancellationToken)
+    {
+        if (await FindAsync(container, cancellationToken) is { State.Paused: true })
+            await Client.Containers.UnpauseContainerAsync(container, cancellationToken);
+        else
+            await Client.Containers.StartContainerAsync(container, new ContainerStartParameters(), cancellationToken);
+    }
 
     /// <summary>Asks the container's first process to stop, and kills it after 30 seconds.</summary>
     public static Task StopAsync(string container, CancellationToken cancellationToken) =>
