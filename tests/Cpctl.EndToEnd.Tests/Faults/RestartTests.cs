@@ -8,7 +8,7 @@ namespace Cpctl.EndToEnd.Tests.Faults;
 public sealed class RestartTests(SharedCluster cluster)
 {
     [Theory]
-    [InlineData("kube-apiserver")]
+    [InlineData("kube-apiserver", Traits = ["Category", "Full"])]
     [InlineData("etcd", Traits = ["Category", "Soak"])]
     [InlineData("kube-controller", Traits = ["Category", "Soak"])]
     [InlineData("kube-scheduler", Traits = ["Category", "Soak"])]

@@ -19,6 +19,7 @@ public sealed class StatusTests(SharedCluster cluster)
     }
 
     [Fact]
+    [Trait("Category", "Full")]
     public async Task Status_ApiDown_AnswersFromTheAgent()
     {
         // Every API server stops: their manifests are set aside on every node and put back afterwards.

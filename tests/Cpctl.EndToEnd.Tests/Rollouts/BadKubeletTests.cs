@@ -7,6 +7,7 @@ namespace Cpctl.EndToEnd.Tests.Rollouts;
 /// </summary>
 [Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Nodes")]
+[Trait("Category", "Full")]
 public sealed class BadKubeletTests(SharedCluster cluster)
 {
     [Fact]
