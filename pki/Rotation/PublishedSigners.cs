@@ -75,7 +75,8 @@ internal sealed partial class PublishedSigners(
             ? await _sealed.ReplaceAsync(secret, signers, next, await _evicted.ListAsync(cancellationToken), cancellationToken)
             : throw new InvalidOperationException(
                 $"the next keys are held back, because Secret {ClusterNames.SystemNamespace}/{ClusterNames.SignersSecret} has no copy for "
-                    + $"{without}. The operator there adds a missing one, so delete a damaged one; if the node is gone, run `cpctl node remove {without}`"
+                    + $"{without}. The operator there adds a missing one, so delete a damaged one; "
+                    + $"if the node is gone, run `cpctl node remove {without}`"
             );
     }
 
