@@ -100,7 +100,7 @@ public sealed class EtcdReturnTests
                 var node = any with
                 {
                     Target = GoingBack("3.5.0").Target,
-                    Etcd = any.Etcd with { WrittenFor = ReleaseVersion.Parse("3.5.0") },
+                    Etcd = any.Etcd with { HasData = true, WrittenFor = ReleaseVersion.Parse("3.5.0") },
                 };
 
                 Assert.False(ApplyPlan.Next(node) is ApplyStep.WriteManifest { Pod.Component: ComponentNames.Etcd });
