@@ -30,13 +30,14 @@ internal static class EtcdConsistentRule
         if (ContentDifference.Text(etcd) is { } difference)
             return Verdict.False(ConditionTypes.EtcdConsistent, ConditionReasons.EtcdContentDiffers, difference);
 
-        if (etcd.Comparison?.CheckedAt is { } checkedAt && inputs.Now - checkedAt >= Lifetime)
+        var uncomparedSince = etcd.Comparison is null ? UnknownSince(inputs.ControlPlane.Status) : etcd.Comparison.CheckedAt;
+        if (uncomparedSince is { } since && inputs.Now - since >= Lifetime)
         {
             return new Verdict(
                 ConditionTypes.EtcdConsistent,
                 ConditionStatus.Unknown,
                 ConditionReasons.ComparisonOutdated,
-                $"etcd's members have not been compared since {Rfc3339.Seconds(checkedAt)} "
+                $"etcd's members have not been compared since {Rfc3339.Seconds(since)} "
                     + "(the notices and the log of cpctl-operator on the node of etcd's leader show why)"
             );
         }
@@ -52,6 +53,11 @@ internal static class EtcdConsistentRule
                 )
             : Verdict.True(ConditionTypes.EtcdConsistent, ConditionReasons.AsExpected, "all members hold the same keys");
     }
+
+    private static DateTimeOffset? UnknownSince(ControlPlaneStatus status) =>
+        status
+            .Conditions.FirstOrDefault(condition => condition is { Type: ConditionTypes.EtcdConsistent, Status: ConditionStatus.Unknown })
+            ?.LastTransitionTime;
 
     private static Verdict NotCompared(string message) =>
         new(ConditionTypes.EtcdConsistent, ConditionStatus.Unknown, ConditionReasons.NotCompared, message);

@@ -95,6 +95,17 @@ public sealed class EtcdConsistentRuleTests
         Assert.Equal(problems, StatusAssessment.OfCluster(inputs.ControlPlane, [], inputs.Now).Problems.Count);
     }
 
+    [Theory]
+    [InlineData(24, "NotCompared")]
+    [InlineData(25, "ComparisonOutdated")]
+    public void Decide_NoComparisonEverSucceeds_IsOutdatedToo(int minutes, string reason)
+    {
+        var inputs = Inputs(new EtcdClusterStatus { Members = [new EtcdMemberStatus { Name = "cp1" }] });
+        inputs.ControlPlane.Status!.Conditions = [EtcdConsistentRule.Decide(inputs).After(null, 1, inputs.Now.AddMinutes(-minutes))];
+
+        Assert.Equal(reason, EtcdConsistentRule.Decide(inputs).Reason);
+    }
+
     private static StatusInputs Inputs(EtcdClusterStatus etcd) =>
         new()
         {
