@@ -33,7 +33,7 @@ internal static class NodeCheck
     /// <summary>Finds workers without a heartbeat. The finding replaces that of the Node, which turns NotReady only later.</summary>
     private static IEnumerable<Finding> SilentWorkers(ObservedCluster cluster) =>
         from name in cluster.Workers.Select(node => node.Metadata.Name!).Intersect(cluster.SilentWorkers, StringComparer.Ordinal)
-        let otherwise = cluster.IsOverdue(cluster.Find(name)!)
+        let otherwise = cluster.HasNotReturned(cluster.Find(name)!)
             ? $"cpctl drained it for a change; if it is lost, run `cpctl node remove {name}`"
             : $"if it is off on purpose, run `kubectl cordon {name}`"
         select new Finding(

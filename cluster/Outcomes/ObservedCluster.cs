@@ -73,7 +73,7 @@ internal sealed class ObservedCluster
     /// from a drain by cpctl.
     /// </summary>
     public IEnumerable<KubeNode> Workers =>
-        KubeNodes.Where(node => !_controlPlane.Contains(node.Metadata.Name!) && (node.Spec?.Unschedulable != true || IsOverdue(node)));
+        KubeNodes.Where(node => !_controlPlane.Contains(node.Metadata.Name!) && (node.Spec?.Unschedulable != true || HasNotReturned(node)));
 
     /// <summary>The names of the workers whose agents have stopped reporting, including those that are cordoned or have no Node.</summary>
     public IReadOnlyList<string> SilentWorkers { get; }
@@ -104,7 +104,7 @@ internal sealed class ObservedCluster
     public TimeSpan GraceOf(string? node) => IsChanging(node) ? TimeSpan.FromSeconds(10) : TimeSpan.Zero;
 
     /// <summary>Whether cpctl has cordoned the Node for a reboot or another change, from which it has not returned.</summary>
-    public bool IsOverdue(KubeNode node) =>
+    public bool HasNotReturned(KubeNode node) =>
         node.Metadata.Annotations?.ContainsKey(DrainController.CordonedFor) == true && _longSilent.Contains(node.Metadata.Name!);
 
     public KubeNode? Find(string? node) => node is null ? null : _byName.GetValueOrDefault(node);

@@ -12,6 +12,9 @@ public sealed class CriClient : ICri, IDisposable
 
     private static readonly TimeSpan StartPause = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>How long a call waits for a starting containerd. Shorter than any timeout, so that the error is containerd's own.</summary>
+    private static readonly TimeSpan StartPatience = TimeSpan.FromSeconds(5);
+
     /// <summary>
     /// The timeout of a query to the runtime. containerd answers queries in milliseconds; a hung runtime must not hang the agent.
     /// </summary>
@@ -188,30 +191,27 @@ public sealed class CriClient : ICri, IDisposable
     {
         var deadline = _time.GetUtcNow().UtcDateTime + timeout;
         var began = _time.GetTimestamp();
-        try
+        while (true)
         {
-            while (true)
+            try
             {
-                try
-                {
-                    using var pending = call(new CallOptions(deadline: deadline, cancellationToken: cancellationToken));
-                    return await pending.ResponseAsync;
-                }
-                catch (RpcException e) when (e.Status.Detail == StillStarting && _time.GetElapsedTime(began) < QueryTimeout / 2)
-                {
-                    await Task.Delay(StartPause, _time, cancellationToken);
-                }
+                using var pending = call(new CallOptions(deadline: deadline, cancellationToken: cancellationToken));
+                return await pending.ResponseAsync;
             }
-        }
-        catch (RpcException) when (cancellationToken.IsCancellationRequested)
-        {
-            throw new OperationCanceledException(cancellationToken);
-        }
-        catch (RpcException e)
-        {
-            // A timeout does not count as unreachable: a slow runtime is still running, and so are its pods.
-            var said = e.StatusCode == StatusCode.DeadlineExceeded ? "it took too long" : CriException.Reason(e);
-            throw new CriException($"container runtime at {_socket}: {what}: {said}", e.StatusCode == StatusCode.Unavailable, e);
+            catch (RpcException) when (cancellationToken.IsCancellationRequested)
+            {
+                throw new OperationCanceledException(cancellationToken);
+            }
+            catch (RpcException e) when (e.Status.Detail == StillStarting && _time.GetElapsedTime(began) < StartPatience)
+            {
+                await Task.Delay(StartPause, _time, cancellationToken);
+            }
+            catch (RpcException e)
+            {
+                // A timeout does not count as unreachable: a slow runtime is still running, and so are its pods.
+                var said = e.StatusCode == StatusCode.DeadlineExceeded ? "it took too long" : CriException.Reason(e);
+                throw new CriException($"container runtime at {_socket}: {what}: {said}", e.StatusCode == StatusCode.Unavailable, e);
+            }
         }
     }
 }
