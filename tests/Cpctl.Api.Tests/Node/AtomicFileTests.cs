@@ -110,7 +110,7 @@ public sealed class AtomicFileTests : IDisposable
 
         Gen.Int[0, 1]
             .Array[20]
-            .Sample(
+            .Seeded().Sample(
                 order =>
                 {
                     var writer = Task.Run(() => Array.ForEach(order, which => AtomicFile.Write(path, contents[which], FileModes.Secret)));

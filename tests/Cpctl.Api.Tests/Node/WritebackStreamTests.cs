@@ -20,7 +20,7 @@ public sealed class WritebackStreamTests : IDisposable
         new Random(5).NextBytes(content);
         Gen.Int[1, 3_000_000]
             .Array[1, 30]
-            .Sample(
+            .Seeded().Sample(
                 pieces =>
                 {
                     using (

@@ -23,7 +23,7 @@ public sealed class GapTests
     public void Longest_Always_HoldsNoAcknowledgement() =>
         Gen.Double[0, 100]
             .Array[0, 30]
-            .Sample(times =>
+            .Seeded().Sample(times =>
             {
                 TimeSpan[] acknowledged = [.. times.Select(Seconds)];
                 var gap = Gap.Longest(acknowledged, Seconds(0), Seconds(100));

@@ -21,7 +21,7 @@ public sealed class BoltWriterTests
 
     [Fact]
     public void Finish_AnyEntries_ReadBackInOrderAndWithoutDamage() =>
-        Files.Sample(
+        Files.Seeded().Sample(
             file =>
             {
                 var buckets = Enumerable.Range(0, file.Buckets).Select(bucket => $"bucket-{bucket:000}").ToList();
@@ -77,7 +77,7 @@ public sealed class BoltWriterTests
     public void Finish_KeysOfAnyLength_ReadBackAndEveryBranchHasTwoChildren() =>
         Gen.Frequency((30, Gen.Int[0, 10]), (1, Gen.Int[0, 1500]))
             .Array[0, 3000]
-            .Sample(
+            .Seeded().Sample(
                 lengths =>
                 {
                     var keys = lengths.Select((length, i) => $"{i:00000}{new string('k', length)}").ToList();

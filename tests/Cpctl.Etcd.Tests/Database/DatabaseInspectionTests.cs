@@ -157,7 +157,7 @@ public sealed class DatabaseInspectionTests
         );
         var values = Gen.OneOf(Gen.ULong, Gen.Int[0, Nasty.Length - 1].Select(index => Nasty[index]), Gen.ULong[0, 64]);
         Gen.Select(Gen.Select(places, values, Gen.Int[1, 8]).Array[1, 6], Gen.Int[0, image.Length * 4])
-            .Sample(
+            .Seeded().Sample(
                 (changes, length) =>
                 {
                     var damaged = image[..Math.Min(length, image.Length)];

@@ -40,7 +40,7 @@ public sealed class LogTailTests : IDisposable
     {
         var whole = Records(4, committed: 2);
         Gen.Int[0, whole.Length]
-            .Sample(
+            .Seeded().Sample(
                 length =>
                 {
                     Write(whole[..length]);
@@ -57,7 +57,7 @@ public sealed class LogTailTests : IDisposable
     {
         var whole = Records(4, committed: 2);
         Gen.Select(Gen.Int[0, whole.Length - 1], Gen.Byte[1, 255])
-            .Sample(
+            .Seeded().Sample(
                 (at, flip) =>
                 {
                     var broken = whole.ToArray();

@@ -34,7 +34,7 @@ public sealed class MaintenancePlanProperties
     [Fact]
     public void Next_AnyView_TouchesNobodyWhoIsNeeded() =>
         Gen.Select(AnyView, Gen.Bool)
-            .Sample(
+            .Seeded().Sample(
                 (view, compacted) =>
                 {
                     var memory = new MaintenanceMemory(
@@ -75,7 +75,7 @@ public sealed class MaintenancePlanProperties
     /// <summary>Whatever the databases are like, doing what the plan says ends, with no member left that is due.</summary>
     [Fact]
     public void Next_DoneAgainAndAgain_Ends() =>
-        AnyView.Sample(
+        AnyView.Seeded().Sample(
             start =>
             {
                 var view = start;

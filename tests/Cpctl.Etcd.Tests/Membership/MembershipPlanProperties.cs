@@ -17,11 +17,11 @@ public sealed class MembershipPlanProperties
     /// </summary>
     [Fact]
     public void Next_AnyHistory_NeverCostsQuorumNorMakesTwoLearners() =>
-        Histories.Sample(history => Play(new MembershipModel(), history), iter: 5_000, print: Print);
+        Histories.Seeded().Sample(history => Play(new MembershipModel(), history), iter: 5_000, print: Print);
 
     [Fact]
     public void Next_AnyHistoryThenPeace_SettlesOnWhatNodesWant() =>
-        Histories.Sample(
+        Histories.Seeded().Sample(
             history =>
             {
                 var model = new MembershipModel();

@@ -116,9 +116,10 @@ public sealed class RestoredClusterTests
     {
         await using var cluster = await TestCluster.StartAsync("testing", "cp1");
         var (control, source) = (new EtcdControl(cluster, "cp1"), cluster.Client("cp1"));
+        var histories = Histories.Seeded();
         for (var round = 0; round < 8; round++)
         {
-            foreach (var (key, size) in Histories.Single())
+            foreach (var (key, size) in histories.Single())
             {
                 var name = string.Create(CultureInfo.InvariantCulture, $"/registry/configmaps/default/{key:00}");
                 if (size < 0)

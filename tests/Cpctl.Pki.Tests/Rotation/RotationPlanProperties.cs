@@ -19,7 +19,7 @@ public sealed class RotationPlanProperties
     [Fact]
     public void Next_WhateverHappens_EveryPairOfNodesTrustsEachOtherAtEveryStep() =>
         Gen.Select(Gen.Int[1, 5], Gen.Int[0, 2], Lives)
-            .Sample(
+            .Seeded().Sample(
                 (controlPlane, workers, life) =>
                 {
                     var model = new RotationModel(controlPlane, workers);
@@ -35,7 +35,7 @@ public sealed class RotationPlanProperties
     [Fact]
     public void Next_WhateverHappened_EndsWhenEverybodyIsBack() =>
         Gen.Select(Gen.Int[1, 5], Gen.Int[0, 2], Lives)
-            .Sample(
+            .Seeded().Sample(
                 (controlPlane, workers, life) =>
                 {
                     var model = new RotationModel(controlPlane, workers);
@@ -56,7 +56,7 @@ public sealed class RotationPlanProperties
         // Or the properties above would hold for want of anything happening.
         var rotations = 0;
         Gen.Select(Gen.Int[1, 3], Gen.Int[0, 1], Lives)
-            .Sample(
+            .Seeded().Sample(
                 (controlPlane, workers, life) =>
                 {
                     var model = new RotationModel(controlPlane, workers);

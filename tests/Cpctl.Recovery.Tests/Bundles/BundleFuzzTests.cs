@@ -44,7 +44,7 @@ public sealed class BundleFuzzTests : IDisposable
             JsonDamage.Of(manifest).Select(text => (BundleLayout.Manifest, text)),
             JsonDamage.Of(signers).Select(text => (BundleLayout.Signers, text))
         );
-        await documents.SampleAsync(
+        await documents.Seeded().SampleAsync(
             async changed =>
             {
                 var bundle = Archive(
@@ -73,7 +73,7 @@ public sealed class BundleFuzzTests : IDisposable
                 Gen.Select(Gen.OneOf(Gen.Int[0, 300], Gen.Int[0, sealedBundle.Length - 1]), Gen.Byte[1, 255]).Array[1, 4],
                 Gen.Int[0, sealedBundle.Length * 4]
             )
-            .SampleAsync(
+            .Seeded().SampleAsync(
                 async (changes, length) =>
                 {
                     var damaged = sealedBundle[..Math.Min(length, sealedBundle.Length)];

@@ -48,7 +48,7 @@ public sealed class BackupClockTests
     [Fact]
     public void Schedule_ClocksADayAheadOrBehind_NeitherStopsNorRepeatsAndReportsTheTruth() =>
         Gen.Select(Gen.UInt, Gen.Int[-1, 1], Gen.Int[-1, 1])
-            .Sample((seed, agent, server) => new SimulatedSchedule(new Random((int)seed), agent, server).Run(), iter: 200);
+            .Seeded().Sample((seed, agent, server) => new SimulatedSchedule(new Random((int)seed), agent, server).Run(), iter: 200);
 
     private static BackupStatus? Report(BackupHistory history, BackupStatus? before, DateTimeOffset now) =>
         BackupReport.Of(

@@ -25,7 +25,7 @@ public sealed class KubeletArgumentsTests
     /// </summary>
     [Fact]
     public void Render_AnyValue_ArrivesAsGivenOrIsRefused() =>
-        Values.Sample(
+        Values.Seeded().Sample(
             value =>
             {
                 var spec = TestSpecs.Spec();

@@ -49,11 +49,11 @@ public class RenderingProperties
             ));
 
     [Fact]
-    public void Render_SameSpec_SameContent() => Specs.Sample(spec => Hash(spec) == Hash(spec));
+    public void Render_SameSpec_SameContent() => Specs.Seeded().Sample(spec => Hash(spec) == Hash(spec));
 
     [Fact]
     public void Render_FieldsInAnotherOrder_SameContent() =>
-        Specs.Sample(spec =>
+        Specs.Seeded().Sample(spec =>
         {
             // What the API server gives back: the same values, fields in an order of its own.
             var stored = Reordered(JsonSerializer.SerializeToNode(spec, ApiJson.Default.ControlPlaneSpec)!)
@@ -63,7 +63,7 @@ public class RenderingProperties
 
     [Fact]
     public void Fill_AnySpec_LeavesNoPlaceholderAndOnlyThisNodesValues() =>
-        Specs.Sample(spec =>
+        Specs.Seeded().Sample(spec =>
         {
             var content = RevisionRenderer.Render(spec, TestSpecs.Facts);
             var filled = NodePlaceholders.Fill(
@@ -85,7 +85,7 @@ public class RenderingProperties
 
     [Fact]
     public void Render_ExtraArgs_WinOverCpctlsOwn() =>
-        Specs.Sample(spec =>
+        Specs.Seeded().Sample(spec =>
         {
             var manifest = RevisionRenderer
                 .Render(spec, TestSpecs.Facts)

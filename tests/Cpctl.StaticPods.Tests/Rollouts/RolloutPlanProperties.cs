@@ -12,7 +12,7 @@ public class RolloutPlanProperties
 
     [Fact]
     public void Next_AnyHistory_NeverTwoAtOnceNorAFailedRevisionNorAgainstTheGate() =>
-        Histories.Sample(
+        Histories.Seeded().Sample(
             history =>
             {
                 var violation = Play(history).Violation;
@@ -23,7 +23,7 @@ public class RolloutPlanProperties
 
     [Fact]
     public void Next_AnyHistoryThenAGoodRevision_ReachesEveryNode() =>
-        Histories.Sample(history => Play(history).Settle() is not null, iter: 2_000);
+        Histories.Seeded().Sample(history => Play(history).Settle() is not null, iter: 2_000);
 
     private static RolloutModel Play((int What, int Which)[] history)
     {

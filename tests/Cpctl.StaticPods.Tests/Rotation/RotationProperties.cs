@@ -14,7 +14,7 @@ public sealed class RotationProperties
     public async Task Rotate_AnythingHappens_TrustHoldsAndItEnds() =>
         await Gen.Select(Gen.Int[0, 12], Gen.Int[0, 99])
             .List[10, 40]
-            .SampleAsync(
+            .Seeded().SampleAsync(
                 async events =>
                 {
                     using var simulation = await SimulatedRotation.CreateAsync(2);

@@ -73,7 +73,7 @@ public sealed class YamlTests
 
     [Fact]
     public void WriteThenRead_AnyDocument_IsUnchanged() =>
-        Document.Sample(json =>
+        Document.Seeded().Sample(json =>
         {
             var written = Yaml.Write(JsonNode.Parse(json));
 

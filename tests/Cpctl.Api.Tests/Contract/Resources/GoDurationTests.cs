@@ -54,7 +54,7 @@ public sealed class GoDurationTests
 
     [Fact]
     public void ParseOfFormat_AnySpan_IsTheSame() =>
-        Gen.Long.Sample(ticks =>
+        Gen.Long.Seeded().Sample(ticks =>
         {
             var span = TimeSpan.FromTicks(ticks == long.MinValue ? 0 : ticks);
 
@@ -64,5 +64,5 @@ public sealed class GoDurationTests
     [Fact]
     public void TryParse_AnyText_GivesAValueOnlyWhenItSaysSo() =>
         Gen.String[Gen.OneOf<char>('0', '9', '.', 'h', 'm', 's', 'u', 'n', '-', 'µ'), 0, 12]
-            .Sample(text => GoDuration.TryParse(text, out var value) || value == default);
+            .Seeded().Sample(text => GoDuration.TryParse(text, out var value) || value == default);
 }

@@ -12,7 +12,7 @@ public sealed class BackoffTests
     [Fact]
     public void Delay_AnyNumberOfFailures_GrowsWithinBounds() =>
         Gen.Int[0, int.MaxValue - 1]
-            .Sample(failures =>
+            .Seeded().Sample(failures =>
             {
                 var delay = Backoff.Delay(failures, Min, Max);
 
@@ -22,5 +22,5 @@ public sealed class BackoffTests
 
     [Fact]
     public void Jitter_AnyRandom_IsBetweenHalfAndAll() =>
-        Gen.Double[0, 0.999].Sample(random => Assert.InRange(Backoff.Jitter(Max, random), Max / 2, Max));
+        Gen.Double[0, 0.999].Seeded().Sample(random => Assert.InRange(Backoff.Jitter(Max, random), Max / 2, Max));
 }

@@ -44,5 +44,5 @@ public sealed class ReleaseOrderTests
     [Fact]
     public void Compare_AnyTexts_IsAntisymmetric() =>
         Gen.Select(Gen.String, Gen.String)
-            .Sample((one, other) => Math.Sign(ReleaseOrder.Compare(one, other)) == -Math.Sign(ReleaseOrder.Compare(other, one)));
+            .Seeded().Sample((one, other) => Math.Sign(ReleaseOrder.Compare(one, other)) == -Math.Sign(ReleaseOrder.Compare(other, one)));
 }

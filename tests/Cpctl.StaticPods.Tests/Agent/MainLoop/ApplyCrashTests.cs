@@ -25,7 +25,7 @@ public sealed class ApplyCrashTests
 
     [Fact]
     public Task FirstRevision_KilledAnywhere_Converges() =>
-        Kills.SampleAsync(
+        Kills.Seeded().SampleAsync(
             async kills =>
             {
                 using var node = new Simulation().AfterBootstrap();
@@ -41,7 +41,7 @@ public sealed class ApplyCrashTests
 
     [Fact]
     public Task Join_KilledAnywhere_Converges() =>
-        Kills.SampleAsync(
+        Kills.Seeded().SampleAsync(
             async kills =>
             {
                 using var node = new Simulation().AfterJoin();
@@ -54,7 +54,7 @@ public sealed class ApplyCrashTests
 
     [Fact]
     public Task NewRevision_KilledAnywhere_Converges() =>
-        Kills.SampleAsync(
+        Kills.Seeded().SampleAsync(
             async kills =>
             {
                 using var node = await new Simulation().AfterFirstRevisionAsync();
@@ -69,7 +69,7 @@ public sealed class ApplyCrashTests
 
     [Fact]
     public Task NewRevision_SupersededOnTheWay_Converges() =>
-        Kills.SampleAsync(
+        Kills.Seeded().SampleAsync(
             async kills =>
             {
                 using var node = await new Simulation().AfterFirstRevisionAsync();
@@ -88,7 +88,7 @@ public sealed class ApplyCrashTests
     public Task NewRevision_NodeRebootsAnywhere_Converges() =>
         Gen.Int[0, 120]
             .Array[1, 3]
-            .SampleAsync(
+            .Seeded().SampleAsync(
                 async reboots =>
                 {
                     using var node = await new Simulation().AfterFirstRevisionAsync();
@@ -110,7 +110,7 @@ public sealed class ApplyCrashTests
     [Fact]
     public Task FailingRevision_KilledAnywhere_EndsAtTheLastGoodOne() =>
         Gen.Select(Kills, Gen.OneOf(Gen.Const("kube-apiserver-r2"), Gen.Const("etcd-r2"), Gen.Const("cpctl-agent-r2")))
-            .SampleAsync(
+            .Seeded().SampleAsync(
                 async (kills, broken) =>
                 {
                     using var node = await new Simulation().AfterFirstRevisionAsync();

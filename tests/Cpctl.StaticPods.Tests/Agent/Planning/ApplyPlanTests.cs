@@ -14,7 +14,7 @@ public sealed class ApplyPlanTests
 
     [Fact]
     public void Next_AnyObservation_KeepsTheApiServerThatHasThePort() =>
-        Observations.Any.Sample(
+        Observations.Any.Seeded().Sample(
             node =>
             {
                 if (
@@ -40,7 +40,7 @@ public sealed class ApplyPlanTests
 
     [Fact]
     public void Next_AnyObservation_LeadsThePortOnlyToAProvenApiServerOrWithoutKmsToOneThatRuns() =>
-        Observations.Any.Sample(
+        Observations.Any.Seeded().Sample(
             node =>
             {
                 if (ApplyPlan.Next(node) is ApplyStep.Redirect(var slot))
@@ -63,7 +63,7 @@ public sealed class ApplyPlanTests
 
     [Fact]
     public void Next_AnyObservation_StartsAtMostOneSuccessorOfEtcd() =>
-        Observations.Any.Sample(
+        Observations.Any.Seeded().Sample(
             node =>
             {
                 if (ApplyPlan.Next(node) is ApplyStep.WriteManifest({ Component: ComponentNames.Etcd }))
@@ -78,7 +78,7 @@ public sealed class ApplyPlanTests
 
     [Fact]
     public void Next_AnyObservation_ArchivesEtcdOnlyAtRestAndByAQuorumsWord() =>
-        Observations.Any.Sample(
+        Observations.Any.Seeded().Sample(
             node =>
             {
                 if (ApplyPlan.Next(node) is ApplyStep.ArchiveEtcd)
@@ -93,7 +93,7 @@ public sealed class ApplyPlanTests
 
     [Fact]
     public void Next_AnyObservation_StopsARunningVoterOnlyWhenTheMembersAllowItAndTheApiServerHasAnother() =>
-        Observations.Any.Sample(
+        Observations.Any.Seeded().Sample(
             node =>
             {
                 var isVoter = node.Etcd is { HasIdentity: true, State: MemberState.Voter, Refusal: EtcdRefusal.None };
@@ -116,7 +116,7 @@ public sealed class ApplyPlanTests
 
     [Fact]
     public void Next_AnyObservation_LeavesAloneWhatIsAsWanted() =>
-        Observations.Any.Sample(
+        Observations.Any.Seeded().Sample(
             node =>
             {
                 if (
@@ -133,7 +133,7 @@ public sealed class ApplyPlanTests
 
     [Fact]
     public void Next_AnyObservation_CommitsOnlyWhatRunsAndIsHealthy() =>
-        Observations.Any.Sample(
+        Observations.Any.Seeded().Sample(
             node =>
             {
                 if (ApplyPlan.Next(node) is ApplyStep.Commit)
@@ -151,7 +151,7 @@ public sealed class ApplyPlanTests
 
     [Fact]
     public void Next_AnyObservation_HandsOverOnlyToTheTargetsAgentThatStandsBy() =>
-        Observations.Any.Sample(
+        Observations.Any.Seeded().Sample(
             node =>
             {
                 if (ApplyPlan.Next(node) is ApplyStep.HandOver(var name))

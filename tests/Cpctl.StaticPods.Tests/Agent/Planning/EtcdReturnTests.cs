@@ -94,7 +94,7 @@ public sealed class EtcdReturnTests
 
     [Fact]
     public void Next_AnyObservationWithNewerData_NeverStartsTheOlderEtcd() =>
-        Observations.Any.Sample(
+        Observations.Any.Seeded().Sample(
             any =>
             {
                 var node = any with

@@ -49,7 +49,7 @@ public sealed class ShutdownStepsTests
 
     [Fact]
     public void Next_InAnyState_LeavesManifestsEtcdAndTheAgentAlone_AndDoesNotDelayALoneNode() =>
-        Observations.Any.Sample(node =>
+        Observations.Any.Seeded().Sample(node =>
         {
             var step = ApplyPlan.Next(node with { Target = Target, IsShuttingDown = true });
 

@@ -20,7 +20,7 @@ public sealed class DrainPlanTests
                 Gen.OneOf(0, 0, 0, 10)
             )
             .Array[1, 9]
-            .Sample(
+            .Seeded().Sample(
                 cases =>
                 {
                     var nodes = cases

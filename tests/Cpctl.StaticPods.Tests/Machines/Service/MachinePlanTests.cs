@@ -42,7 +42,7 @@ public sealed class MachinePlanTests
 
     [Fact]
     public void Next_InAnyState_KeepsItsPromises() =>
-        Any.Sample(
+        Any.Seeded().Sample(
             one =>
             {
                 var (state, request, uptime) = one;
@@ -94,7 +94,7 @@ public sealed class MachinePlanTests
     /// <summary>The time since the boot starts again: a confirmation or a deadline from before means nothing.</summary>
     [Fact]
     public void Next_AfterABoot_NotesItFirst() =>
-        Any.Sample(one =>
+        Any.Seeded().Sample(one =>
         {
             var step = MachinePlan.Next(one.State with { Rebooting = "new" }, one.Request, "next", TimeSpan.FromSeconds(7), Now);
 

@@ -190,7 +190,7 @@ public sealed class ControlPlaneRulesTests
     [Fact]
     public void IpRange_Overlap_IsThatOneContainsTheOthersStart() =>
         Gen.Select(GenRange, GenRange)
-            .Sample(
+            .Seeded().Sample(
                 (a, b) =>
                 {
                     Assert.True(IpRange.TryParse(a, out var first));
@@ -204,7 +204,7 @@ public sealed class ControlPlaneRulesTests
 
     [Fact]
     public void IpRange_Normalised_IsTheSameRangeWithoutHostBits() =>
-        GenRange.Sample(text =>
+        GenRange.Seeded().Sample(text =>
         {
             Assert.True(IpRange.TryParse(text, out var range));
             Assert.True(IpRange.TryParse(range.Normalised(), out var normal));
