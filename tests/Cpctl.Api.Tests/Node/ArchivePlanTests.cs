@@ -58,7 +58,8 @@ public sealed class ArchivePlanTests
                 Gen.Select(Gen.Int[0, 3], Gen.Int[0, 60], Gen.Long[0, 5000]),
                 Gen.Bool
             )
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (made, rule, hasData) =>
                 {
                     var entries = made.DistinctBy(entry => entry.Path).ToArray();

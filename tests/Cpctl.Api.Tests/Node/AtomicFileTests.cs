@@ -110,7 +110,8 @@ public sealed class AtomicFileTests : IDisposable
 
         Gen.Int[0, 1]
             .Array[20]
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 order =>
                 {
                     var writer = Task.Run(() => Array.ForEach(order, which => AtomicFile.Write(path, contents[which], FileModes.Secret)));

@@ -77,7 +77,8 @@ public sealed class AutomaticArchivePlanTests
                 Gen.Select(Gen.Int[0, 3], Gen.Int[0, 60], Gen.Int[0, 60], Gen.Int[0, 12], Gen.Long[0, 5000], Gen.Long[-10, 5000]),
                 Gen.Bool
             )
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (made, rule, isKnown) =>
                 {
                     var entries = made.Select(one =>

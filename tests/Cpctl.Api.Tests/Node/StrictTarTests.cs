@@ -13,7 +13,7 @@ public sealed class StrictTarTests
 
     [Theory]
     [InlineData(TarEntryFormat.Pax)]
-    [InlineData(TarEntryFormat.Gnu)]
+    [InlineData(TarEntryFormat.Gnu, Traits = ["Category", "Full"])]
     public async Task NextEntry_AnyByteChanged_ReadsOnOrThrowsInvalidData(TarEntryFormat format)
     {
         var archive = Archive(format);

@@ -20,7 +20,8 @@ public sealed class WritebackStreamTests : IDisposable
         new Random(5).NextBytes(content);
         Gen.Int[1, 3_000_000]
             .Array[1, 30]
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 pieces =>
                 {
                     using (

@@ -58,7 +58,8 @@ public sealed class ResetPlanTests
     [Fact]
     public void For_AnyMember_NeverLeavesTheOthersWithoutQuorum() =>
         Gen.Select(Gen.Int[0, 9], Gen.Int[0, 9])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (others, healthy) =>
                 {
                     var plan = ResetPlan.For(new ResetSituation(ControlPlane, true, true, others, Math.Min(others, healthy), null));

@@ -21,7 +21,7 @@ public sealed partial class AlertRulesTests
 
     [Theory]
     [InlineData("check", Rules)]
-    [InlineData("test", RuleTests, Traits = ["Category", "Long"])]
+    [InlineData("test", RuleTests, Traits = ["Category", "Full"])]
     public async Task Promtool_Rules_Pass(string verb, string file) =>
         Assert.Contains("SUCCESS", await PromtoolAsync(verb, "rules", Repository.PathOf(file)), StringComparison.Ordinal);
 

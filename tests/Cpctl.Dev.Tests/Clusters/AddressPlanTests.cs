@@ -21,7 +21,8 @@ public sealed class AddressPlanTests
     public void LastPartOf_AnyNamesInAnyOrder_GivesEachItsOwn() =>
         Gen.Select(Gen.OneOf(Gen.Const("cp"), Gen.Const("w"), Gen.Const("node"), Gen.Const("")), Gen.Int[0, 99])
             .Array[1, 60]
-            .Seeded().Sample(names =>
+            .Seeded()
+            .Sample(names =>
             {
                 var taken = new HashSet<int>();
                 foreach (var (kind, number) in names.Distinct())

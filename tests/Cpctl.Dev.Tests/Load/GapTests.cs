@@ -23,7 +23,8 @@ public sealed class GapTests
     public void Longest_Always_HoldsNoAcknowledgement() =>
         Gen.Double[0, 100]
             .Array[0, 30]
-            .Seeded().Sample(times =>
+            .Seeded()
+            .Sample(times =>
             {
                 TimeSpan[] acknowledged = [.. times.Select(Seconds)];
                 var gap = Gap.Longest(acknowledged, Seconds(0), Seconds(100));

@@ -33,11 +33,14 @@ public sealed class OldestReleaseTests(FreshNodes nodes)
         await CarriedFiles.CarryBundleAsync(first, second);
         await first.KillAsync(Cancellation);
 
-        (await second.CpctlAsync("restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--yes")).EnsureSuccess();
+        await second.BashAsync("echo 'spec: {kubelet: {maxPods: 77}}' > /root/patch.yaml");
+        string[] restore = ["restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--patch", "/root/patch.yaml", "--yes"];
+        (await second.CpctlAsync(restore)).EnsureSuccess();
 
         await ControlPlaneHealth.IsWholeAsync([second]);
         Assert.Contains($"\"gitVersion\": \"v1.{minor}.", await second.KubectlAsync("get --raw /version"), StringComparison.Ordinal);
         Assert.Equal("hunter2", await second.KubectlAsync("get secret kept -o jsonpath='{.data.value}' | base64 -d"));
+        Assert.Equal("77", await second.KubectlAsync($"get node {second.Name} -o jsonpath='{{.status.capacity.pods}}'"));
         Assert.Contains("--event-ttl=2h", await second.ApiServerManifestsAsync(), StringComparison.Ordinal);
     }
 }

@@ -20,6 +20,7 @@ public sealed class RestoreTests(FreshNodes nodes)
         await LoseAndRestoreAsync(lost: 3, megabytes: 100, joining: 2);
 
     [Fact]
+    [Trait("Category", "Full")]
     public async Task Restore_TheOnlyNodeGone_TheSameClusterOnAnotherMachine() =>
         await LoseAndRestoreAsync(lost: 1, megabytes: 1, joining: 0);
 

@@ -21,34 +21,36 @@ public sealed class BoltWriterTests
 
     [Fact]
     public void Finish_AnyEntries_ReadBackInOrderAndWithoutDamage() =>
-        Files.Seeded().Sample(
-            file =>
-            {
-                var buckets = Enumerable.Range(0, file.Buckets).Select(bucket => $"bucket-{bucket:000}").ToList();
-                var expected = new List<string>();
-                using var output = new MemoryStream();
-                var writer = new BoltWriter(output, file.PageSize);
-                foreach (var bucket in buckets)
+        Files
+            .Seeded()
+            .Sample(
+                file =>
                 {
-                    // All entries in one bucket, some in the others: few buckets of any database are large.
-                    var values = bucket == buckets[0] ? file.Values : [.. file.Values.Take(2)];
-                    writer.Bucket(Encoding.UTF8.GetBytes(bucket));
-                    expected.Add(bucket);
-                    for (var i = 0; i < values.Length; i++)
+                    var buckets = Enumerable.Range(0, file.Buckets).Select(bucket => $"bucket-{bucket:000}").ToList();
+                    var expected = new List<string>();
+                    using var output = new MemoryStream();
+                    var writer = new BoltWriter(output, file.PageSize);
+                    foreach (var bucket in buckets)
                     {
-                        writer.Add(Encoding.UTF8.GetBytes($"{i:00000}"), new byte[values[i]]);
-                        expected.Add($"{i:00000} {values[i]}");
+                        // All entries in one bucket, some in the others: few buckets of any database are large.
+                        var values = bucket == buckets[0] ? file.Values : [.. file.Values.Take(2)];
+                        writer.Bucket(Encoding.UTF8.GetBytes(bucket));
+                        expected.Add(bucket);
+                        for (var i = 0; i < values.Length; i++)
+                        {
+                            writer.Add(Encoding.UTF8.GetBytes($"{i:00000}"), new byte[values[i]]);
+                            expected.Add($"{i:00000} {values[i]}");
+                        }
                     }
-                }
 
-                writer.Finish();
+                    writer.Finish();
 
-                var (found, damage) = Read(output.ToArray());
-                Assert.Empty(damage.First);
-                Assert.Equal(expected, found.Lines);
-            },
-            iter: 60
-        );
+                    var (found, damage) = Read(output.ToArray());
+                    Assert.Empty(damage.First);
+                    Assert.Equal(expected, found.Lines);
+                },
+                iter: 60
+            );
 
     [Fact]
     public void Finish_ManySmallEntries_EveryBranchHasTwoChildren()
@@ -77,7 +79,8 @@ public sealed class BoltWriterTests
     public void Finish_KeysOfAnyLength_ReadBackAndEveryBranchHasTwoChildren() =>
         Gen.Frequency((30, Gen.Int[0, 10]), (1, Gen.Int[0, 1500]))
             .Array[0, 3000]
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 lengths =>
                 {
                     var keys = lengths.Select((length, i) => $"{i:00000}{new string('k', length)}").ToList();

@@ -48,7 +48,8 @@ public sealed class ClusterVersionTests : IDisposable
     [Fact]
     public void TryRead_DamagedDatabase_NeverThrows() =>
         Gen.Select(Gen.Bool, Gen.Int[0, 24575].Array[1, 20], Gen.Byte, Gen.Int[0, 24576])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (inline, places, value, length) =>
                 {
                     var image = BoltImage.Of("cluster", "clusterVersion", "3.5.0", inline);

@@ -117,8 +117,10 @@ public sealed class DatabaseInspectionTests
         Assert.Contains(report.Damage, damage => damage.What.Contains("neither in use nor free", StringComparison.Ordinal));
     }
 
-    [Fact]
-    public void Run_RandomDamage_NeverThrowsAnythingElse() => Fuzz(iterations: 3000);
+    [Theory]
+    [InlineData(400)]
+    [InlineData(3000, Traits = ["Category", "Full"])]
+    public void Run_RandomDamage_NeverThrowsAnythingElse(int cases) => Fuzz(iterations: cases);
 
     [Theory]
     [InlineData("/registry/pods/default/web", "pods", "default")]
@@ -157,7 +159,8 @@ public sealed class DatabaseInspectionTests
         );
         var values = Gen.OneOf(Gen.ULong, Gen.Int[0, Nasty.Length - 1].Select(index => Nasty[index]), Gen.ULong[0, 64]);
         Gen.Select(Gen.Select(places, values, Gen.Int[1, 8]).Array[1, 6], Gen.Int[0, image.Length * 4])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (changes, length) =>
                 {
                     var damaged = image[..Math.Min(length, image.Length)];

@@ -10,7 +10,8 @@ public sealed class KeyTableTests
     public void AnyWritesAndRemovals_HoldsWhatADictionaryHolds() =>
         Gen.Select(Gen.ULong[0, 9000], Gen.Int[0, 3])
             .Array[0, 30_000]
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 steps =>
                 {
                     var (table, expected) = (new KeyTable<ulong, (ulong, int)>(), new Dictionary<ulong, (ulong, int)>());

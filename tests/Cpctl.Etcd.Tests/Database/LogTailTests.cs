@@ -40,7 +40,8 @@ public sealed class LogTailTests : IDisposable
     {
         var whole = Records(4, committed: 2);
         Gen.Int[0, whole.Length]
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 length =>
                 {
                     Write(whole[..length]);
@@ -57,7 +58,8 @@ public sealed class LogTailTests : IDisposable
     {
         var whole = Records(4, committed: 2);
         Gen.Select(Gen.Int[0, whole.Length - 1], Gen.Byte[1, 255])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (at, flip) =>
                 {
                     var broken = whole.ToArray();

@@ -40,7 +40,8 @@ public sealed class RaftLogFuzzTests
             .Select(change => Damage(whole, change.Item1, change.Item2));
         var honest = Gen.Select(Gen.Byte[0, 9], Gen.OneOf(Gen.Byte.Array[0, 60], Gen.Byte.Array[500, 1600])).Array[1, 8].Select(Signed);
         Gen.Select(Gen.OneOf(damaged, honest), Gen.Bool)
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (log, isLast) =>
                 {
                     try

@@ -21,7 +21,8 @@ public sealed class ResourceKeyTests
     [Fact]
     public void IsDecidedByParent_KeysThatDifferInTheName_AreOfOneTypeAndNamespace() =>
         Gen.Select(Parts.Array[1, 7], Parts, Parts)
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (parent, one, other) =>
                 {
                     var (first, second) = (Key([.. parent, one]), Key([.. parent, other]));

@@ -14,12 +14,14 @@ public sealed class SnapshotHasherTests
     [Fact]
     public void Add_InAnyPieces_IsTheHashOfAll() =>
         Gen.Select(Contents, Gen.Int[1, 700].Array[1, 50])
-            .Seeded().Sample((content, pieces) => Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(content)), Follow(content, pieces).Sha256));
+            .Seeded()
+            .Sample((content, pieces) => Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(content)), Follow(content, pieces).Sha256));
 
     [Fact]
     public void Finish_WithWhatEtcdAppends_TellsWhetherItMatches() =>
         Gen.Select(Gen.Int[0, 5], Gen.Int[1, 700].Array[1, 50], Gen.Int[0, 100_000], Gen.Bool)
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (pages, pieces, place, isDamaged) =>
                 {
                     var database = RandomNumberGenerator.GetBytes(pages * 512);

@@ -34,7 +34,8 @@ public sealed class MaintenancePlanProperties
     [Fact]
     public void Next_AnyView_TouchesNobodyWhoIsNeeded() =>
         Gen.Select(AnyView, Gen.Bool)
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (view, compacted) =>
                 {
                     var memory = new MaintenanceMemory(
@@ -75,24 +76,26 @@ public sealed class MaintenancePlanProperties
     /// <summary>Whatever the databases are like, doing what the plan says ends, with no member left that is due.</summary>
     [Fact]
     public void Next_DoneAgainAndAgain_Ends() =>
-        AnyView.Seeded().Sample(
-            start =>
-            {
-                var view = start;
-                var memory = new MaintenanceMemory(Views.Start, null, new Dictionary<ulong, DateTimeOffset>());
-                for (var i = 0; i < 40; i++)
+        AnyView
+            .Seeded()
+            .Sample(
+                start =>
                 {
-                    var step = MaintenancePlan.Next(view, Rules, memory);
-                    if (!step.IsAction)
-                        return;
+                    var view = start;
+                    var memory = new MaintenanceMemory(Views.Start, null, new Dictionary<ulong, DateTimeOffset>());
+                    for (var i = 0; i < 40; i++)
+                    {
+                        var step = MaintenancePlan.Next(view, Rules, memory);
+                        if (!step.IsAction)
+                            return;
 
-                    (view, memory) = After(view, memory, step);
-                }
+                        (view, memory) = After(view, memory, step);
+                    }
 
-                Assert.Fail("it never ends");
-            },
-            iter: 5_000
-        );
+                    Assert.Fail("it never ends");
+                },
+                iter: 5_000
+            );
 
     private static (ClusterView View, MaintenanceMemory Memory) After(ClusterView view, MaintenanceMemory memory, MaintenanceStep step) =>
         step switch

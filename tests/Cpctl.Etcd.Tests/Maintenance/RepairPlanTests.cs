@@ -116,7 +116,8 @@ public sealed class RepairPlanTests
     [Fact]
     public void Next_AnyHashes_AMajorityIsNeverTakenOutAndTheRestHasAQuorum() =>
         Gen.Select(Gen.Int[0, 2].Array[1, 5], Gen.Bool.Array[5], Gen.Int[0, 4])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (hashes, up, leads) =>
                 {
                     var ids = Enumerable.Range(1, hashes.Length).Select(i => (ulong)i).ToList();

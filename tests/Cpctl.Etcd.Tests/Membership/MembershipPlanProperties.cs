@@ -15,29 +15,35 @@ public sealed class MembershipPlanProperties
     /// <summary>
     /// Checked by the model at every step: never two learners, never a quorum lost, never a leader removed, never a promotion out of sync.
     /// </summary>
-    [Fact]
-    public void Next_AnyHistory_NeverCostsQuorumNorMakesTwoLearners() =>
-        Histories.Seeded().Sample(history => Play(new MembershipModel(), history), iter: 5_000, print: Print);
+    [Theory]
+    [InlineData(1_000)]
+    [InlineData(10_000, Traits = ["Category", "Full"])]
+    public void Next_AnyHistory_NeverCostsQuorumNorMakesTwoLearners(int cases) =>
+        Histories.Seeded().Sample(history => Play(new MembershipModel(), history), iter: cases, print: Print);
 
-    [Fact]
-    public void Next_AnyHistoryThenPeace_SettlesOnWhatNodesWant() =>
-        Histories.Seeded().Sample(
-            history =>
-            {
-                var model = new MembershipModel();
-                Play(model, history);
-                for (var round = 0; round < 100; round++)
+    [Theory]
+    [InlineData(250)]
+    [InlineData(2_000, Traits = ["Category", "Full"])]
+    public void Next_AnyHistoryThenPeace_SettlesOnWhatNodesWant(int cases) =>
+        Histories
+            .Seeded()
+            .Sample(
+                history =>
                 {
-                    model.Heal();
-                    if (model.Step() is MembershipStep.Wait or MembershipStep.Nothing)
-                        model.Advance(TimeSpan.FromSeconds(30));
-                }
+                    var model = new MembershipModel();
+                    Play(model, history);
+                    for (var round = 0; round < 100; round++)
+                    {
+                        model.Heal();
+                        if (model.Step() is MembershipStep.Wait or MembershipStep.Nothing)
+                            model.Advance(TimeSpan.FromSeconds(30));
+                    }
 
-                model.AssertSettled();
-            },
-            iter: 2_000,
-            print: Print
-        );
+                    model.AssertSettled();
+                },
+                iter: cases,
+                print: Print
+            );
 
     private static void Play(MembershipModel model, (int What, int Node, int Steps)[] history)
     {

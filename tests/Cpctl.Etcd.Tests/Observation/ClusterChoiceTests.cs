@@ -68,7 +68,8 @@ public sealed class ClusterChoiceTests
     [Fact]
     public void Of_AnyAnswers_WithoutAClusterNeverAnEndpointOfAnOlderEpochThanTold() =>
         Gen.Select(Gen.Select(Gen.ULong[1, 3], Gen.Long[0, 4]).Array[0, 6], Gen.Long[2, 4])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (clusters, told) =>
                 {
                     var answers = clusters

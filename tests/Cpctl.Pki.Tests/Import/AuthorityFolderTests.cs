@@ -79,7 +79,7 @@ public sealed class AuthorityFolderTests : IDisposable
     public void Read_UnfitFiles_SaysWhy(string fault, string expected)
     {
         var (certificate, key) = Make();
-        using var rsa = RSA.Create(3072);
+        using var rsa = RSA.Create(1024);
         using var parsed = ECDsa.Create();
         parsed.ImportFromPem(key);
         (certificate, key) = fault switch

@@ -46,7 +46,8 @@ public sealed class CertificateStateRuleTests
     [Fact]
     public void Of_OverALife_OnlyGetsWorse() =>
         Gen.Select(Gen.Double[0, 1.2], Gen.Double[0, 1.2], Gen.Int[2, 5_000_000], Gen.Bool)
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (one, other, minutes, byAgent) =>
                 {
                     var life = TimeSpan.FromMinutes(minutes);

@@ -13,7 +13,7 @@ public sealed class LeafCatalogTests
     [Theory]
     [InlineData(KeyAlgorithm.EcdsaP256)]
     [InlineData(KeyAlgorithm.EcdsaP384)]
-    [InlineData(KeyAlgorithm.Rsa2048, Traits = ["Category", "Long"])]
+    [InlineData(KeyAlgorithm.Rsa2048, Traits = ["Category", "Full"])]
     public async Task EveryLeaf_VerifiedByOpenSsl_ChainsToItsAuthorityForItsUse(KeyAlgorithm algorithm)
     {
         using var node = new TestNode(

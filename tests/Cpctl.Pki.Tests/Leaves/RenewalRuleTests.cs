@@ -27,7 +27,8 @@ public sealed class RenewalRuleTests
     [Fact]
     public void DueAt_Always_LeavesTimeToReadItAndNeverRenewsForEver() =>
         Gen.Select(Gen.Int[2, 600_000], Gen.Int[0, 700_000])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (lifeMinutes, beforeMinutes) =>
                 {
                     var (life, before) = (TimeSpan.FromMinutes(lifeMinutes), TimeSpan.FromMinutes(beforeMinutes));

@@ -16,10 +16,13 @@ public sealed class RotationPlanProperties
         Gen.Int[0, 1000]
     ).Array[0, 150];
 
-    [Fact]
-    public void Next_WhateverHappens_EveryPairOfNodesTrustsEachOtherAtEveryStep() =>
+    [Theory]
+    [InlineData(1_500)]
+    [InlineData(10_000, Traits = ["Category", "Full"])]
+    public void Next_WhateverHappens_EveryPairOfNodesTrustsEachOtherAtEveryStep(int cases) =>
         Gen.Select(Gen.Int[1, 5], Gen.Int[0, 2], Lives)
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (controlPlane, workers, life) =>
                 {
                     var model = new RotationModel(controlPlane, workers);
@@ -29,13 +32,14 @@ public sealed class RotationPlanProperties
                         Assert.Empty(model.Violations());
                     }
                 },
-                iter: 10_000
+                iter: cases
             );
 
     [Fact]
     public void Next_WhateverHappened_EndsWhenEverybodyIsBack() =>
         Gen.Select(Gen.Int[1, 5], Gen.Int[0, 2], Lives)
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (controlPlane, workers, life) =>
                 {
                     var model = new RotationModel(controlPlane, workers);
@@ -56,7 +60,8 @@ public sealed class RotationPlanProperties
         // Or the properties above would hold for want of anything happening.
         var rotations = 0;
         Gen.Select(Gen.Int[1, 3], Gen.Int[0, 1], Lives)
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (controlPlane, workers, life) =>
                 {
                     var model = new RotationModel(controlPlane, workers);

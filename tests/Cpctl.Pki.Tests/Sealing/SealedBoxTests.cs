@@ -16,7 +16,8 @@ public sealed class SealedBoxTests : IDisposable
     public void Open_WhatWasSealed_GivesTheContent() =>
         Gen
             .Byte.Array[0, 5000]
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 content =>
                     SealedBox
                         .Open(SealedBox.Seal(content, _key.PublicKey, Cluster, "cp2"), _key, Cluster, "cp2")
@@ -40,7 +41,8 @@ public sealed class SealedBoxTests : IDisposable
         var box = SealedBox.Seal(content, _key.PublicKey, Cluster, "cp2");
 
         Gen.Select(Gen.Int[0, box.Length - 1], Gen.Byte[1, 255])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (place, change) =>
                 {
                     var altered = box.ToArray();

@@ -34,7 +34,8 @@ public sealed class AgeFormatTests
         var plain = Content(200_000);
         using var payload = AgePayload.Open(new MemoryBytes(Sealed.Of(plain, Key)), [Key]);
         Gen.Select(Gen.Int[0, plain.Length + 10], Gen.Int[0, 80_000])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (offset, length) =>
                 {
                     var buffer = new byte[length];
@@ -64,7 +65,8 @@ public sealed class AgeFormatTests
     {
         var file = Sealed.Of(Content(140_000), Key);
         Gen.Frequency((1, Gen.Int[0, 260]), (1, Gen.Int[0, file.Length - 1]))
-            .Seeded().Sample(length => Assert.Throws<AgeException>(() => AgePayload.Open(new MemoryBytes(file[..length]), [Key])), iter: 400);
+            .Seeded()
+            .Sample(length => Assert.Throws<AgeException>(() => AgePayload.Open(new MemoryBytes(file[..length]), [Key])), iter: 400);
         foreach (var chunks in new[] { 1, 2 })
         {
             var start = file.Length - AgeChunks.TagSize - (140_000 % AgeChunks.PlainSize) - (2 * AgeChunks.SealedSize);
@@ -78,7 +80,8 @@ public sealed class AgeFormatTests
         var plain = Content(70_000);
         var file = Sealed.Of(plain, Other, Key);
         Gen.Select(Gen.Frequency((1, Gen.Int[0, 400]), (1, Gen.Int[0, file.Length - 1])), Gen.Int[0, 7])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (place, bit) =>
                 {
                     var damaged = file.ToArray();

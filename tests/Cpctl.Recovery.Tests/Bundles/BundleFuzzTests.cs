@@ -44,25 +44,27 @@ public sealed class BundleFuzzTests : IDisposable
             JsonDamage.Of(manifest).Select(text => (BundleLayout.Manifest, text)),
             JsonDamage.Of(signers).Select(text => (BundleLayout.Signers, text))
         );
-        await documents.Seeded().SampleAsync(
-            async changed =>
-            {
-                var bundle = Archive(
-                    files.Select(file => (file.Key, file.Key == changed.Item1 ? Encoding.UTF8.GetBytes(changed.text) : file.Value))
-                );
-                try
+        await documents
+            .Seeded()
+            .SampleAsync(
+                async changed =>
                 {
-                    // What may differ without harm: names that are only told to people.
-                    var report = await new BundleReader(new MemoryBytes(bundle)).ReadAsync(Cancellation);
-                    Assert.True(changed.Item1 == BundleLayout.Manifest || !report.IsGood, changed.text);
-                }
-                catch (BundleException)
-                {
-                    // Said what is wrong.
-                }
-            },
-            iter: iterations
-        );
+                    var bundle = Archive(
+                        files.Select(file => (file.Key, file.Key == changed.Item1 ? Encoding.UTF8.GetBytes(changed.text) : file.Value))
+                    );
+                    try
+                    {
+                        // What may differ without harm: names that are only told to people.
+                        var report = await new BundleReader(new MemoryBytes(bundle)).ReadAsync(Cancellation);
+                        Assert.True(changed.Item1 == BundleLayout.Manifest || !report.IsGood, changed.text);
+                    }
+                    catch (BundleException)
+                    {
+                        // Said what is wrong.
+                    }
+                },
+                iter: iterations
+            );
     }
 
     private async Task AgeAsync(long iterations)
@@ -73,7 +75,8 @@ public sealed class BundleFuzzTests : IDisposable
                 Gen.Select(Gen.OneOf(Gen.Int[0, 300], Gen.Int[0, sealedBundle.Length - 1]), Gen.Byte[1, 255]).Array[1, 4],
                 Gen.Int[0, sealedBundle.Length * 4]
             )
-            .Seeded().SampleAsync(
+            .Seeded()
+            .SampleAsync(
                 async (changes, length) =>
                 {
                     var damaged = sealedBundle[..Math.Min(length, sealedBundle.Length)];

@@ -147,7 +147,8 @@ public sealed class BundleTests : IDisposable
         // What tar pads and a header's times and owners can differ without harm.
         var good = await ReadAsync(bundle);
         await Gen.Select(Gen.Int[0, bundle.Length - 1], Gen.Byte[1, 255], Gen.Int[0, bundle.Length * 3])
-            .Seeded().SampleAsync(
+            .Seeded()
+            .SampleAsync(
                 async (place, difference, length) =>
                 {
                     var damaged = bundle[..Math.Min(length, bundle.Length)];

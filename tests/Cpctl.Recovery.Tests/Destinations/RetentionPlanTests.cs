@@ -85,7 +85,8 @@ public sealed class RetentionPlanTests
     [Fact]
     public void Remove_AYearOfBackupsSomeOfThemBad_NeverLosesTheLastVerifiedOneAndKeepsWhatTheRulesPromise() =>
         Gen.Select(Rules, Gen.Int[120, 3000], Gen.Int[0, 100], Gen.UInt)
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (rules, minutes, badPercent, seed) =>
                 {
                     var time = new FakeTimeProvider(Start);
@@ -172,7 +173,8 @@ public sealed class RetentionPlanTests
     [Fact]
     public void Remove_ClocksADayAheadOrBehind_NeverRemovesTheLastRealOne() =>
         Gen.Select(Rules, Gen.UInt)
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (rules, seed) =>
                 {
                     var random = new Random((int)seed);

@@ -21,7 +21,8 @@ public sealed class InPlaceSimulationTests
     public async Task Run_AnyOrderOfRestoreAbortAndKill_EndsWithOneOfBoth(bool endsWithAbort) =>
         await Gen.Select(Gen.Bool, Gen.Int[0, 14])
             .Array[1, 6]
-            .Seeded().SampleAsync(
+            .Seeded()
+            .SampleAsync(
                 async runs =>
                 {
                     using var simulation = new SimulatedInPlaceRestore();

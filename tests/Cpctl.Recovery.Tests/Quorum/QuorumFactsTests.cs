@@ -106,7 +106,8 @@ public sealed class QuorumFactsTests
     public void ToSituation_AnyVoters_IsRefusedExactlyWhileAMajorityIsThere() =>
         Gen.Int[0, 4]
             .Array[0, 6]
-            .Seeded().Sample(others =>
+            .Seeded()
+            .Sample(others =>
             {
                 var stored = string.Join(' ', Enumerable.Range(1, others.Length + 1));
                 var found = string.Join(

@@ -72,7 +72,8 @@ public sealed class QuorumRuleTests
     [Fact]
     public void Newer_AnyTwoSurvivorsThatTellAll_NeverEachTheOther() =>
         Gen.Select(Gen.Int[1, 4], Gen.Int[1, 4], Gen.Int[1, 4], Gen.Int[1, 4])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (oneTerm, oneIndex, otherTerm, otherIndex) =>
                 {
                     bool IsNewer(int term, int index, int thanTerm, int thanIndex) =>
@@ -113,7 +114,8 @@ public sealed class QuorumRuleTests
     [Fact]
     public void Objection_AnyVoters_ActsOnlyBelowAMajorityWithExactlyTheAbsent() =>
         Gen.Select(Gen.Int[0, 2].Array[0, 6], Gen.Bool, Gen.Int[0, 63])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (others, serves, named) =>
                 {
                     VoterObservation[] voters =

@@ -45,10 +45,13 @@ public sealed class BackupClockTests
         Assert.Equal(BackupDue.StaleAt(Hourly, Now), Report(new BackupHistory([], Now), before, Now)!.StaleAt);
     }
 
-    [Fact]
-    public void Schedule_ClocksADayAheadOrBehind_NeitherStopsNorRepeatsAndReportsTheTruth() =>
+    [Theory]
+    [InlineData(40)]
+    [InlineData(200, Traits = ["Category", "Full"])]
+    public void Schedule_ClocksADayAheadOrBehind_NeitherStopsNorRepeatsAndReportsTheTruth(int cases) =>
         Gen.Select(Gen.UInt, Gen.Int[-1, 1], Gen.Int[-1, 1])
-            .Seeded().Sample((seed, agent, server) => new SimulatedSchedule(new Random((int)seed), agent, server).Run(), iter: 200);
+            .Seeded()
+            .Sample((seed, agent, server) => new SimulatedSchedule(new Random((int)seed), agent, server).Run(), iter: cases);
 
     private static BackupStatus? Report(BackupHistory history, BackupStatus? before, DateTimeOffset now) =>
         BackupReport.Of(

@@ -46,7 +46,8 @@ public sealed class BackupDueTests
     [Fact]
     public void Decide_NeverDue_LooksLaterAndNotAfterTheNextMoment() =>
         Gen.Select(Gen.Int[0, 100_000], Gen.Int[0, 20], Gen.Int[0, 100_000], Gen.Int[0, 100_000])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (verified, failures, failed, now) =>
                 {
                     var start = At("00:00");
@@ -67,7 +68,8 @@ public sealed class BackupDueTests
     [Fact]
     public void Decide_AnOperatorThatLooksWhenItShould_MakesOneForEachMomentAndOneForAPause() =>
         Gen.Select(Gen.Int[1, 59], Gen.Int[0, 20], Gen.Int[1, 300])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (every, before, away) =>
                 {
                     var schedule = CronSchedule.Parse($"*/{every} * * * *", "UTC");

@@ -55,7 +55,8 @@ public sealed class AgentCapabilitiesTests
     public void Of_AnyAgents_IsWhatEachCanAndStays() =>
         Gen.OneOf<string>("can", "old", "silent can", "silent old", "can before", "joining", "leaving old", "worker")
             .Array[0, 6]
-            .Seeded().Sample(agents =>
+            .Seeded()
+            .Sample(agents =>
             {
                 var asked = AgentCapabilities.Of(agents.Select(Node), Old);
                 var again = AgentCapabilities.Of(agents.Reverse().Select(Node), asked.Count > 0 ? New : Old);

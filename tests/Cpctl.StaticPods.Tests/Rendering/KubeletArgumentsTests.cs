@@ -25,18 +25,20 @@ public sealed class KubeletArgumentsTests
     /// </summary>
     [Fact]
     public void Render_AnyValue_ArrivesAsGivenOrIsRefused() =>
-        Values.Seeded().Sample(
-            value =>
-            {
-                var spec = TestSpecs.Spec();
-                spec.Kubelet = new KubeletSpec { ExtraArgs = new Dictionary<string, string> { ["cloud-config"] = value } };
-                var isRefused = ControlPlaneRules.Check(spec).Count > 0;
-                Assert.Equal(value.Any(c => c is < ' ' or > '~' || Special.Contains(c, StringComparison.Ordinal)), isRefused);
-                if (!isRefused)
-                    Assert.Contains($"--cloud-config={value}", ReadByAShell(TestSpecs.File(spec, "cpctl.env")));
-            },
-            iter: 200
-        );
+        Values
+            .Seeded()
+            .Sample(
+                value =>
+                {
+                    var spec = TestSpecs.Spec();
+                    spec.Kubelet = new KubeletSpec { ExtraArgs = new Dictionary<string, string> { ["cloud-config"] = value } };
+                    var isRefused = ControlPlaneRules.Check(spec).Count > 0;
+                    Assert.Equal(value.Any(c => c is < ' ' or > '~' || Special.Contains(c, StringComparison.Ordinal)), isRefused);
+                    if (!isRefused)
+                        Assert.Contains($"--cloud-config={value}", ReadByAShell(TestSpecs.File(spec, "cpctl.env")));
+                },
+                iter: 200
+            );
 
     [Theory]
     [InlineData("v1.23.0", "network-plugin", true)]

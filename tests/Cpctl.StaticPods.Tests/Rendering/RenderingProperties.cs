@@ -53,49 +53,56 @@ public class RenderingProperties
 
     [Fact]
     public void Render_FieldsInAnotherOrder_SameContent() =>
-        Specs.Seeded().Sample(spec =>
-        {
-            // What the API server gives back: the same values, fields in an order of its own.
-            var stored = Reordered(JsonSerializer.SerializeToNode(spec, ApiJson.Default.ControlPlaneSpec)!)
-                .Deserialize(ApiJson.Default.ControlPlaneSpec)!;
-            return Hash(stored) == Hash(spec);
-        });
+        Specs
+            .Seeded()
+            .Sample(spec =>
+            {
+                // What the API server gives back: the same values, fields in an order of its own.
+                var stored = Reordered(JsonSerializer.SerializeToNode(spec, ApiJson.Default.ControlPlaneSpec)!)
+                    .Deserialize(ApiJson.Default.ControlPlaneSpec)!;
+                return Hash(stored) == Hash(spec);
+            });
 
     [Fact]
     public void Fill_AnySpec_LeavesNoPlaceholderAndOnlyThisNodesValues() =>
-        Specs.Seeded().Sample(spec =>
-        {
-            var content = RevisionRenderer.Render(spec, TestSpecs.Facts);
-            var filled = NodePlaceholders.Fill(
-                Revision.After(null, content),
-                TestSpecs.Node with
-                {
-                    Name = "node-x",
-                    Ip = "192.0.2.7",
-                },
-                6445
-            );
-            return filled.All(file =>
-                    !file.Text.Contains("{{", StringComparison.Ordinal) && !file.Path.Contains("{{", StringComparison.Ordinal)
-                )
-                && content.Files.All(file =>
-                    !file.Text.Contains("192.0.2.7", StringComparison.Ordinal) && !file.Text.Contains("node-x", StringComparison.Ordinal)
+        Specs
+            .Seeded()
+            .Sample(spec =>
+            {
+                var content = RevisionRenderer.Render(spec, TestSpecs.Facts);
+                var filled = NodePlaceholders.Fill(
+                    Revision.After(null, content),
+                    TestSpecs.Node with
+                    {
+                        Name = "node-x",
+                        Ip = "192.0.2.7",
+                    },
+                    6445
                 );
-        });
+                return filled.All(file =>
+                        !file.Text.Contains("{{", StringComparison.Ordinal) && !file.Path.Contains("{{", StringComparison.Ordinal)
+                    )
+                    && content.Files.All(file =>
+                        !file.Text.Contains("192.0.2.7", StringComparison.Ordinal)
+                        && !file.Text.Contains("node-x", StringComparison.Ordinal)
+                    );
+            });
 
     [Fact]
     public void Render_ExtraArgs_WinOverCpctlsOwn() =>
-        Specs.Seeded().Sample(spec =>
-        {
-            var manifest = RevisionRenderer
-                .Render(spec, TestSpecs.Facts)
-                .Files.Single(file => file is { Component: ComponentNames.ApiServer, IsManifest: true })
-                .Text;
-            return spec.ApiServer.ExtraArgs.All(arg =>
-                manifest.Split('\n').Count(line => line.TrimStart().StartsWith($"- --{arg.Key}=", StringComparison.Ordinal)) == 1
-                && manifest.Contains($"- --{arg.Key}={arg.Value}\n", StringComparison.Ordinal)
-            );
-        });
+        Specs
+            .Seeded()
+            .Sample(spec =>
+            {
+                var manifest = RevisionRenderer
+                    .Render(spec, TestSpecs.Facts)
+                    .Files.Single(file => file is { Component: ComponentNames.ApiServer, IsManifest: true })
+                    .Text;
+                return spec.ApiServer.ExtraArgs.All(arg =>
+                    manifest.Split('\n').Count(line => line.TrimStart().StartsWith($"- --{arg.Key}=", StringComparison.Ordinal)) == 1
+                    && manifest.Contains($"- --{arg.Key}={arg.Value}\n", StringComparison.Ordinal)
+                );
+            });
 
     private static string Hash(ControlPlaneSpec spec) => RevisionRenderer.Render(spec, TestSpecs.Facts).Hash;
 

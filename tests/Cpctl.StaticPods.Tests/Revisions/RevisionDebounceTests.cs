@@ -53,7 +53,8 @@ public sealed class RevisionDebounceTests
     public void TwentyEditsInFiveSeconds_HoweverSpread_AreThreeRevisionsAtMost() =>
         Gen.Int[0, 5000]
             .Array[20]
-            .Seeded().Sample(edits =>
+            .Seeded()
+            .Sample(edits =>
             {
                 var clock = new FakeTimeProvider();
                 var burst = new RevisionDebounce(clock);

@@ -152,7 +152,8 @@ public sealed class SignedRevisionTests : IDisposable
     public async Task Reconcile_AnythingHappens_NoNodeTakesWhatNobodyRendered() =>
         await Gen.Int[0, 4]
             .Array[1, 12]
-            .Seeded().SampleAsync(
+            .Seeded()
+            .SampleAsync(
                 async happenings =>
                 {
                     var cluster = new FakeCluster(TestSpecs.Spec()) { Signers = Signers };

@@ -12,14 +12,16 @@ public class RolloutPlanProperties
 
     [Fact]
     public void Next_AnyHistory_NeverTwoAtOnceNorAFailedRevisionNorAgainstTheGate() =>
-        Histories.Seeded().Sample(
-            history =>
-            {
-                var violation = Play(history).Violation;
-                return violation is null ? true : throw new InvalidOperationException(violation);
-            },
-            iter: 2_000
-        );
+        Histories
+            .Seeded()
+            .Sample(
+                history =>
+                {
+                    var violation = Play(history).Violation;
+                    return violation is null ? true : throw new InvalidOperationException(violation);
+                },
+                iter: 2_000
+            );
 
     [Fact]
     public void Next_AnyHistoryThenAGoodRevision_ReachesEveryNode() =>

@@ -73,7 +73,7 @@ public sealed class ProvidedAuthorityTests
     }
 
     [Theory]
-    [InlineData("in use", "CN=etcd-ca is the etcd CA already")]
+    [InlineData("in use", "CN=etcd-ca is the etcd CA already", Traits = ["Category", "Full"])]
     [InlineData(
         "another's key",
         "CN=front-proxy-ca has the same key as the front-proxy CA: a certificate of one would be accepted as one of the other"
@@ -90,7 +90,7 @@ public sealed class ProvidedAuthorityTests
         Traits = ["Category", "Full"]
     )]
     [InlineData("altered", "the provided CA can't be read", Traits = ["Category", "Full"])]
-    [InlineData("exchanged", "the provided CA can't be read: its fingerprint is ")]
+    [InlineData("exchanged", "the provided CA can't be read: its fingerprint is ", Traits = ["Category", "Full"])]
     [InlineData(
         "of an earlier release",
         "the provided CA can't be read: the request contains no fingerprint",

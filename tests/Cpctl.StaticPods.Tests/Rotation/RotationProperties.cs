@@ -10,11 +10,12 @@ public sealed class RotationProperties
     /// In any order of events, with the operator killed at any write: whoever runs trusts whoever runs, and in the end it is done.
     /// </summary>
     [Fact]
-    [Trait("Category", "Long")]
+    [Trait("Category", "Full")]
     public async Task Rotate_AnythingHappens_TrustHoldsAndItEnds() =>
         await Gen.Select(Gen.Int[0, 12], Gen.Int[0, 99])
             .List[10, 40]
-            .Seeded().SampleAsync(
+            .Seeded()
+            .SampleAsync(
                 async events =>
                 {
                     using var simulation = await SimulatedRotation.CreateAsync(2);

@@ -13,6 +13,7 @@ public sealed class RotationToKmsTests
     /// <see cref="RotatingNode"/>.
     /// </summary>
     [Fact]
+    [Trait("Category", "Full")]
     public async Task Kms_NamedAndRemoved_EncryptsOnceItsPluginAnswersEverywhere()
     {
         using var simulation = await SimulatedRotation.CreateAsync(3, "v1.33.0");

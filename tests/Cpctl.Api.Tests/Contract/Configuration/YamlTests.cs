@@ -73,12 +73,14 @@ public sealed class YamlTests
 
     [Fact]
     public void WriteThenRead_AnyDocument_IsUnchanged() =>
-        Document.Seeded().Sample(json =>
-        {
-            var written = Yaml.Write(JsonNode.Parse(json));
+        Document
+            .Seeded()
+            .Sample(json =>
+            {
+                var written = Yaml.Write(JsonNode.Parse(json));
 
-            Assert.Equal(JsonNode.Parse(json)!.ToJsonString(), Yaml.Read(written)!.ToJsonString());
-        });
+                Assert.Equal(JsonNode.Parse(json)!.ToJsonString(), Yaml.Read(written)!.ToJsonString());
+            });
 
     private static readonly Gen<string> Text = Gen.OneOf(
         Gen.String[Gen.Char.AlphaNumeric, 0, 8],

@@ -61,7 +61,8 @@ public sealed class CronScheduleTests
                 Gen.Int[0, 400_000_000],
                 Gen.OneOf(Gen.Const("UTC"), Gen.Const("Europe/Berlin"), Gen.Const("America/New_York"))
             )
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (minute, hour, seconds, zone) =>
                 {
                     var now = At("2020-01-01T00:00:00Z").AddSeconds(seconds);

@@ -54,15 +54,18 @@ public sealed class GoDurationTests
 
     [Fact]
     public void ParseOfFormat_AnySpan_IsTheSame() =>
-        Gen.Long.Seeded().Sample(ticks =>
-        {
-            var span = TimeSpan.FromTicks(ticks == long.MinValue ? 0 : ticks);
+        Gen
+            .Long.Seeded()
+            .Sample(ticks =>
+            {
+                var span = TimeSpan.FromTicks(ticks == long.MinValue ? 0 : ticks);
 
-            Assert.Equal(span, GoDuration.Parse(GoDuration.Format(span)));
-        });
+                Assert.Equal(span, GoDuration.Parse(GoDuration.Format(span)));
+            });
 
     [Fact]
     public void TryParse_AnyText_GivesAValueOnlyWhenItSaysSo() =>
         Gen.String[Gen.OneOf<char>('0', '9', '.', 'h', 'm', 's', 'u', 'n', '-', 'µ'), 0, 12]
-            .Seeded().Sample(text => GoDuration.TryParse(text, out var value) || value == default);
+            .Seeded()
+            .Sample(text => GoDuration.TryParse(text, out var value) || value == default);
 }

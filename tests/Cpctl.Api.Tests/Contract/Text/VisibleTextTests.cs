@@ -43,7 +43,8 @@ public sealed class VisibleTextTests
     public void OfLine_AnyText_IsOneVisibleLineAndStaysSo() =>
         Gen.Int[0, 0x10FFFF]
             .Array[0, 20]
-            .Seeded().Sample(points =>
+            .Seeded()
+            .Sample(points =>
             {
                 var text = string.Concat(
                     points.Select(point => point is >= 0xD800 and < 0xE000 ? ((char)point).ToString() : new Rune(point).ToString())

@@ -12,7 +12,8 @@ public sealed class BackoffTests
     [Fact]
     public void Delay_AnyNumberOfFailures_GrowsWithinBounds() =>
         Gen.Int[0, int.MaxValue - 1]
-            .Seeded().Sample(failures =>
+            .Seeded()
+            .Sample(failures =>
             {
                 var delay = Backoff.Delay(failures, Min, Max);
 

@@ -44,5 +44,6 @@ public sealed class ReleaseOrderTests
     [Fact]
     public void Compare_AnyTexts_IsAntisymmetric() =>
         Gen.Select(Gen.String, Gen.String)
-            .Seeded().Sample((one, other) => Math.Sign(ReleaseOrder.Compare(one, other)) == -Math.Sign(ReleaseOrder.Compare(other, one)));
+            .Seeded()
+            .Sample((one, other) => Math.Sign(ReleaseOrder.Compare(one, other)) == -Math.Sign(ReleaseOrder.Compare(other, one)));
 }

@@ -97,7 +97,8 @@ public sealed class WorkQueueTests
     public void AnySequence_BehavesLikeTwoSets() =>
         Gen.Select(Gen.Int[0, 2], Gen.Int[0, 3])
             .List[0, 60]
-            .Seeded().Sample(operations =>
+            .Seeded()
+            .Sample(operations =>
             {
                 using var queue = new WorkQueue<int>(new FakeTimeProvider());
                 var waiting = new List<int>();

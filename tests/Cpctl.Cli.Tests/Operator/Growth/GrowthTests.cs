@@ -31,7 +31,7 @@ public sealed class GrowthTests
     }
 
     [Fact]
-    [Trait("Category", "Long")]
+    [Trait("Category", "Full")]
     public void Rest_AHundredTimesTheWorkers_CausesTheSameReconcilesAndRequests()
     {
         var (few, many) = (AtRest(10), AtRest(Workers));

@@ -56,7 +56,8 @@ public sealed class RotationScheduleTests
     public void Next_FollowedForAYear_RotatesEachAsOftenAsAskedFor() =>
         Gen.Int[24, 2000]
             .Array[5]
-            .Seeded().Sample(hours =>
+            .Seeded()
+            .Sample(hours =>
             {
                 var every = new RotationIntervals
                 {

@@ -79,7 +79,7 @@ public sealed class S3TroubleTests(S3ServerFixture fixture) : IClassFixture<S3Se
     }
 
     [Fact]
-    [Trait("Category", "Long")]
+    [Trait("Category", "Full")]
     public async Task Store_ServerKilledInTheMiddle_LeavesNothingToBeListed_AndGoesWhenItIsBack()
     {
         using var server = await S3Server.StartAsync();

@@ -91,7 +91,8 @@ public sealed class ForeignFactsReaderTests
 
         // Any other key, and any change, does not open it.
         Gen.Select(Gen.Int[0, length - 1], Gen.Byte[1, 255])
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (at, change) =>
                 {
                     var other = key.Secret.ToArray();
@@ -144,7 +145,8 @@ public sealed class ForeignFactsReaderTests
                     Gen.Byte.Array[0, 60].Select(bytes => "k8s:enc:"u8.ToArray().Concat(bytes).ToArray())
                 )
             )
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (place, value) =>
                 {
                     try

@@ -25,70 +25,79 @@ public sealed class ApplyCrashTests
 
     [Fact]
     public Task FirstRevision_KilledAnywhere_Converges() =>
-        Kills.Seeded().SampleAsync(
-            async kills =>
-            {
-                using var node = new Simulation().AfterBootstrap();
-                await RunAsync(node, kills);
-                node.Node.Etcd.BootstrapMember = false;
-                await node.ConvergeAsync();
-                Assert.Equal(1, node.State.LastGood);
-                Assert.False(Directory.Exists(node.Paths.BootstrapEtcdDataDirectory));
-                Assert.Empty(node.Node.Violations);
-            },
-            iter: 20
-        );
+        Kills
+            .Seeded()
+            .SampleAsync(
+                async kills =>
+                {
+                    using var node = new Simulation().AfterBootstrap();
+                    await RunAsync(node, kills);
+                    node.Node.Etcd.BootstrapMember = false;
+                    await node.ConvergeAsync();
+                    Assert.Equal(1, node.State.LastGood);
+                    Assert.False(Directory.Exists(node.Paths.BootstrapEtcdDataDirectory));
+                    Assert.Empty(node.Node.Violations);
+                },
+                iter: 20
+            );
 
     [Fact]
     public Task Join_KilledAnywhere_Converges() =>
-        Kills.Seeded().SampleAsync(
-            async kills =>
-            {
-                using var node = new Simulation().AfterJoin();
-                await RunAsync(node, kills);
-                Assert.Equal(1, node.State.LastGood);
-                Assert.Empty(node.Node.Violations);
-            },
-            iter: 20
-        );
+        Kills
+            .Seeded()
+            .SampleAsync(
+                async kills =>
+                {
+                    using var node = new Simulation().AfterJoin();
+                    await RunAsync(node, kills);
+                    Assert.Equal(1, node.State.LastGood);
+                    Assert.Empty(node.Node.Violations);
+                },
+                iter: 20
+            );
 
     [Fact]
     public Task NewRevision_KilledAnywhere_Converges() =>
-        Kills.Seeded().SampleAsync(
-            async kills =>
-            {
-                using var node = await new Simulation().AfterFirstRevisionAsync();
-                node.Offer(EverythingChanged);
-                await RunAsync(node, kills);
-                Assert.Equal(2, node.State.LastGood);
-                Assert.Equal(6, node.Node.Alive.Count());
-                Assert.Empty(node.Node.Violations);
-            },
-            iter: 20
-        );
+        Kills
+            .Seeded()
+            .SampleAsync(
+                async kills =>
+                {
+                    using var node = await new Simulation().AfterFirstRevisionAsync();
+                    node.Offer(EverythingChanged);
+                    await RunAsync(node, kills);
+                    Assert.Equal(2, node.State.LastGood);
+                    Assert.Equal(6, node.Node.Alive.Count());
+                    Assert.Empty(node.Node.Violations);
+                },
+                iter: 20
+            );
 
     [Fact]
     public Task NewRevision_SupersededOnTheWay_Converges() =>
-        Kills.Seeded().SampleAsync(
-            async kills =>
-            {
-                using var node = await new Simulation().AfterFirstRevisionAsync();
-                node.Offer(EverythingChanged);
-                await InterruptAsync(node, kills);
-                node.Offer(ApiServerChanged);
-                await RunAsync(node, kills);
-                Assert.Equal(3, node.State.LastGood);
-                Assert.Equal(6, node.Node.Alive.Count());
-                Assert.Empty(node.Node.Violations);
-            },
-            iter: 10
-        );
+        Kills
+            .Seeded()
+            .SampleAsync(
+                async kills =>
+                {
+                    using var node = await new Simulation().AfterFirstRevisionAsync();
+                    node.Offer(EverythingChanged);
+                    await InterruptAsync(node, kills);
+                    node.Offer(ApiServerChanged);
+                    await RunAsync(node, kills);
+                    Assert.Equal(3, node.State.LastGood);
+                    Assert.Equal(6, node.Node.Alive.Count());
+                    Assert.Empty(node.Node.Violations);
+                },
+                iter: 10
+            );
 
     [Fact]
     public Task NewRevision_NodeRebootsAnywhere_Converges() =>
         Gen.Int[0, 120]
             .Array[1, 3]
-            .Seeded().SampleAsync(
+            .Seeded()
+            .SampleAsync(
                 async reboots =>
                 {
                     using var node = await new Simulation().AfterFirstRevisionAsync();
@@ -110,7 +119,8 @@ public sealed class ApplyCrashTests
     [Fact]
     public Task FailingRevision_KilledAnywhere_EndsAtTheLastGoodOne() =>
         Gen.Select(Kills, Gen.OneOf(Gen.Const("kube-apiserver-r2"), Gen.Const("etcd-r2"), Gen.Const("cpctl-agent-r2")))
-            .Seeded().SampleAsync(
+            .Seeded()
+            .SampleAsync(
                 async (kills, broken) =>
                 {
                     using var node = await new Simulation().AfterFirstRevisionAsync();

@@ -14,155 +14,175 @@ public sealed class ApplyPlanTests
 
     [Fact]
     public void Next_AnyObservation_KeepsTheApiServerThatHasThePort() =>
-        Observations.Any.Seeded().Sample(
-            node =>
-            {
-                if (
-                    ApplyPlan.Next(node) is ApplyStep.RemoveManifest(var name)
-                    && node.Manifest(name) is { Component: ComponentNames.ApiServer } removed
-                    && removed.Slot == node.Redirect
-                )
+        Observations
+            .Any.Seeded()
+            .Sample(
+                node =>
                 {
-                    var successor = node.Target.Pod(ComponentNames.ApiServer)!;
-                    var succeeded =
-                        successor.PodName != name
-                        && node.Manifest(successor.PodName)?.Slot == node.Redirect
-                        && node.HealthOf(successor).IsHealthy;
-                    Assert.True(
-                        succeeded
-                            || MemberIsGone(node)
-                            || node.ManifestsOf(ComponentNames.ApiServer).Any(other => other.PodName != name && other.Slot == node.Redirect)
-                    );
-                }
-            },
-            iter: 20_000
-        );
+                    if (
+                        ApplyPlan.Next(node) is ApplyStep.RemoveManifest(var name)
+                        && node.Manifest(name) is { Component: ComponentNames.ApiServer } removed
+                        && removed.Slot == node.Redirect
+                    )
+                    {
+                        var successor = node.Target.Pod(ComponentNames.ApiServer)!;
+                        var succeeded =
+                            successor.PodName != name
+                            && node.Manifest(successor.PodName)?.Slot == node.Redirect
+                            && node.HealthOf(successor).IsHealthy;
+                        Assert.True(
+                            succeeded
+                                || MemberIsGone(node)
+                                || node.ManifestsOf(ComponentNames.ApiServer)
+                                    .Any(other => other.PodName != name && other.Slot == node.Redirect)
+                        );
+                    }
+                },
+                iter: 20_000
+            );
 
     [Fact]
     public void Next_AnyObservation_LeadsThePortOnlyToAProvenApiServerOrWithoutKmsToOneThatRuns() =>
-        Observations.Any.Seeded().Sample(
-            node =>
-            {
-                if (ApplyPlan.Next(node) is ApplyStep.Redirect(var slot))
+        Observations
+            .Any.Seeded()
+            .Sample(
+                node =>
                 {
-                    if (node is { LastGood: not null, Redirect: null, KmsPlugins: [{ Problem: not null }] })
+                    if (ApplyPlan.Next(node) is ApplyStep.Redirect(var slot))
                     {
-                        Assert.Contains(node.ManifestsOf(ComponentNames.ApiServer), server =>
-                            server.Slot == slot && node.IsAlive(server.PodName)
-                        );
-                        return;
-                    }
+                        if (node is { LastGood: not null, Redirect: null, KmsPlugins: [{ Problem: not null }] })
+                        {
+                            Assert.Contains(node.ManifestsOf(ComponentNames.ApiServer), server =>
+                                server.Slot == slot && node.IsAlive(server.PodName)
+                            );
+                            return;
+                        }
 
-                    var pod = node.Target.Pod(ComponentNames.ApiServer)!;
-                    Assert.True(node.IsWritten(pod) && node.RunOf(pod) is not null && node.HealthOf(pod).IsHealthy);
-                    Assert.Equal(node.Manifest(pod.PodName)!.Slot, slot);
-                }
-            },
-            iter: 20_000
-        );
+                        var pod = node.Target.Pod(ComponentNames.ApiServer)!;
+                        Assert.True(node.IsWritten(pod) && node.RunOf(pod) is not null && node.HealthOf(pod).IsHealthy);
+                        Assert.Equal(node.Manifest(pod.PodName)!.Slot, slot);
+                    }
+                },
+                iter: 20_000
+            );
 
     [Fact]
     public void Next_AnyObservation_StartsAtMostOneSuccessorOfEtcd() =>
-        Observations.Any.Seeded().Sample(
-            node =>
-            {
-                if (ApplyPlan.Next(node) is ApplyStep.WriteManifest({ Component: ComponentNames.Etcd }))
+        Observations
+            .Any.Seeded()
+            .Sample(
+                node =>
                 {
-                    Assert.True(node.ManifestsOf(ComponentNames.Etcd).Count() <= 1);
-                    // A first install's launcher waits for the identity, and has no data that it could start on.
-                    Assert.True(node.Etcd.HasIdentity || node is { Failover: EtcdFailoverState.Temporary, Etcd.HasData: false });
-                }
-            },
-            iter: 20_000
-        );
+                    if (ApplyPlan.Next(node) is ApplyStep.WriteManifest({ Component: ComponentNames.Etcd }))
+                    {
+                        Assert.True(node.ManifestsOf(ComponentNames.Etcd).Count() <= 1);
+                        // A first install's launcher waits for the identity, and has no data that it could start on.
+                        Assert.True(node.Etcd.HasIdentity || node is { Failover: EtcdFailoverState.Temporary, Etcd.HasData: false });
+                    }
+                },
+                iter: 20_000
+            );
 
     [Fact]
     public void Next_AnyObservation_ArchivesEtcdOnlyAtRestAndByAQuorumsWord() =>
-        Observations.Any.Seeded().Sample(
-            node =>
-            {
-                if (ApplyPlan.Next(node) is ApplyStep.ArchiveEtcd)
+        Observations
+            .Any.Seeded()
+            .Sample(
+                node =>
                 {
-                    Assert.Empty(node.ManifestsOf(ComponentNames.Etcd));
-                    Assert.False(node.HasLiveRunOf(ComponentNames.Etcd));
-                    Assert.NotEqual(MemberState.Unknown, node.Etcd.State);
-                }
-            },
-            iter: 20_000
-        );
+                    if (ApplyPlan.Next(node) is ApplyStep.ArchiveEtcd)
+                    {
+                        Assert.Empty(node.ManifestsOf(ComponentNames.Etcd));
+                        Assert.False(node.HasLiveRunOf(ComponentNames.Etcd));
+                        Assert.NotEqual(MemberState.Unknown, node.Etcd.State);
+                    }
+                },
+                iter: 20_000
+            );
 
     [Fact]
     public void Next_AnyObservation_StopsARunningVoterOnlyWhenTheMembersAllowItAndTheApiServerHasAnother() =>
-        Observations.Any.Seeded().Sample(
-            node =>
-            {
-                var isVoter = node.Etcd is { HasIdentity: true, State: MemberState.Voter, Refusal: EtcdRefusal.None };
-                if (
-                    isVoter
-                    && ApplyPlan.Next(node) is ApplyStep.RemoveManifest(var name)
-                    && ManifestFile.ComponentOf(name) == ComponentNames.Etcd
-                )
+        Observations
+            .Any.Seeded()
+            .Sample(
+                node =>
                 {
-                    var running = node.LiveRunsOf(ComponentNames.Etcd).Where(run => run.IsRunning).MinBy(run => run.RunningSince)?.PodName;
-                    var standsIn =
-                        node.Failover == EtcdFailoverState.Open
-                        || node.Etcd.Backends.Count == 0
-                        || !node.HasLiveRunOf(ComponentNames.ApiServer);
-                    Assert.True(name != running || (node.Etcd.Gate.IsAllowed && standsIn));
-                }
-            },
-            iter: 20_000
-        );
+                    var isVoter = node.Etcd is { HasIdentity: true, State: MemberState.Voter, Refusal: EtcdRefusal.None };
+                    if (
+                        isVoter
+                        && ApplyPlan.Next(node) is ApplyStep.RemoveManifest(var name)
+                        && ManifestFile.ComponentOf(name) == ComponentNames.Etcd
+                    )
+                    {
+                        var running = node.LiveRunsOf(ComponentNames.Etcd)
+                            .Where(run => run.IsRunning)
+                            .MinBy(run => run.RunningSince)
+                            ?.PodName;
+                        var standsIn =
+                            node.Failover == EtcdFailoverState.Open
+                            || node.Etcd.Backends.Count == 0
+                            || !node.HasLiveRunOf(ComponentNames.ApiServer);
+                        Assert.True(name != running || (node.Etcd.Gate.IsAllowed && standsIn));
+                    }
+                },
+                iter: 20_000
+            );
 
     [Fact]
     public void Next_AnyObservation_LeavesAloneWhatIsAsWanted() =>
-        Observations.Any.Seeded().Sample(
-            node =>
-            {
-                if (
-                    ApplyPlan.Next(node) is ApplyStep.RemoveManifest(var name)
-                    && ManifestFile.ComponentOf(name) != ComponentNames.Etcd
-                    && !(ManifestFile.ComponentOf(name) == ComponentNames.ApiServer && MemberIsGone(node))
-                )
+        Observations
+            .Any.Seeded()
+            .Sample(
+                node =>
                 {
-                    Assert.DoesNotContain(node.Target.Pods, pod => pod.PodName == name && node.IsWritten(pod));
-                }
-            },
-            iter: 20_000
-        );
+                    if (
+                        ApplyPlan.Next(node) is ApplyStep.RemoveManifest(var name)
+                        && ManifestFile.ComponentOf(name) != ComponentNames.Etcd
+                        && !(ManifestFile.ComponentOf(name) == ComponentNames.ApiServer && MemberIsGone(node))
+                    )
+                    {
+                        Assert.DoesNotContain(node.Target.Pods, pod => pod.PodName == name && node.IsWritten(pod));
+                    }
+                },
+                iter: 20_000
+            );
 
     [Fact]
     public void Next_AnyObservation_CommitsOnlyWhatRunsAndIsHealthy() =>
-        Observations.Any.Seeded().Sample(
-            node =>
-            {
-                if (ApplyPlan.Next(node) is ApplyStep.Commit)
+        Observations
+            .Any.Seeded()
+            .Sample(
+                node =>
                 {
-                    Assert.All(node.Target.Pods.Where(pod => pod.Component != ComponentNames.Agent), pod =>
-                        Assert.True(node.IsWritten(pod) && node.RunOf(pod) is not null)
-                    );
-                    Assert.True(node.Etcd.Health.IsHealthy);
-                    Assert.Equal(node.Redirect, node.Manifest("kube-apiserver-r2")!.Slot);
-                    Assert.Equal(EtcdFailoverState.Closed, node.Failover);
-                }
-            },
-            iter: 20_000
-        );
+                    if (ApplyPlan.Next(node) is ApplyStep.Commit)
+                    {
+                        Assert.All(node.Target.Pods.Where(pod => pod.Component != ComponentNames.Agent), pod =>
+                            Assert.True(node.IsWritten(pod) && node.RunOf(pod) is not null)
+                        );
+                        Assert.True(node.Etcd.Health.IsHealthy);
+                        Assert.Equal(node.Redirect, node.Manifest("kube-apiserver-r2")!.Slot);
+                        Assert.Equal(EtcdFailoverState.Closed, node.Failover);
+                    }
+                },
+                iter: 20_000
+            );
 
     [Fact]
     public void Next_AnyObservation_HandsOverOnlyToTheTargetsAgentThatStandsBy() =>
-        Observations.Any.Seeded().Sample(
-            node =>
-            {
-                if (ApplyPlan.Next(node) is ApplyStep.HandOver(var name))
+        Observations
+            .Any.Seeded()
+            .Sample(
+                node =>
                 {
-                    Assert.Equal("cpctl-agent-r2", name);
-                    Assert.Equal(name, node.StandbyPodName);
-                    Assert.NotEqual(name, node.SelfPodName);
-                }
-            },
-            iter: 20_000
-        );
+                    if (ApplyPlan.Next(node) is ApplyStep.HandOver(var name))
+                    {
+                        Assert.Equal("cpctl-agent-r2", name);
+                        Assert.Equal(name, node.StandbyPodName);
+                        Assert.NotEqual(name, node.SelfPodName);
+                    }
+                },
+                iter: 20_000
+            );
 
     [Theory]
     [InlineData(nameof(MemberState.NotListed), nameof(EtcdRefusal.None), true)]

@@ -94,17 +94,19 @@ public sealed class EtcdReturnTests
 
     [Fact]
     public void Next_AnyObservationWithNewerData_NeverStartsTheOlderEtcd() =>
-        Observations.Any.Seeded().Sample(
-            any =>
-            {
-                var node = any with
+        Observations
+            .Any.Seeded()
+            .Sample(
+                any =>
                 {
-                    Target = GoingBack("3.5.0").Target,
-                    Etcd = any.Etcd with { HasData = true, WrittenFor = ReleaseVersion.Parse("3.5.0") },
-                };
+                    var node = any with
+                    {
+                        Target = GoingBack("3.5.0").Target,
+                        Etcd = any.Etcd with { HasData = true, WrittenFor = ReleaseVersion.Parse("3.5.0") },
+                    };
 
-                Assert.False(ApplyPlan.Next(node) is ApplyStep.WriteManifest { Pod.Component: ComponentNames.Etcd });
-            },
-            iter: 20_000
-        );
+                    Assert.False(ApplyPlan.Next(node) is ApplyStep.WriteManifest { Pod.Component: ComponentNames.Etcd });
+                },
+                iter: 20_000
+            );
 }

@@ -49,17 +49,19 @@ public sealed class ShutdownStepsTests
 
     [Fact]
     public void Next_InAnyState_LeavesManifestsEtcdAndTheAgentAlone_AndDoesNotDelayALoneNode() =>
-        Observations.Any.Seeded().Sample(node =>
-        {
-            var step = ApplyPlan.Next(node with { Target = Target, IsShuttingDown = true });
+        Observations
+            .Any.Seeded()
+            .Sample(node =>
+            {
+                var step = ApplyPlan.Next(node with { Target = Target, IsShuttingDown = true });
 
-            Assert.True(
-                node.Etcd.Backends.Count == 0
-                    ? step is ApplyStep.ShutDown
-                    : step
-                        is ApplyStep.ShutDown
-                            or ApplyStep.MoveLeadership
-                            or ApplyStep.Stop { Component: not (ComponentNames.Etcd or ComponentNames.Agent) }
-            );
-        });
+                Assert.True(
+                    node.Etcd.Backends.Count == 0
+                        ? step is ApplyStep.ShutDown
+                        : step
+                            is ApplyStep.ShutDown
+                                or ApplyStep.MoveLeadership
+                                or ApplyStep.Stop { Component: not (ComponentNames.Etcd or ComponentNames.Agent) }
+                );
+            });
 }

@@ -34,7 +34,8 @@ public sealed class LeaderDeadlineTests
     public void Look_ApiSaysNothing_NeverDecides() =>
         Gen.Int[1, 100_000]
             .Array[1, 50]
-            .Seeded().Sample(seconds =>
+            .Seeded()
+            .Sample(seconds =>
             {
                 var trial = new LeaderDeadline(WaitLimit);
                 return seconds.All(second => trial.Observe(LeaderObservation.Unknown, TimeSpan.FromSeconds(second)) == LeaderVerdict.Open);
@@ -44,7 +45,8 @@ public sealed class LeaderDeadlineTests
     public void Look_AnyOrder_GoesBackOnlyAfterTheTimeoutOfSilence() =>
         Gen.Select(Gen.Enum<LeaderObservation>(), Gen.Int[1, 200])
             .Array[1, 60]
-            .Seeded().Sample(looks =>
+            .Seeded()
+            .Sample(looks =>
             {
                 var trial = new LeaderDeadline(WaitLimit);
                 var silent = TimeSpan.Zero;

@@ -48,7 +48,8 @@ public sealed class NodeRulesTests
     [Fact]
     public void Judge_AnyNodes_SaysWhatTheConditionSays() =>
         Node.Array[1, 4]
-            .Seeded().Sample(nodes =>
+            .Seeded()
+            .Sample(nodes =>
             {
                 for (var i = 0; i < nodes.Length; i++)
                     nodes[i].Metadata.Name = $"cp{i + 1}";

@@ -111,7 +111,8 @@ public sealed class ContainerdConfigTests
                 "a = 1\n"
             )
             .Array[0, 10]
-            .Seeded().Sample(parts => _ = ContainerdConfig.Problem(string.Concat(parts)), iter: 2000);
+            .Seeded()
+            .Sample(parts => _ = ContainerdConfig.Problem(string.Concat(parts)), iter: 2000);
 
     [Theory]
     [InlineData("a = ", "[", "")]

@@ -20,7 +20,8 @@ public sealed class DrainPlanTests
                 Gen.OneOf(0, 0, 0, 10)
             )
             .Array[1, 9]
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 cases =>
                 {
                     var nodes = cases

@@ -42,27 +42,28 @@ public sealed class MachinePlanTests
 
     [Fact]
     public void Next_InAnyState_KeepsItsPromises() =>
-        Any.Seeded().Sample(
-            one =>
-            {
-                var (state, request, uptime) = one;
-                var (isConfirmed, isLate) = (request.Confirmed == Since.Ticks, uptime - Since >= request.VerifyTimeout);
-                var isKept = MachinePlan.Next(state, request, "boot", uptime, Now) switch
+        Any.Seeded()
+            .Sample(
+                one =>
                 {
-                    MachineStep.Commit => state.Phase == Verifying && isConfirmed,
-                    MachineStep.GiveUp => isLate && !isConfirmed,
-                    MachineStep.Reboot(var id) => id == "new" && !IsChanging(state.Phase),
-                    MachineStep.Begin(var next) => next.Id == "b" && state is { Phase: not FallingBack, BootedWithTarget: false },
-                    MachineStep.Apply => state.Phase == Applying,
-                    MachineStep.FallBack => state.Phase == FallingBack,
-                    MachineStep.CheckDrift => state.Phase is Applied or Failed && request.Configuration.Id == "a",
-                    MachineStep.Wait => !isLate || (state.Phase == RebootRequired && isConfirmed),
-                    _ => false,
-                };
-                Assert.True(isKept);
-            },
-            iter: 2000
-        );
+                    var (state, request, uptime) = one;
+                    var (isConfirmed, isLate) = (request.Confirmed == Since.Ticks, uptime - Since >= request.VerifyTimeout);
+                    var isKept = MachinePlan.Next(state, request, "boot", uptime, Now) switch
+                    {
+                        MachineStep.Commit => state.Phase == Verifying && isConfirmed,
+                        MachineStep.GiveUp => isLate && !isConfirmed,
+                        MachineStep.Reboot(var id) => id == "new" && !IsChanging(state.Phase),
+                        MachineStep.Begin(var next) => next.Id == "b" && state is { Phase: not FallingBack, BootedWithTarget: false },
+                        MachineStep.Apply => state.Phase == Applying,
+                        MachineStep.FallBack => state.Phase == FallingBack,
+                        MachineStep.CheckDrift => state.Phase is Applied or Failed && request.Configuration.Id == "a",
+                        MachineStep.Wait => !isLate || (state.Phase == RebootRequired && isConfirmed),
+                        _ => false,
+                    };
+                    Assert.True(isKept);
+                },
+                iter: 2000
+            );
 
     [Theory]
     [InlineData(null, true)]
@@ -94,12 +95,13 @@ public sealed class MachinePlanTests
     /// <summary>The time since the boot starts again: a confirmation or a deadline from before means nothing.</summary>
     [Fact]
     public void Next_AfterABoot_NotesItFirst() =>
-        Any.Seeded().Sample(one =>
-        {
-            var step = MachinePlan.Next(one.State with { Rebooting = "new" }, one.Request, "next", TimeSpan.FromSeconds(7), Now);
+        Any.Seeded()
+            .Sample(one =>
+            {
+                var step = MachinePlan.Next(one.State with { Rebooting = "new" }, one.Request, "next", TimeSpan.FromSeconds(7), Now);
 
-            var state = Assert.IsType<MachineStep.NoteBoot>(step).State;
-            Assert.Equal(("next", "new", null), (state.Boot, state.Rebooted, state.Rebooting));
-            Assert.True(state.Phase != Applying && (state.Phase != Verifying || state.Since == TimeSpan.FromSeconds(7)));
-        });
+                var state = Assert.IsType<MachineStep.NoteBoot>(step).State;
+                Assert.Equal(("next", "new", null), (state.Boot, state.Rebooted, state.Rebooting));
+                Assert.True(state.Phase != Applying && (state.Phase != Verifying || state.Since == TimeSpan.FromSeconds(7)));
+            });
 }

@@ -13,7 +13,9 @@ public sealed class UpdateProperties
 
     [Fact]
     public void Next_AnyHistory_NeverTriesAFailedReleaseNorReplacesAnUnfinishedTarget() =>
-        Histories.Seeded().Sample(history => Play(history) is { } violation ? throw new InvalidOperationException(violation) : true, iter: 1_000);
+        Histories
+            .Seeded()
+            .Sample(history => Play(history) is { } violation ? throw new InvalidOperationException(violation) : true, iter: 1_000);
 
     private static string? Play((int What, int Which)[] history)
     {

@@ -190,7 +190,8 @@ public sealed class ControlPlaneRulesTests
     [Fact]
     public void IpRange_Overlap_IsThatOneContainsTheOthersStart() =>
         Gen.Select(GenRange, GenRange)
-            .Seeded().Sample(
+            .Seeded()
+            .Sample(
                 (a, b) =>
                 {
                     Assert.True(IpRange.TryParse(a, out var first));
@@ -204,15 +205,17 @@ public sealed class ControlPlaneRulesTests
 
     [Fact]
     public void IpRange_Normalised_IsTheSameRangeWithoutHostBits() =>
-        GenRange.Seeded().Sample(text =>
-        {
-            Assert.True(IpRange.TryParse(text, out var range));
-            Assert.True(IpRange.TryParse(range.Normalised(), out var normal));
+        GenRange
+            .Seeded()
+            .Sample(text =>
+            {
+                Assert.True(IpRange.TryParse(text, out var range));
+                Assert.True(IpRange.TryParse(range.Normalised(), out var normal));
 
-            Assert.False(normal.HasHostBits);
-            Assert.True(normal.Contains(range.Written));
-            Assert.Equal(range.HasHostBits, text != range.Normalised());
-        });
+                Assert.False(normal.HasHostBits);
+                Assert.True(normal.Contains(range.Written));
+                Assert.Equal(range.HasHostBits, text != range.Normalised());
+            });
 
     [Theory]
     [InlineData("10.1/16")]
