@@ -51,7 +51,10 @@ internal static class EtcdInterventions
             InterventionKind.Objects,
             target => $"$ETCD member add stray --learner --peer-urls={DeadPeer(target)}",
             _ => RemoveStray
-        ),
+        ) with
+        {
+            IsOverAsync = HasNoDeadPeerAsync,
+        },
         ByHand(
             "a voter added by hand",
             Stray,
@@ -70,6 +73,7 @@ internal static class EtcdInterventions
             target => PeerUrl(target.Node, $"https://{target.Node.Address}:2380")
         ) with
         {
+            IsOverAsync = HasNoDeadPeerAsync,
             AtMost = 2,
         },
         // etcdctl has the command from 3.6 on, and the operator cancels the downgrade.
@@ -99,6 +103,9 @@ internal static class EtcdInterventions
     ];
 
     private static string DeadPeer(InterventionTarget target) => $"https://{target.Cluster.UnusedAddress}:22380";
+
+    private static Task<bool> HasNoDeadPeerAsync(InterventionTarget target) =>
+        target.Other.SucceedsAsync($"members=$(ETCDCTL_API=3 {NodeCommands.Etcdctl} member list) && ! grep -q :22380 <<< \"$members\"");
 
     private static string PeerUrl(Node node, string url) =>
         $"id=$($ETCD member list | grep ' {node.Name},' | cut -d, -f1); $ETCD member update $id --peer-urls={url}";

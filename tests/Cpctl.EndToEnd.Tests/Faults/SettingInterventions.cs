@@ -26,7 +26,14 @@ internal static class SettingInterventions
             "every write denied",
             """{"apiServer":{"enableAdmissionPlugins":["AlwaysDeny"]}}""",
             """{"apiServer":{"enableAdmissionPlugins":null}}"""
-        ),
+        ) with
+        {
+            // The definition's own rules refuse this value.
+            IsOverAsync = target =>
+                target.Other.SucceedsAsync(
+                    "spec=$(kubectl --kubeconfig /etc/kubernetes/admin.conf get controlplane cluster -o json) && ! grep -q AlwaysDeny <<< \"$spec\""
+                ),
+        },
         Bad(
             "a kubelet setting with which no pod starts",
             """{"kubelet":{"resolvConf":"/etc/no-such-file"}}""",

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.EndToEnd.Tests.Rollouts;
@@ -22,10 +23,11 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
     {
         var started = summary.Clock.Now;
         var waiting = faults.Where(one => one.Fault.NamedBy is not null).ToList();
+        StatusClaim[] claims = [];
         while (waiting.Count > 0 && (summary.Clock.Now - started < summary.ByOracle.Limit || summary.ByOracle.IsOpen))
         {
             await PauseAsync();
-            var (claims, _) = await ObserveAsync();
+            (claims, _) = await ObserveAsync();
             foreach (var (fault, target) in waiting.ToArray())
             {
                 var pattern = fault.NamedBy!.Replace(Intervention.DrawnNode, target.Node.Name, StringComparison.Ordinal);
@@ -40,6 +42,11 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
         }
 
         summary.Unnamed.AddRange(waiting.Select(one => one.Fault));
+        if (waiting.Count > 0)
+        {
+            var health = claims.Any(claim => claim.IsHealthy) ? "healthy" : "not healthy";
+            Log.Progress.Say($"  not named: {string.Join("; ", waiting.Select(one => one.Fault))}; the status is {health}: {Text(claims)}");
+        }
     }
 
     /// <summary>Polls until all components run, all probes succeed, and `cpctl status` says healthy on every node.</summary>
@@ -68,6 +75,9 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
     }
 
     private static Task PauseAsync() => Task.Delay(Pause, TimeProvider.System, TestContext.Current.CancellationToken);
+
+    private static bool AwaitsRestart(JsonNode node) =>
+        (string?)node["spec"]?["restart"]?["id"] is { } asked && asked != (string?)node["status"]?["restarted"];
 
     private static string Text(StatusClaim[] claims) => string.Join("; ", claims.SelectMany(claim => claim.Lines).Distinct());
 
@@ -116,13 +126,15 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
             return null;
         });
 
-    /// <summary>Checks that cpctl's own API objects exist and that no node is cordoned. Returns the problem, or null.</summary>
+    /// <summary>Checks that cpctl's API objects exist, no node is cordoned and no restart is due. Returns the problem, or null.</summary>
     private async Task<string?> ObjectProblemAsync()
     {
         foreach (var definition in new[] { "controlplanes", "controlplanenodes", "etcdbackups" })
             await nodes[0].GetAsync("customresourcedefinitions", $"{definition}.cpctl.dev");
         if ((await nodes[0].ListAsync("nodes")).FirstOrDefault(node => (bool?)node["spec"]?["unschedulable"] == true) is { } cordoned)
             return $"{cordoned["metadata"]!["name"]} is cordoned";
+        if ((await nodes[0].ListAsync("controlplanenodes")).FirstOrDefault(AwaitsRestart) is { } restarting)
+            return $"{restarting["metadata"]!["name"]} has not restarted as asked";
         var signers = await nodes[0].GetAsync("secrets", "signers", "cpctl-system");
         if (nodes.FirstOrDefault(node => signers["data"]?[node.Name] is null) is { } unsealed)
             return $"the signers are not sealed to {unsealed.Name}";
