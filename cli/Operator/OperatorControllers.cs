@@ -57,6 +57,7 @@ internal sealed class OperatorControllers(
 ) : IDisposable
 {
     private readonly List<IDisposable> _disposables = [];
+    private readonly OwnSigners _signers = new(services.Paths);
 
     /// <summary>Creates the controller that restores cpctl's definitions and roles. It must work without caches and the Lease.</summary>
     public OwnObjectsController ComposeOwnObjects(Func<OperatorStatus> status) =>
@@ -74,7 +75,7 @@ internal sealed class OperatorControllers(
     public ComposedOperator Compose()
     {
         var (paths, time) = (services.Paths, services.Time);
-        var caches = new ClusterCaches(client, new NodeClocks(time), new OwnSigners(paths).Current, time, loggers);
+        var caches = new ClusterCaches(client, new NodeClocks(time), _signers.Current, time, loggers);
         var recorder = new EventRecorder(client, ComponentNames.Operator, identity.Name, time, loggers.CreateLogger<EventRecorder>());
 
         // etcd maintenance follows etcd's leader, not the lease: a full database rejects all writes, including lease renewals.
@@ -95,7 +96,7 @@ internal sealed class OperatorControllers(
     {
         var (paths, time) = (services.Paths, services.Time);
         var identities = Owned(
-            new NodeIdentityController(client, Signers, identity.Endpoint, time, loggers.CreateLogger<NodeIdentityController>())
+            new NodeIdentityController(client, _signers.Required, identity.Endpoint, time, loggers.CreateLogger<NodeIdentityController>())
         );
         var cluster = ComposeCluster(caches, recorder);
         var members = Owned(new EtcdMemberPool(EtcdCredentialFiles.Operator(paths)));
@@ -105,7 +106,7 @@ internal sealed class OperatorControllers(
                 recorder,
                 new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes),
                 new ClusterObserver(members).ObserveAsync,
-                Signers,
+                _signers.Required,
                 time,
                 loggers.CreateLogger<NodeRemovalController>()
             )
@@ -123,7 +124,7 @@ internal sealed class OperatorControllers(
                     work => administrate("encryption", work)
                 ),
                 number => caches.Revisions.Find(number) is { } revision ? RevisionKeys.Of(revision) : null,
-                new OperatorNode(identity.Name, () => SealingKey.LoadOrCreate(paths), Signers, identity.Endpoint),
+                new OperatorNode(identity.Name, () => SealingKey.LoadOrCreate(paths), _signers.Required, identity.Endpoint),
                 time,
                 loggers.CreateLogger<RotationController>()
             )
@@ -175,7 +176,6 @@ internal sealed class OperatorControllers(
 
         // The image stays empty here, because bootstrap writes it into the ControlPlane object.
         var facts = new ClusterFacts(identity.ClusterId, identity.Endpoint, CpctlImage: "");
-        var signers = new OwnSigners(paths);
         var ofSpec = new RevisionOfSpec(facts, caches.Nodes.List, time);
         var progress = new RolloutProgress();
         _ = new ClusterMetrics(meter, caches.ControlPlanes, caches.Nodes, caches.Clocks, caches.Revisions, leads);
@@ -184,12 +184,12 @@ internal sealed class OperatorControllers(
         var pool = Owned(new EtcdMemberPool(EtcdCredentialFiles.Operator(paths)));
         var probe = Owned(new ApiServerProbe(Path.Combine(paths.PkiDirectory, "ca.crt")));
 
-        var kubeProxy = new KubeProxySource(client, caches.Nodes, caches.KubeNodes, caches.Revisions, facts, signers.Current);
+        var kubeProxy = new KubeProxySource(client, caches.Nodes, caches.KubeNodes, caches.Revisions, facts, _signers.Current);
         var addons = new AddOnRollouts(
             client,
             caches.KubeNodes.List,
             kubeProxy.ReadAsync,
-            new DnsSource(caches.Nodes, caches.KubeNodes, caches.Revisions, signers.Current).Read,
+            new DnsSource(caches.Nodes, caches.KubeNodes, caches.Revisions, _signers.Current).Read,
             time
         );
         var manifests = Owned(
@@ -226,7 +226,7 @@ internal sealed class OperatorControllers(
                     caches.ForSpec,
                     ofSpec,
                     new RevisionFiles(paths),
-                    signers.Current,
+                    _signers.Current,
                     time,
                     loggers.CreateLogger<RevisionController>()
                 )
@@ -323,9 +323,6 @@ internal sealed class OperatorControllers(
             ),
         ];
     }
-
-    private SignerSet Signers() =>
-        SignerSet.TryLoad(services.Paths) ?? throw new InvalidOperationException($"{services.Paths.SignersFile} is missing");
 
     private T Owned<T>(T disposable)
         where T : IDisposable

@@ -20,10 +20,12 @@ namespace Cpctl.Cluster.OwnObjects;
 /// </summary>
 public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
 {
+    private readonly OwnSigners _signers = new(paths);
+
     public string NodeName => node.Name;
 
     /// <exception cref="InvalidOperationException">The node has no signers.</exception>
-    public SignerSet Signers => SignerSet.TryLoad(paths) ?? throw new InvalidOperationException($"{paths.SignersFile} is missing");
+    public SignerSet Signers => _signers.Required();
 
     /// <summary>
     /// Runs work with a short-lived administrator certificate, for tasks that must succeed even if the cluster's RBAC is broken.

@@ -5,33 +5,29 @@ using Cpctl.Api.Node;
 namespace Cpctl.Pki.Signers;
 
 /// <summary>
-/// Caches the cluster's CAs and keys from this node's disk, and reloads them when the file changes. They are needed each time a
-/// control-plane revision is checked.
+/// The cluster's CAs and keys on this node's disk. Controllers need them every few seconds and parsing keys is slow, so the file is parsed
+/// only when its content changes.
 /// </summary>
 public sealed class OwnSigners(NodePaths paths)
 {
-    private readonly Lock _gate = new();
-    private DateTime _written;
-    private SignerSet? _signers;
+    private volatile Parsed? _parsed;
 
     /// <summary>Returns the cluster's CAs and keys from this node's disk; null while the node has none.</summary>
     /// <exception cref="CryptographicException">The file exists but is unreadable.</exception>
     public SignerSet? Current()
     {
-        lock (_gate)
-        {
-            // For a missing file this returns a date in 1601 instead of throwing.
-            var written = File.GetLastWriteTimeUtc(paths.SignersFile);
-            if (_signers is null || written != _written)
-            {
-                _signers = null;
-                _signers = SignerSet.TryLoad(paths);
-                _written = written;
-            }
+        if (!File.Exists(paths.SignersFile))
+            return null;
 
-            return _signers;
-        }
+        var content = File.ReadAllBytes(paths.SignersFile);
+        if (_parsed is not { } parsed || !parsed.Content.AsSpan().SequenceEqual(content))
+            _parsed = parsed = new(content, SignerSet.FromJson(content));
+        return parsed.Signers;
     }
+
+    /// <inheritdoc cref="Current"/>
+    /// <exception cref="InvalidOperationException">The node has none.</exception>
+    public SignerSet Required() => Current() ?? throw new InvalidOperationException($"{paths.SignersFile} is missing");
 
     /// <summary>Describes the CAs and keys on this node's disk for its status. A missing or damaged file is reported, not thrown.</summary>
     public NodeSignersStatus Describe()
@@ -47,4 +43,6 @@ public sealed class OwnSigners(NodePaths paths)
             return new NodeSignersStatus { Problem = e.Message };
         }
     }
+
+    private sealed record Parsed(byte[] Content, SignerSet Signers);
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 
@@ -9,11 +10,16 @@ namespace Cpctl.StaticPods.Rendering;
 /// <param name="User">The uid that its first container runs as; 0 when it names none.</param>
 public sealed record ManifestFacts(IReadOnlyList<string> Images, int User)
 {
+    /// <summary>The manifests of a cached revision are read at every reconcile. An entry lives as long as its text.</summary>
+    private static readonly ConditionalWeakTable<string, ManifestFacts> Parsed = [];
+
     /// <summary>The host paths of the user's extraVolumes that must exist before the pod can start.</summary>
     public IReadOnlyList<HostPath> ExtraPaths { get; init; } = [];
 
     /// <exception cref="InvalidDataException">The text is not a pod manifest.</exception>
-    public static ManifestFacts Read(string manifest)
+    public static ManifestFacts Read(string manifest) => Parsed.GetValue(manifest, Parse);
+
+    private static ManifestFacts Parse(string manifest)
     {
         try
         {

@@ -21,6 +21,21 @@ public sealed class UsableSignersTests : IDisposable
 
     public void Dispose() => _node.Dispose();
 
+    [Fact]
+    public void Current_FileRewrittenWithItsOldTime_IsReadAgain()
+    {
+        var (own, settings) = (new OwnSigners(_node.Paths), new PkiSettings { Endpoint = "lb:6443" });
+        SignerSet.Create(settings, TimeProvider.System).Save(_node.Paths);
+        var written = File.GetLastWriteTimeUtc(_node.Paths.SignersFile);
+        Assert.Same(own.Current(), own.Current());
+
+        var next = SignerSet.Create(settings, TimeProvider.System);
+        next.Save(_node.Paths);
+        File.SetLastWriteTimeUtc(_node.Paths.SignersFile, written);
+
+        Assert.Equal(next.ClusterId, own.Required().ClusterId);
+    }
+
     [Theory]
     [InlineData(null, false)]
     [InlineData(null, true)]
