@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.NetworkInformation;
 using System.Net.Sockets;
 
 namespace Cpctl.Api.Node;
@@ -8,14 +7,7 @@ namespace Cpctl.Api.Node;
 public static class HostAddresses
 {
     /// <summary>The addresses of every interface that is up, including loopback.</summary>
-    public static IReadOnlyList<IPAddress> All =>
-        [
-            .. NetworkInterface
-                .GetAllNetworkInterfaces()
-                .Where(nic => nic.OperationalStatus is OperationalStatus.Up or OperationalStatus.Unknown)
-                .SelectMany(nic => nic.GetIPProperties().UnicastAddresses)
-                .Select(unicast => unicast.Address),
-        ];
+    public static IReadOnlyList<IPAddress> All => InterfaceAddresses.Read();
 
     /// <summary>The primary IPv4 address, or else the primary IPv6 address; null if there is none.</summary>
     public static IPAddress? Primary => PrimaryOf(AddressFamily.InterNetwork) ?? PrimaryOf(AddressFamily.InterNetworkV6);
