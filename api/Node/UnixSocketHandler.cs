@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Cpctl.Api.Contract;
 
 namespace Cpctl.Api.Node;
 
@@ -7,7 +8,12 @@ public static class UnixSocketHandler
 {
     /// <param name="path">The socket, which need not exist yet.</param>
     public static SocketsHttpHandler To(string path) =>
-        new() { ConnectCallback = (_, cancellationToken) => ConnectAsync(path, cancellationToken), UseProxy = false };
+        new()
+        {
+            ConnectCallback = (_, cancellationToken) => ConnectAsync(path, cancellationToken),
+            UseProxy = false,
+            InitialHttp2StreamWindowSize = Http2Window.Bytes,
+        };
 
     private static async ValueTask<Stream> ConnectAsync(string path, CancellationToken cancellationToken)
     {

@@ -1,4 +1,5 @@
 using System.Net;
+using Cpctl.Api.Contract;
 using Grpc.Net.Client;
 
 namespace Cpctl.Etcd.Client;
@@ -45,6 +46,7 @@ internal static class EtcdChannel
             AllowAutoRedirect = false,
             AutomaticDecompression = DecompressionMethods.None,
             EnableMultipleHttp2Connections = false,
+            InitialHttp2StreamWindowSize = Http2Window.Bytes,
             KeepAlivePingDelay = forLongCall ? timeouts.Lost * 2 / 3 : Timeout.InfiniteTimeSpan,
             KeepAlivePingTimeout = timeouts.Lost / 3,
             KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,

@@ -138,6 +138,7 @@ internal sealed class ApiTransport : IDisposable
             AutomaticDecompression = access.DisableCompression ? DecompressionMethods.None : DecompressionMethods.GZip,
             RequestHeaderEncodingSelector = access.ActsAs is null ? null : (_, _) => Encoding.UTF8,
             EnableMultipleHttp2Connections = true,
+            InitialHttp2StreamWindowSize = Http2Window.Bytes,
             PooledConnectionIdleTimeout = TimeSpan.FromMinutes(1),
 
             // A peer that lost power sends nothing, not even a reset; without pings a watch would wait for it.
