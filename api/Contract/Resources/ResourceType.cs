@@ -21,10 +21,6 @@ public sealed record ResourceType<T>(string Group, string Version, string Kind, 
     /// <summary>Serializer of one object.</summary>
     public JsonTypeInfo<T> Json => (JsonTypeInfo<T>)Serializers.Options.GetTypeInfo(typeof(T));
 
-    /// <summary>Serializer of a list.</summary>
-    public JsonTypeInfo<ResourceList<T>> ListJson =>
-        (JsonTypeInfo<ResourceList<T>>)Serializers.Options.GetTypeInfo(typeof(ResourceList<T>));
-
     public string ApiVersion => Group.Length == 0 ? Version : $"{Group}/{Version}";
 
     /// <summary>URL path of the collection, or of one object or its subresource.</summary>

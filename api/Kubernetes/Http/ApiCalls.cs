@@ -1,5 +1,6 @@
 using System.Net.Http.Headers;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Cpctl.Api.Contract.Resources;
 
@@ -26,16 +27,17 @@ internal sealed class ApiCalls
         string path,
         byte[]? body,
         string contentType,
-        JsonTypeInfo<TResult> json,
+        JsonSerializerContext serializers,
         CancellationToken cancellationToken
     ) =>
         WithinLimitAsync(
             async token =>
             {
-                using var response = await OkAsync(
-                    endpoint => Request(method, endpoint, path, body, contentType, Accepted<TResult>()),
-                    token
-                );
+                var sent = OkAsync(endpoint => Request(method, endpoint, path, body, contentType, Accepted<TResult>()), token);
+
+                // Preparing a type's serializer takes as long as the first TLS handshake, so a short command does both at once.
+                var json = (JsonTypeInfo<TResult>)serializers.Options.GetTypeInfo(typeof(TResult));
+                using var response = await sent;
                 await using var stream = await response.Content.ReadAsStreamAsync(token);
                 await using var answer = new ItemGuardStream(stream);
                 return await JsonSerializer.DeserializeAsync(answer, json, token)

@@ -39,7 +39,7 @@ public sealed class KubernetesClient : IKubernetesClient, IObjectClient, IDispos
     {
         try
         {
-            return await _calls.SendAsync(HttpMethod.Get, One(type, ns, name), null, ApiCalls.Json, type.Json, cancellationToken);
+            return await _calls.SendAsync<T>(HttpMethod.Get, One(type, ns, name), null, ApiCalls.Json, type.Serializers, cancellationToken);
         }
         catch (KubernetesApiException ex) when (ex.IsNotFound)
         {
@@ -56,7 +56,7 @@ public sealed class KubernetesClient : IKubernetesClient, IObjectClient, IDispos
         where T : class, IKubeObject
     {
         var path = type.Path(ns) + Query.For(options);
-        var list = await _calls.SendAsync(HttpMethod.Get, path, null, ApiCalls.Json, type.ListJson, cancellationToken);
+        var list = await _calls.SendAsync<ResourceList<T>>(HttpMethod.Get, path, null, ApiCalls.Json, type.Serializers, cancellationToken);
         return list is { Metadata: not null, Items: not null } && list.Items.All(item => item is { Metadata: not null })
             ? list
             : throw new KubernetesTransportException($"The answer to GET {path} holds something that is no object.", null);
@@ -80,22 +80,36 @@ public sealed class KubernetesClient : IKubernetesClient, IObjectClient, IDispos
 
     public Task<T> CreateAsync<T>(ResourceType<T> type, T obj, CancellationToken cancellationToken)
         where T : class, IKubeObject =>
-        _calls.SendAsync(HttpMethod.Post, type.Path(obj.Metadata.Namespace), Body(type, obj), ApiCalls.Json, type.Json, cancellationToken);
+        _calls.SendAsync<T>(
+            HttpMethod.Post,
+            type.Path(obj.Metadata.Namespace),
+            Body(type, obj),
+            ApiCalls.Json,
+            type.Serializers,
+            cancellationToken
+        );
 
     public Task<T> ReplaceAsync<T>(ResourceType<T> type, T obj, CancellationToken cancellationToken)
         where T : class, IKubeObject =>
-        _calls.SendAsync(HttpMethod.Put, PathOf(type, obj, null), Body(type, obj), ApiCalls.Json, type.Json, cancellationToken);
+        _calls.SendAsync<T>(HttpMethod.Put, PathOf(type, obj, null), Body(type, obj), ApiCalls.Json, type.Serializers, cancellationToken);
 
     public Task<T> ReplaceStatusAsync<T>(ResourceType<T> type, T obj, CancellationToken cancellationToken)
         where T : class, IKubeObject => ReplaceSubresourceAsync(type, obj, "status", cancellationToken);
 
     public Task<T> ReplaceSubresourceAsync<T>(ResourceType<T> type, T obj, string subresource, CancellationToken cancellationToken)
         where T : class, IKubeObject =>
-        _calls.SendAsync(HttpMethod.Put, PathOf(type, obj, subresource), Body(type, obj), ApiCalls.Json, type.Json, cancellationToken);
+        _calls.SendAsync<T>(
+            HttpMethod.Put,
+            PathOf(type, obj, subresource),
+            Body(type, obj),
+            ApiCalls.Json,
+            type.Serializers,
+            cancellationToken
+        );
 
     public Task<T> MergePatchAsync<T>(ResourceType<T> type, string? ns, string name, JsonObject patch, CancellationToken cancellationToken)
         where T : class, IKubeObject =>
-        _calls.SendAsync(HttpMethod.Patch, One(type, ns, name), Body(patch), MergePatch, type.Json, cancellationToken);
+        _calls.SendAsync<T>(HttpMethod.Patch, One(type, ns, name), Body(patch), MergePatch, type.Serializers, cancellationToken);
 
     public Task<T> MergePatchStatusAsync<T>(
         ResourceType<T> type,
@@ -105,18 +119,18 @@ public sealed class KubernetesClient : IKubernetesClient, IObjectClient, IDispos
         CancellationToken cancellationToken
     )
         where T : class, IKubeObject =>
-        _calls.SendAsync(HttpMethod.Patch, One(type, ns, name, "status"), Body(patch), MergePatch, type.Json, cancellationToken);
+        _calls.SendAsync<T>(HttpMethod.Patch, One(type, ns, name, "status"), Body(patch), MergePatch, type.Serializers, cancellationToken);
 
     public Task<JsonObject> ApplyAsync(JsonObject obj, string fieldManager, CancellationToken cancellationToken) =>
         ApplyAsync(KindTable.PathOf(obj), obj, fieldManager, force: true, cancellationToken);
 
     public Task<JsonObject> ApplyAsync(string path, JsonObject obj, string fieldManager, bool force, CancellationToken cancellationToken) =>
-        _calls.SendAsync(
+        _calls.SendAsync<JsonObject>(
             HttpMethod.Patch,
             $"{path}?fieldManager={Uri.EscapeDataString(fieldManager)}&force={(force ? "true" : "false")}",
             Body(obj),
             ServerSideApply,
-            ApiJson.Default.JsonObject,
+            ApiJson.Default,
             cancellationToken
         );
 
@@ -124,7 +138,7 @@ public sealed class KubernetesClient : IKubernetesClient, IObjectClient, IDispos
     {
         try
         {
-            return await _calls.SendAsync(HttpMethod.Get, path, null, ApiCalls.Json, ApiJson.Default.JsonObject, cancellationToken);
+            return await _calls.SendAsync<JsonObject>(HttpMethod.Get, path, null, ApiCalls.Json, ApiJson.Default, cancellationToken);
         }
         catch (KubernetesApiException ex) when (ex.IsNotFound)
         {
@@ -150,7 +164,7 @@ public sealed class KubernetesClient : IKubernetesClient, IObjectClient, IDispos
     {
         try
         {
-            await _calls.SendAsync(HttpMethod.Delete, path, body, ApiCalls.Json, ApiJson.Default.JsonObject, cancellationToken);
+            await _calls.SendAsync<JsonObject>(HttpMethod.Delete, path, body, ApiCalls.Json, ApiJson.Default, cancellationToken);
             return true;
         }
         catch (KubernetesApiException ex) when (ex.IsNotFound)

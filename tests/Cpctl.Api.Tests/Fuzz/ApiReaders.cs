@@ -244,7 +244,11 @@ internal sealed class ApiReaders : IDisposable
             input =>
             {
                 using var stream = new ItemGuardStream(new MemoryStream(input));
-                _ = JsonSerializer.DeserializeAsync(stream, type.ListJson).AsTask().GetAwaiter().GetResult();
+                _ = JsonSerializer
+                    .DeserializeAsync(stream, type.Serializers.Options.GetTypeInfo(typeof(ResourceList<T>)))
+                    .AsTask()
+                    .GetAwaiter()
+                    .GetResult();
             },
             typeof(JsonException)
         );
