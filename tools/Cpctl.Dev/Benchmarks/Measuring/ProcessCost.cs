@@ -10,7 +10,8 @@ namespace Cpctl.Dev.Benchmarks.Measuring;
 /// <param name="CpuPercent">Percent of one core, including child processes.</param>
 internal sealed record ProcessCost(string Program, double PssMebibytes, double RssMebibytes, double CpuPercent)
 {
-    private const int MeasuredSeconds = 30;
+    /// <summary>Certificates and files are checked once a minute. A shorter time would count that work twice or not at all.</summary>
+    private const int MeasuredSeconds = 60;
 
     /// <summary>Clock ticks a second, the same on every Linux that .NET runs on.</summary>
     private const double TicksPerSecond = 100;
