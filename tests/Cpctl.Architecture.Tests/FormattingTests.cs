@@ -11,6 +11,7 @@ public sealed partial class FormattingTests
     private const int LongestComment = 140;
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Sources_AreFormatted()
     {
         var (restored, restore) = await DotnetAsync("tool", "restore");

@@ -14,6 +14,7 @@ public sealed class StrictTarTests
     [Theory]
     [InlineData(TarEntryFormat.Pax)]
     [InlineData(TarEntryFormat.Gnu, Traits = ["Category", "Full"])]
+    [Trait("Category", "Long")]
     public async Task NextEntry_AnyByteChanged_ReadsOnOrThrowsInvalidData(TarEntryFormat format)
     {
         var archive = Archive(format);

@@ -27,6 +27,7 @@ public sealed class ReaderFuzzTests
 
     [Fact]
     [Trait("Category", "Unit")]
+    [Trait("Category", "Long")]
     public void Readers_DamagedInput_RefuseItAsTheySay() => ReaderFuzz.Run(Readers, 0, 2_000);
 
     [Fact]

@@ -8,6 +8,7 @@ public sealed class CommandFuzzTests
 
     [Fact]
     [Trait("Category", "Unit")]
+    [Trait("Category", "Long")]
     public async Task Commands_DamagedInput_EndWithAnErrorInWords()
     {
         await using var sut = new CommandFuzz();

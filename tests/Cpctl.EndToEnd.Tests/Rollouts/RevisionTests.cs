@@ -17,6 +17,7 @@ public sealed class RevisionTests(SharedCluster cluster) : IAsyncDisposable
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Trait("Category", "Full")]
     public async Task Burst_OfTwentyEditsWhilePaused_MakesThreeRevisionsAtMostAndTheLastOneWins()
     {
         var edit = cluster.Edit();

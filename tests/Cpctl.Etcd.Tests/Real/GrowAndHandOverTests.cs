@@ -6,6 +6,7 @@ public sealed class GrowAndHandOverTests
     [Theory]
     [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("testing")]
+    [Trait("Category", "Long")]
     public async Task Plan_ThreeNodesJoinAndBootstrapLeavesUnderLoad_ThreeVotersAndNoLostWrite(string suite)
     {
         await using var cluster = await TestCluster.StartAsync(suite);

@@ -20,6 +20,7 @@ public sealed class MemberFenceTests
     [InlineData("trixie", false, Traits = ["Category", "Full"])]
     [InlineData("testing", false, Traits = ["Category", "Full"])]
     [InlineData("testing", true)]
+    [Trait("Category", "Long")]
     public async Task Take_UntilClosedUnderWrites_TheOthersNeverServeAgain(string suite, bool oneIsOff)
     {
         await using var cluster = await TestCluster.StartAsync(suite, "cp1");

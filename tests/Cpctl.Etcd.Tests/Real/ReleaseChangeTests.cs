@@ -11,6 +11,7 @@ public sealed class ReleaseChangeTests
     private static readonly string[] Names = ["cp1", "cp2", "cp3"];
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Upgrade_MemberByMemberUnderLoad_CanBeTakenBackUntilTheLast()
     {
         await using var cluster = await TestCluster.StartAsync("bookworm", "cp1");

@@ -112,6 +112,7 @@ public sealed class RestoredClusterTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Build_AnyHistory_TheSameKeys()
     {
         await using var cluster = await TestCluster.StartAsync("testing", "cp1");

@@ -40,6 +40,7 @@ public sealed class StepsOnRealMembersTests
     [Theory]
     [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("testing")]
+    [Trait("Category", "Long")]
     public async Task Plan_LeaderLeavesUnderLoad_LeadershipMovesFirstAndNothingIsLost(string suite)
     {
         await using var cluster = await TestCluster.StartAsync(suite, "cp1");

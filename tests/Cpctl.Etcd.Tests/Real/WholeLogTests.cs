@@ -20,6 +20,7 @@ public sealed class WholeLogTests
     [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("trixie", Traits = ["Category", "Full"])]
     [InlineData("testing")]
+    [Trait("Category", "Long")]
     public async Task Make_MembersKilledUnderLoad_NoAcknowledgedWriteIsLost(string suite)
     {
         await using var cluster = await ThreeAsync(suite);

@@ -8,6 +8,7 @@ public sealed class ReaderFuzzTests
 
     [Fact]
     [Trait("Category", "Unit")]
+    [Trait("Category", "Long")]
     public void Readers_DamagedInput_RefuseItAsTheySay()
     {
         using var readers = new PkiReaders();

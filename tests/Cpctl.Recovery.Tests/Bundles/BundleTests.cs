@@ -140,6 +140,7 @@ public sealed class BundleTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Read_PlainBundleDamagedAnywhere_NeverPassesWithOtherFilesNorCrashes()
     {
         var bundle = await _sample.BuildAsync();

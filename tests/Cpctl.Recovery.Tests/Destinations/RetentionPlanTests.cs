@@ -171,6 +171,7 @@ public sealed class RetentionPlanTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Remove_ClocksADayAheadOrBehind_NeverRemovesTheLastRealOne() =>
         Gen.Select(Rules, Gen.UInt)
             .Seeded()

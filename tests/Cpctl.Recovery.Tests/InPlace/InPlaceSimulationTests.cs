@@ -18,6 +18,7 @@ public sealed class InPlaceSimulationTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    [Trait("Category", "Long")]
     public async Task Run_AnyOrderOfRestoreAbortAndKill_EndsWithOneOfBoth(bool endsWithAbort) =>
         await Gen.Select(Gen.Bool, Gen.Int[0, 14])
             .Array[1, 6]

@@ -7,6 +7,7 @@ namespace Cpctl.StaticPods.Tests.Rotation;
 public sealed class EncryptionKeyRotationTests
 {
     [Fact]
+    [Trait("Category", "Long")]
     public async Task RotateEncryption_Asked_EncryptsEverythingAnewBeforeTheOldKeyGoes()
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);

@@ -117,6 +117,7 @@ public sealed class ApplyCrashTests
             );
 
     [Fact]
+    [Trait("Category", "Long")]
     public Task FailingRevision_KilledAnywhere_EndsAtTheLastGoodOne() =>
         Gen.Select(Kills, Gen.OneOf(Gen.Const("kube-apiserver-r2"), Gen.Const("etcd-r2"), Gen.Const("cpctl-agent-r2")))
             .Seeded()
