@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using System.Globalization;
+using System.Security.Cryptography;
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Clusters;
 using Cpctl.DevCluster.Images;
@@ -26,6 +28,9 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
     /// <summary>With fewer cores, the cluster of `tools/dev up` is paused during the run.</summary>
     private const int CoresForBothClusters = 4;
 
+    /// <summary>Property tests draw the same cases in every run, unless this variable is set. A soak sets it at random.</summary>
+    private const string SeedVariable = "CPCTL_PROPERTY_SEED";
+
     private static string Evidence => Path.Combine(DevPaths.Artifacts, "test");
 
     /// <returns>0 when nothing failed.</returns>
@@ -44,6 +49,11 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
             [EtcdRelease.Variable] = etcd.Folder,
             [KubernetesRelease.Variable] = kubernetes.Folder,
         };
+        if (soak && DevPaths.Variable(SeedVariable) is null)
+        {
+            environment[SeedVariable] = RandomNumberGenerator.GetInt32(2, int.MaxValue).ToString(CultureInfo.InvariantCulture);
+            progress.Say($"{SeedVariable}={environment[SeedVariable]}");
+        }
 
         // If one of the parallel tasks throws, cancel the others.
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
