@@ -24,6 +24,8 @@ public sealed partial class NodeRemovalController : KeyedController<string>
     /// <summary>The poll interval for detecting a silent agent, which causes no event.</summary>
     private static readonly TimeSpan Later = TimeSpan.FromSeconds(5);
 
+    private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(10);
+
     private readonly IKubernetesClient _client;
     private readonly EventRecorder _events;
     private readonly Informer<ControlPlane> _controlPlanes;
@@ -160,8 +162,12 @@ public sealed partial class NodeRemovalController : KeyedController<string>
             return ReconcileResult.Done;
         }
 
-        if (!WorkerRemovalPlan.IsGone(worker, isRegistered, _time.GetUtcNow()))
-            return isRegistered ? ReconcileResult.Done : ReconcileResult.After(Later);
+        if (WorkerRemovalPlan.UntilGone(worker, isRegistered, _time.GetUtcNow()) is not { } left)
+            return ReconcileResult.Done;
+
+        // A heartbeat from a wrong clock may lie years ahead, further than a timer reaches.
+        if (left > TimeSpan.Zero)
+            return ReconcileResult.After(left < LongestWait ? left : LongestWait);
 
         await _client.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, name, cancellationToken);
         await ReportAsync(

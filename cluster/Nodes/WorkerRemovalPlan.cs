@@ -14,12 +14,7 @@ internal static class WorkerRemovalPlan
     /// <summary>How long a worker that has never reported is kept, so that an interrupted join can be resumed.</summary>
     private static readonly TimeSpan Admission = TimeSpan.FromHours(1);
 
-    /// <param name="isRegistered">Its Kubernetes Node exists.</param>
-    public static bool IsGone(ControlPlaneNode worker, bool isRegistered, DateTimeOffset now) =>
-        !isRegistered
-        && (
-            worker.Status?.LastHeartbeat is { } heard
-                ? now - heard >= Silence
-                : worker.Metadata.CreationTimestamp is { } admitted && now - admitted >= Admission
-        );
+    /// <summary>The time until the worker counts as gone unless it reports, zero or less once it does; null while it has a Node.</summary>
+    public static TimeSpan? UntilGone(ControlPlaneNode worker, bool isRegistered, DateTimeOffset now) =>
+        isRegistered ? null : ((worker.Status?.LastHeartbeat + Silence) ?? (worker.Metadata.CreationTimestamp + Admission)) - now;
 }
