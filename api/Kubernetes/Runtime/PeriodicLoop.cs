@@ -10,6 +10,8 @@ public sealed class PeriodicLoop(string name, TimeProvider time)
     /// <summary>The value that a round of work returns instead of a pause to end the loop.</summary>
     public static readonly TimeSpan End = TimeSpan.MinValue;
 
+    private static readonly TimeSpan LongPause = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LastRetry = TimeSpan.FromSeconds(10);
 
@@ -19,10 +21,20 @@ public sealed class PeriodicLoop(string name, TimeProvider time)
     public TimeSpan FirstPause { get; init; }
 
     /// <summary>
-    /// The function that waits between rounds; a plain delay by default. A controller can supply a wait that ends early when its inputs
+    /// The function that waits between rounds; a delay by default. A controller can supply a wait that ends early when its inputs
     /// change.
     /// </summary>
-    public Func<TimeSpan, CancellationToken, Task> Pause { get; init; } = (pause, token) => Task.Delay(pause, time, token);
+    public Func<TimeSpan, CancellationToken, Task> Pause { get; init; } = (pause, token) => Task.Delay(Aligned(pause, time), time, token);
+
+    /// <summary>
+    /// Lengthens a long pause to the next half second of the clock. Waking a process costs more than most rounds do, and this way its loops
+    /// wake together.
+    /// </summary>
+    internal static TimeSpan Aligned(TimeSpan pause, TimeProvider time)
+    {
+        var beyond = (time.GetElapsedTime(0) + pause).Ticks % Step.Ticks;
+        return pause < LongPause || beyond == 0 ? pause : pause + Step - TimeSpan.FromTicks(beyond);
+    }
 
     public Task RunAsync(Action<CancellationToken> round, TimeSpan interval, CancellationToken cancellationToken) =>
         RunAsync(

@@ -17,6 +17,18 @@ public sealed class PeriodicLoopTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
+    [InlineData(0, 5000, 5000)]
+    [InlineData(20, 5000, 5480)]
+    [InlineData(490, 5000, 5010)]
+    [InlineData(20, 2000, 2000)]
+    public void Aligned_LongPause_EndsAtTheNextHalfSecond(int elapsed, int pause, int expected)
+    {
+        _time.Advance(TimeSpan.FromMilliseconds(elapsed));
+
+        Assert.Equal(expected, PeriodicLoop.Aligned(TimeSpan.FromMilliseconds(pause), _time).TotalMilliseconds);
+    }
+
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Run_RoundsFailForAMinute_AreRetriedSoonAndReportedUntilOneSucceeds(bool throws)
