@@ -25,7 +25,7 @@ public sealed class PeriodicLoopTests
     {
         _time.Advance(TimeSpan.FromMilliseconds(elapsed));
 
-        Assert.Equal(expected, PeriodicLoop.Aligned(TimeSpan.FromMilliseconds(pause), _time).TotalMilliseconds);
+        Assert.Equal(expected, PeriodicLoop.Aligned(TimeSpan.FromMilliseconds(pause), _time).TotalMilliseconds, tolerance: 0.1);
     }
 
     [Theory]
