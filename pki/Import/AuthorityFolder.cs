@@ -91,6 +91,10 @@ public static class AuthorityFolder
         {
             var pem = File.ReadAllText(key);
             var before = problems.Count;
+
+            // Refusing a key that a cluster already uses would not protect it, and would prevent that cluster's backup or restore.
+            if (!isInUse && (File.GetUnixFileMode(key) & Others) != UnixFileMode.None)
+                problems.Add($"{key}: users other than its owner can read or write it, and may have done so (chmod 600)");
             problems.AddRange(KeyProblems(key, pem).Concat(CertificateProblems(certificate, now, isInUse)));
             return problems.Count > before ? null : Authority.FromPem(File.ReadAllText(certificate), pem);
         }
@@ -104,9 +108,6 @@ public static class AuthorityFolder
     /// <returns>The reasons why the key file is unusable; empty when it is usable.</returns>
     internal static IEnumerable<string> KeyProblems(string file, string pem)
     {
-        if ((File.GetUnixFileMode(file) & Others) != UnixFileMode.None)
-            yield return $"{file}: users other than its owner can read or write it, and may have done so (chmod 600)";
-
         if (IsEncrypted(pem))
         {
             yield return $"{file}: it is encrypted; decrypt it first (openssl pkey -in … -out …)";

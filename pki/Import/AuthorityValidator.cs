@@ -38,7 +38,8 @@ internal static class AuthorityValidator
         if (!isInUse && certificates[0].Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() is null)
             yield return $"{place}: it has no subject key identifier, which is needed to tell two CAs with the same name apart";
 
-        foreach (var problem in IssuerChain.Problems(certificates, place))
+        // kubeadm takes an intermediate without its issuers, so its cluster's clients already trust the intermediate itself.
+        foreach (var problem in isInUse && certificates.Count == 1 ? [] : IssuerChain.Problems(certificates, place))
             yield return problem;
     }
 

@@ -102,7 +102,13 @@ public sealed record ClusterImport(AuthorityImport Authorities, ServiceAccountKe
             Etcd = Ring(AuthorityKind.Etcd),
             FrontProxy = Ring(AuthorityKind.FrontProxy),
             ServiceAccounts = ServiceAccounts ?? throw new InvalidOperationException("there are problems, and nothing may be done"),
-            Encryption = new EncryptionKeys { Active = EncryptionKey.Create(settings, time), Retired = read },
+
+            // A restore decrypts all but Secrets. If the key does not cover those resources, the operator encrypts them again.
+            Encryption = new EncryptionKeys
+            {
+                Active = EncryptionKey.Create(settings with { EncryptedResources = [] }, time),
+                Retired = read,
+            },
         };
     }
 }

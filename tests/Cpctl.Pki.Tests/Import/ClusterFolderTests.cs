@@ -98,11 +98,12 @@ public sealed class ClusterFolderTests : IDisposable
     }
 
     [Fact]
-    public void Read_KeyOfTokensThatOthersRead_IsRefused()
+    public void Read_KeysThatOthersRead_AreTaken()
     {
-        File.SetUnixFileMode(Path.Combine(_directory, "sa.key"), FileModes.Secret | UnixFileMode.GroupRead);
+        foreach (var key in new[] { "sa.key", "ca.key" })
+            File.SetUnixFileMode(Path.Combine(_directory, key), FileModes.Secret | UnixFileMode.GroupRead);
 
-        Assert.Contains("chmod 600", Assert.Single(Read().Problems), StringComparison.Ordinal);
+        Assert.Empty(Read().Problems);
     }
 
     [Fact]
