@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -41,6 +42,32 @@ public static class ConfigFile
     /// <exception cref="CpctlException">Bad input (2): the file is missing or invalid.</exception>
     public static async Task<ControlPlane> ReadForeignClusterAsync(string file, CancellationToken cancellationToken) =>
         (await ReadAsync(file, spec => [.. RunProblems(spec), .. ForeignClusterProblems(spec)], cancellationToken)).ControlPlane;
+
+    /// <summary>Like <see cref="ReadForeignClusterAsync"/>, for a spec that is in no file.</summary>
+    /// <param name="source">Names the spec in the error.</param>
+    /// <exception cref="CpctlException">Bad input (2): the spec is invalid.</exception>
+    public static ControlPlane ForeignCluster(JsonObject spec, string source) =>
+        ForeignClusterProblems(spec) is { Count: > 0 } problems
+            ? throw Bad(source, problems)
+            : ClusterConfigReader.Read(Document(spec).ToJsonString(), source).Value!;
+
+    /// <summary>The problems that <see cref="ForeignCluster"/> would report.</summary>
+    public static IReadOnlyList<ConfigProblem> ForeignClusterProblems(JsonObject spec) =>
+        ClusterConfigReader.Read(Document(spec).ToJsonString(), StandardInput) switch
+        {
+            { Value.Spec: { } valid } => [.. RunProblems(valid), .. ForeignClusterProblems(valid)],
+            var result => [.. result.Problems.Select(problem => problem with { File = null, Position = null })],
+        };
+
+    /// <summary>The configuration file that has this spec.</summary>
+    public static JsonObject Document(JsonObject spec) =>
+        new()
+        {
+            ["apiVersion"] = OwnApi.Current,
+            ["kind"] = ResourceTypes.ControlPlanes.Kind,
+            ["metadata"] = new JsonObject { ["name"] = ControlPlane.OnlyName },
+            ["spec"] = spec.DeepClone(),
+        };
 
     /// <summary>
     /// Reads the objects in a configuration file without filling in defaults, so that they can be merged over a running cluster's objects.

@@ -11,13 +11,9 @@ namespace Cpctl.Bootstrap.Members;
 /// </summary>
 public sealed class NodeEtcdAccess : IDisposable
 {
-    private readonly MemberLookup _lookup;
+    private readonly Func<CancellationToken, Task<ClusterView>> _observe;
 
-    private NodeEtcdAccess(EtcdMemberPool pool, MemberLookup lookup)
-    {
-        Pool = pool;
-        _lookup = lookup;
-    }
+    private NodeEtcdAccess(EtcdMemberPool pool, Func<CancellationToken, Task<ClusterView>> observe) => (Pool, _observe) = (pool, observe);
 
     public EtcdMemberPool Pool { get; }
 
@@ -40,21 +36,28 @@ public sealed class NodeEtcdAccess : IDisposable
         }
 
         var pool = new EtcdMemberPool(files);
-        return new NodeEtcdAccess(pool, new MemberLookup(services.Paths, identity, pool, services.Time));
+        return new NodeEtcdAccess(pool, new MemberLookup(services.Paths, identity, pool, services.Time).ObserveAsync);
+    }
+
+    /// <summary>Reaches the etcd of a cluster that cpctl does not manage.</summary>
+    public static NodeEtcdAccess Open(EtcdCredentialFiles files, IReadOnlyList<string> endpoints)
+    {
+        var pool = new EtcdMemberPool(files);
+        return new NodeEtcdAccess(pool, token => new ClusterObserver(pool).ObserveAsync(endpoints, token));
     }
 
     /// <exception cref="CpctlException">Unreachable (4): no member answers at all.</exception>
     public async Task<ClusterView> ObserveAsync(CancellationToken cancellationToken)
     {
-        var view = await _lookup.ObserveAsync(cancellationToken);
+        var view = await _observe(cancellationToken);
         return view.Members.Count > 0
             ? view
             : throw new CpctlException(
                 ExitCode.Unreachable,
                 "no etcd member answers",
                 view.Problem ?? "none could be reached",
-                "`cpctl status` shows what this node's agent knows. "
-                    + "`crictl ps -a` and etcd's log in /var/log/pods show why etcd does not run."
+                "`crictl ps -a` and etcd's log in /var/log/pods show why etcd does not run. "
+                    + "On a node of cpctl, `cpctl status` shows what its agent knows."
             );
     }
 

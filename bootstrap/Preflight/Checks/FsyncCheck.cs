@@ -7,9 +7,9 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 /// Warns when fsync is slow on etcd's disk. etcd waits for the disk on every write; its authors ask for fsync below 10 ms, and elections
 /// fail far above it.
 /// </summary>
-internal sealed class FsyncCheck(IHost host) : IPreflightCheck
+public sealed class FsyncCheck(IHost host) : IPreflightCheck
 {
-    internal static readonly TimeSpan Advised = TimeSpan.FromMilliseconds(10);
+    public static readonly TimeSpan Advised = TimeSpan.FromMilliseconds(10);
 
     public Task<IReadOnlyList<Finding>> CheckAsync(PreflightSubject subject, CancellationToken cancellationToken)
     {

@@ -1,0 +1,90 @@
+namespace Cpctl.Bootstrap.Kubeadm;
+
+/// <summary>Lists the certificates and kubeconfigs of a kubeadm node, wherever its manifests have them.</summary>
+public static class KubeadmCertificates
+{
+    public static IReadOnlyList<CertificateFile> Of(KubeadmNode node)
+    {
+        var (server, etcd) = (node.ApiServer, node.Etcd);
+        var cluster = node.FileOf(server, "client-ca-file", "ca.crt");
+        var proxy = node.FileOf(server, "requestheader-client-ca-file", "front-proxy-ca.crt");
+        var etcdAuthority = node.EtcdClient.Authority;
+        List<CertificateFile> files =
+        [
+            new("ca", cluster, Renewer.Rotation),
+            new("front-proxy-ca", proxy, Renewer.Rotation),
+            new("etcd-ca", etcdAuthority, Renewer.Rotation),
+            Leaf("apiserver", server, "tls-cert-file", "apiserver.crt", cluster),
+            Leaf("apiserver-kubelet-client", server, "kubelet-client-certificate", "apiserver-kubelet-client.crt", cluster),
+            Leaf("front-proxy-client", server, "proxy-client-cert-file", "front-proxy-client.crt", proxy),
+            Leaf("apiserver-etcd-client", server, "etcd-certfile", "apiserver-etcd-client.crt", etcdAuthority),
+            Kubeconfig("admin.conf"),
+            Kubeconfig("controller-manager.conf"),
+            Kubeconfig("scheduler.conf"),
+            Kubelet(node.Paths.KubeletKubeconfig, cluster),
+        ];
+        if (!node.HasExternalEtcd)
+        {
+            files.Add(Leaf("etcd-server", etcd, "cert-file", "etcd/server.crt", etcdAuthority));
+            files.Add(Leaf("etcd-peer", etcd, "peer-cert-file", "etcd/peer.crt", etcdAuthority));
+        }
+
+        // No component needs the first two, and only a kubelet with serverTLSBootstrap has the third.
+        CertificateFile[] optional =
+        [
+            Kubeconfig("super-admin.conf"),
+            Signed("etcd-healthcheck-client", Path.Join(Path.GetDirectoryName(etcdAuthority), "healthcheck-client.crt"), etcdAuthority),
+            new("kubelet-server", Path.Combine(node.Paths.KubeletPkiDirectory, "kubelet-server-current.pem"), Renewer.Kubelet),
+        ];
+        return [.. files, .. optional.Where(file => File.Exists(file.Path))];
+
+        // kubeadm renews only files that have its own names.
+        CertificateFile Leaf(string name, ComponentPod? pod, string flag, string standard, string authority) =>
+            node.FileOf(pod, flag, standard) is var path && path.EndsWith($"/{standard}", StringComparison.Ordinal)
+                ? Signed(name, path, authority)
+                : new(name, path, Renewer.Issuer);
+
+        CertificateFile Kubeconfig(string name) => Signed(name, Path.Combine(node.Paths.KubernetesDirectory, name), cluster);
+    }
+
+    private static CertificateFile Signed(string name, string path, string authority) =>
+        new(name, path, File.Exists(Path.ChangeExtension(authority, ".key")) ? Renewer.Kubeadm : Renewer.Issuer, authority);
+
+    /// <summary>The kubelet renews its client certificate only where kubelet.conf names the file that it rotates.</summary>
+    private static CertificateFile Kubelet(string path, string authority) =>
+        new(
+            "kubelet.conf",
+            path,
+            File.Exists(path) && File.ReadAllText(path).Contains("kubelet-client-current.pem", StringComparison.Ordinal)
+                ? Renewer.Kubelet
+                : Renewer.KubeletByHand,
+            authority
+        );
+}
+
+/// <summary>A PEM file or a kubeconfig on a node.</summary>
+/// <param name="Name">On a kubeadm node, the name that <c>kubeadm certs</c> uses.</param>
+/// <param name="Authority">The file with the CA that must have signed it; null if any may have.</param>
+public sealed record CertificateFile(string Name, string Path, Renewer Renewer, string? Authority = null);
+
+/// <summary>Who or what replaces a certificate.</summary>
+public enum Renewer
+{
+    /// <summary>An administrator, with <c>kubeadm certs renew</c>.</summary>
+    Kubeadm,
+
+    /// <summary>An authority whose key is not on the node.</summary>
+    Issuer,
+
+    /// <summary>The certificate is a CA, so an administrator must rotate it.</summary>
+    Rotation,
+
+    /// <summary>The kubelet, by itself.</summary>
+    Kubelet,
+
+    /// <summary>An administrator, because the certificate is embedded in kubelet.conf, which kubeadm does not renew.</summary>
+    KubeletByHand,
+
+    /// <summary>cpctl's agent, by itself.</summary>
+    Agent,
+}

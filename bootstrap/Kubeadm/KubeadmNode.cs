@@ -1,0 +1,100 @@
+using System.Net;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Kubernetes.Access;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Host;
+using Cpctl.Etcd.Client;
+
+namespace Cpctl.Bootstrap.Kubeadm;
+
+/// <summary>
+/// A control-plane node that kubeadm made, as its files describe it. The live manifests are the source, because they are often edited by
+/// hand and then differ from the ConfigMap kubeadm-config. Where a manifest is missing, kubeadm's defaults apply.
+/// </summary>
+public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<LiveManifest> Manifests)
+{
+    public ComponentPod? ApiServer => LiveManifest.PodOf(Manifests, ComponentNames.ApiServer);
+
+    public ComponentPod? Etcd => LiveManifest.PodOf(Manifests, ComponentNames.Etcd);
+
+    public ILookup<string, string> KubeletFlags { get; init; } = ComponentPod.FlagsOf([]);
+
+    /// <summary>The socket of the kubelet's container runtime, from a flag or from its configuration; null for none.</summary>
+    public string? RuntimeSocket =>
+        (
+            KubeletFlags["container-runtime-endpoint"].LastOrDefault()
+            ?? KubeletSettings.TryRead(Paths)?["containerRuntimeEndpoint"]?.ToString()
+        )
+            is { Length: > 0 } socket
+            ? socket.Replace("unix://", "", StringComparison.Ordinal)
+            : null;
+
+    /// <summary>etcd's data directory on the node.</summary>
+    public string EtcdDataDirectory => Etcd?.HostFile("data-dir") is { } directory ? Paths.At(directory) : Paths.EtcdDataDirectory;
+
+    /// <summary>The cluster's endpoint, from admin.conf or else the kubelet's kubeconfig; null if the node has neither.</summary>
+    /// <exception cref="Cpctl.Api.Contract.CpctlException">The kubeconfig can't be used.</exception>
+    public Uri? ReadEndpoint() =>
+        Array.Find([Paths.AdminKubeconfig, Paths.KubeletKubeconfig], File.Exists) is { } file
+            ? ClusterAccess.FromKubeconfig(file).Endpoints[0]
+            : null;
+
+    /// <summary>kubeadm's certificatesDir.</summary>
+    public string PkiDirectory => Path.GetDirectoryName(FileOf(ApiServer, "service-account-signing-key-file", "sa.key"))!;
+
+    /// <summary>The client URLs at which this node's API server reaches etcd.</summary>
+    public IReadOnlyList<string> EtcdServers =>
+        (ApiServer?.Flag("etcd-servers") ?? Etcd?.Flag("advertise-client-urls") ?? EtcdUrls.Local).Split(',');
+
+    /// <summary>Whether etcd runs outside the control-plane nodes' static pods.</summary>
+    public bool HasExternalEtcd =>
+        Etcd is null && !EtcdServers.Any(server => Uri.TryCreate(server, UriKind.Absolute, out var url) && url.IsLoopback);
+
+    /// <summary>The API server's credentials for etcd, which a node with external etcd has too.</summary>
+    public EtcdCredentialFiles EtcdClient =>
+        new(
+            FileOf(ApiServer, "etcd-cafile", "etcd/ca.crt"),
+            FileOf(ApiServer, "etcd-certfile", "apiserver-etcd-client.crt"),
+            FileOf(ApiServer, "etcd-keyfile", "apiserver-etcd-client.key")
+        );
+
+    /// <summary>This node's own API server. kubeadm's certificate is valid for the advertised address, not for the loopback one.</summary>
+    public Uri? ApiUrl =>
+        IPAddress.TryParse(ApiServer?.Flag("advertise-address"), out var address)
+        && ushort.TryParse(ApiServer?.Flag("secure-port") ?? $"{ComponentPorts.ApiServer}", out var port)
+            ? new Uri($"https://{new IPEndPoint(address, port)}")
+            : null;
+
+    /// <summary>Reads the node's manifests and the kubelet's flags.</summary>
+    /// <returns>Null without root, on a node of cpctl, and without a control-plane manifest or an API server's certificate.</returns>
+    public static KubeadmNode? TryRead(NodePaths paths, IHost host)
+    {
+        // Either file suffices, because a node of cpctl may have lost the other.
+        if (!host.IsRoot || File.Exists(paths.NodeIdentityFile) || File.Exists(paths.SignersFile))
+            return null;
+
+        var manifests = LiveManifest.ReadAll(paths);
+        if (!manifests.Any(file => file.Pod?.Component is not null) && !File.Exists(Path.Combine(paths.PkiDirectory, "apiserver.crt")))
+            return null;
+
+        // Each file has a line such as KUBELET_KUBEADM_ARGS="--a=b --c=d".
+        var words = KubeletFlagFiles(paths)
+            .Where(LiveManifest.IsConfiguration)
+            .SelectMany(File.ReadLines)
+            .Where(line => !line.TrimStart().StartsWith('#'))
+            .SelectMany(line => line.Split('=', 2)[^1].Split(['"', '\'', ' '], StringSplitOptions.RemoveEmptyEntries));
+        var flags = ComponentPod.FlagsOf([.. words]);
+        return new(paths, flags["hostname-override"].LastOrDefault() ?? host.HostName.ToLowerInvariant(), manifests)
+        {
+            KubeletFlags = flags,
+        };
+    }
+
+    /// <summary>The files with the kubelet's flags: kubeadm's, and the user's on Debian and on Red Hat.</summary>
+    public static IReadOnlyList<string> KubeletFlagFiles(NodePaths paths) =>
+        [Path.Combine(paths.KubeletDirectory, "kubeadm-flags.env"), paths.At("/etc/default/kubelet"), paths.At("/etc/sysconfig/kubelet")];
+
+    /// <summary>The file that a component's flag names, or else kubeadm's file below the PKI directory.</summary>
+    internal string FileOf(ComponentPod? pod, string flag, string standard) =>
+        pod?.HostFile(flag) is { } file ? Paths.At(file) : Path.Combine(Paths.PkiDirectory, standard);
+}

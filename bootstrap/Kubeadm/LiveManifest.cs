@@ -1,0 +1,50 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Node;
+
+namespace Cpctl.Bootstrap.Kubeadm;
+
+/// <summary>A file that the kubelet reads in its manifest directory.</summary>
+/// <param name="Text">Empty if the file can't be read.</param>
+/// <param name="Pod">Null if the file holds no pod.</param>
+public sealed record LiveManifest(string FileName, string Text, ComponentPod? Pod)
+{
+    /// <summary>Manifests have a few kilobytes; a larger file is something else, such as a snapshot that was saved there.</summary>
+    private const long LargestFile = 1 << 20;
+
+    public static IReadOnlyList<LiveManifest> ReadAll(NodePaths paths) =>
+        [.. ManifestFolder.Files(paths).Select(file => Of(Path.GetFileName(file), TextOf(file)))];
+
+    public static LiveManifest Of(string fileName, string text)
+    {
+        try
+        {
+            return new(fileName, text, ComponentPod.Of(KubectlText.FirstDocument(text)));
+        }
+        catch (YamlFormatException)
+        {
+            return new(fileName, text, null);
+        }
+    }
+
+    /// <summary>The pod of a component. The file that has kubeadm's name wins over copies.</summary>
+    public static ComponentPod? PodOf(IEnumerable<LiveManifest> manifests, string component) =>
+        manifests.Where(file => file.Pod?.Component == component).MaxBy(file => file.FileName == $"{component}.yaml")?.Pod;
+
+    /// <summary>Whether a path leads to a file that is neither empty nor large. Pipes and devices count as empty.</summary>
+    public static bool IsConfiguration(string file) =>
+        File.Exists(file)
+        && (File.ResolveLinkTarget(file, returnFinalTarget: true) ?? new FileInfo(file))
+            is FileInfo { Exists: true, Length: > 0 and <= LargestFile };
+
+    private static string TextOf(string file)
+    {
+        try
+        {
+            return IsConfiguration(file) ? File.ReadAllText(file) : "";
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return "";
+        }
+    }
+}
