@@ -47,8 +47,10 @@ internal static class BackupCommand
             node's revision. The data is read from a follower if possible, to spare the leader. It is checked before it is
             encrypted, and the file is read back before it gets its final name. Each recipient can open the file, with cpctl or
             with age and tar.
+            On a control-plane node of kubeadm, the file has kubeadm's files and a ControlPlane derived from them in place of the
+            revision. If `cpctl restore` would refuse such a bundle, the file stays and the exit code is 1.
             Exit codes: 0 created and verified, 1 verification failed and the file was removed, 2 not on a control-plane node, 3
-            no recipient, no space, or the file exists, 4 etcd does not answer.
+            no recipient, no space, the file exists, or a node of kubeadm lacks keys, 4 etcd does not answer.
 
             Examples:
               cpctl backup create --recipient age1… -o /mnt/backups/today.tar.age

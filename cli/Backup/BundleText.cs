@@ -19,6 +19,8 @@ internal static class BundleText
             ["signed"] = report.Origin?.IsSigned,
             ["authorityPin"] = report.Origin?.Pin.Value,
             ["formatVersion"] = manifest.FormatVersion,
+            ["installer"] = manifest.Kubeadm is null ? "cpctl" : "kubeadm",
+            ["leftOut"] = new JsonArray([.. (manifest.Kubeadm?.LeftOut ?? []).Select(setting => (JsonNode)setting)]),
             ["createdAt"] = Rfc3339.Seconds(manifest.CreatedAt),
             ["cpctlVersion"] = manifest.CpctlVersion,
             ["cluster"] = manifest.Cluster.Id.ToString(),
@@ -49,16 +51,25 @@ internal static class BundleText
         foreach (var problem in report.Problems)
             output.WriteLine($"  {problem}");
         output.WriteLine(
-            $"  of cluster {manifest.Cluster.Id} at {manifest.Cluster.Endpoint}, "
-                + $"made {Rfc3339.Seconds(manifest.CreatedAt)} on {manifest.Cluster.Node} by cpctl {manifest.CpctlVersion}"
+            $"  of {(manifest.Kubeadm is null ? $"cluster {manifest.Cluster.Id}" : "a cluster of kubeadm")} "
+                + $"at {manifest.Cluster.Endpoint}, made {Rfc3339.Seconds(manifest.CreatedAt)} "
+                + $"on {manifest.Cluster.Node} by cpctl {manifest.CpctlVersion}"
         );
         if (report.Origin is { } origin)
             output.WriteLine($"  authority {OriginText.Of(origin)}");
         output.WriteLine(
             $"  etcd {manifest.Snapshot.EtcdVersion}, cluster {manifest.Cluster.EtcdClusterId}, data of {manifest.Snapshot.Member}; "
-                + $"signers, encryption keys and {manifest.Files.Count(IsOfRevision)} files of revision {manifest.Cluster.Revision}"
+                + $"signers, encryption keys and {Files(manifest)}"
         );
+        foreach (var setting in manifest.Kubeadm?.LeftOut ?? [])
+            output.WriteLine($"  a restore by cpctl leaves out {setting}");
     }
 
-    private static bool IsOfRevision(BundleFile file) => file.Path.StartsWith("revision/", StringComparison.Ordinal);
+    private static string Files(BundleManifest manifest) =>
+        manifest.Kubeadm is null
+            ? $"{Count(manifest, "revision/")} files of revision {manifest.Cluster.Revision}"
+            : $"a ControlPlane derived from {Count(manifest, "kubeadm/")} files of the node";
+
+    private static int Count(BundleManifest manifest, string folder) =>
+        manifest.Files.Count(file => file.Path.StartsWith(folder, StringComparison.Ordinal));
 }

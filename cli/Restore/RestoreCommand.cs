@@ -73,8 +73,8 @@ internal static class RestoreCommand
             Its control-plane nodes then archive their etcd data and join by themselves. Writes since the backup exist only in
             these archives.
 
-            To bring a cluster under cpctl that was created without it, restore a snapshot of its etcd (`etcdctl snapshot save`)
-            with its PKI directory and a matching configuration.
+            To bring a cluster of kubeadm under cpctl, restore a bundle that `cpctl backup create` made on one of its nodes. Without
+            a bundle, restore a snapshot of its etcd (`etcdctl snapshot save`) with its PKI directory and a matching configuration.
 
             With --in-place, run the command on one control-plane node of a working cluster. It returns every object to its state
             at the time of the backup, and archives the current etcd data. Nodes, certificates, keys and versions stay as they

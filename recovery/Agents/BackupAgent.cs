@@ -61,7 +61,11 @@ public sealed partial class BackupAgent : KeyedController<string>
     {
         (_context, _reaches, _paths, _time, _version) = (context, reaches, paths, time, version);
         _logger = loggers.CreateLogger<BackupAgent>();
-        _drill = new BundleDrill(new Drill(paths, context.Node, cri, time, loggers.CreateLogger<Drill>()), ReportDrillAsync, _logger);
+        _drill = new BundleDrill(
+            new Drill(paths, (context.Node.Name, context.Node.Ip), cri, time, loggers.CreateLogger<Drill>()),
+            ReportDrillAsync,
+            _logger
+        );
         _backups = new Informer<EtcdBackup>(
             context.Client,
             ResourceTypes.EtcdBackups,

@@ -63,7 +63,9 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
             var made = await new BackupMaker(paths, time, cpctlVersion).MakeAsync(request, cancellationToken);
             var signers = SignerSet.TryLoad(paths)
                 ?? throw new IOException($"{paths.SignersFile} is missing: the backup's record can't be signed");
-            var watch = store.LocalDirectory is { } directory ? BackupDiskSpace.Watch(directory, paths, FileSystemSpace.Of) : null;
+            var watch = store.LocalDirectory is { } directory
+                ? BackupDiskSpace.Watch(directory, [paths.EtcdDataDirectory, paths.StateDirectory], FileSystemSpace.Of)
+                : null;
             return new MadeBundle(
                 await store.AddAsync(file, name, made.Manifest, isEncrypted, signers, time, cancellationToken, watch),
                 request.FileKey

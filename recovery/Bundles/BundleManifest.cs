@@ -1,12 +1,16 @@
 using System.Security.Cryptography;
+using System.Text.Json.Serialization;
 
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>manifest.json, the first file of a backup bundle, which describes the other files.</summary>
 public sealed record BundleManifest
 {
-    /// <summary>The format version that this release writes; newer versions are refused.</summary>
-    public const int CurrentFormat = 1;
+    /// <summary>The format of a bundle of cpctl's own cluster.</summary>
+    public const int OwnFormat = 1;
+
+    /// <summary>The format of a bundle of a kubeadm cluster, and the newest that this release reads.</summary>
+    public const int KubeadmFormat = 2;
 
     /// <summary>The prefix of the signed content, which ties a signature to this document type.</summary>
     internal const string SignedAs = "cpctl.dev/bundle/v1";
@@ -22,6 +26,10 @@ public sealed record BundleManifest
 
     public required BundleSnapshot Snapshot { get; init; }
 
+    /// <summary>Null in a bundle of cpctl's own cluster.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public BundleKubeadm? Kubeadm { get; init; }
+
     /// <summary>All other files of the bundle, in archive order.</summary>
     public required IReadOnlyList<BundleFile> Files { get; init; }
 }
@@ -34,6 +42,10 @@ public sealed record BundleManifest
 /// <param name="Revision">The revision that node ran; null when it ran none yet.</param>
 /// <param name="Epoch">Counts bootstraps, restores and recoveries of the cluster; null in cpctl 0.1 bundles that lack it.</param>
 public sealed record BundleCluster(Guid Id, string Endpoint, string EtcdClusterId, string Node, long? Revision, long? Epoch = null);
+
+/// <summary>What only a bundle of a kubeadm cluster says.</summary>
+/// <param name="LeftOut">The node's settings that the bundle's ControlPlane lacks, each with the reason.</param>
+public sealed record BundleKubeadm(IReadOnlyList<string> LeftOut);
 
 /// <summary>The manifest's entry for one file of a backup bundle.</summary>
 /// <param name="Path">The path in the archive, with forward slashes.</param>
@@ -83,6 +95,12 @@ internal static class BundleLayout
     public const string EncryptionConfig = "encryption/config.yaml";
 
     public const string NodeIdentity = "node.json";
+
+    /// <summary>The ControlPlane that was derived from a kubeadm node.</summary>
+    public const string ControlPlane = "controlplane.yaml";
+
+    /// <summary>The folder with a kubeadm node's own files, each under its path on the node.</summary>
+    public const string Kubeadm = "kubeadm/";
 
     /// <summary>
     /// The folder in a backup bundle for the node's revision: its static pod manifests and component configuration files.

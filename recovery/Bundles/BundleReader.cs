@@ -23,10 +23,9 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     private const int LargestManifest = 1 << 20;
     private const int LargestSigners = 1 << 22;
 
-    /// <summary>
-    /// The size limit of the revision file in a backup bundle. A revision is published in a Secret, which bounds its size.
-    /// </summary>
-    private const int LargestRevision = 1 << 22;
+    /// <summary>The size limit of the files that are kept in memory. A revision is published in a Secret, which bounds its size.</summary>
+    private const int LargestKept = 1 << 22;
+    private readonly Dictionary<string, byte[]> _kept = new(StringComparer.Ordinal);
     private readonly List<string> _problems = [];
     private readonly Dictionary<string, BundleFile> _found = new(StringComparer.Ordinal);
     private Task<DatabaseReport>? _inspection;
@@ -39,10 +38,8 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     /// <summary>The cluster's CAs and keys, set by reading the bundle; null if they are missing or unreadable.</summary>
     public SignerSet? Signers { get; private set; }
 
-    /// <summary>
-    /// The static pod revision of the node that created the backup, available after reading; null if the backup has none.
-    /// </summary>
-    public byte[]? Revision { get; private set; }
+    /// <summary>The small files that a restore needs, by their paths; available after reading.</summary>
+    public IReadOnlyDictionary<string, byte[]> Kept => _kept;
 
     /// <summary>Reads the bundle in a file; fails as <see cref="ReadAsync"/> does.</summary>
     /// <param name="unwrap">Returns the file key; null for an unencrypted bundle.</param>
@@ -114,10 +111,10 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
         {
             using var document = await JsonDocument.ParseAsync(data, cancellationToken: cancellationToken);
             var format = document.RootElement.GetProperty("formatVersion").GetInt32();
-            if (format > BundleManifest.CurrentFormat)
+            if (format > BundleManifest.KubeadmFormat)
             {
                 throw new BundleException(
-                    $"its format is version {format}, made by a newer cpctl; this one reads version {BundleManifest.CurrentFormat}"
+                    $"its format is version {format}, made by a newer cpctl; this one reads up to version {BundleManifest.KubeadmFormat}"
                 );
             }
 
@@ -125,7 +122,9 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
             var manifest = document.Deserialize(BundleJson.Default.BundleManifest) ?? throw new BundleException("its manifest is empty");
 
             // The serializer enforces nullability for properties, but not for list elements.
-            return manifest.Files.All(file => file is not null) && manifest.Snapshot.Members.All(member => member is not null)
+            return
+                manifest.Files.All(file => file is not null)
+                && manifest.Snapshot.Members.Concat(manifest.Kubeadm?.LeftOut ?? []).All(text => text is not null)
                 ? manifest
                 : throw new BundleException("its manifest can't be read: a list in it holds null");
         }
@@ -149,8 +148,12 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
                 entry is { Name: BundleLayout.Snapshot, Length: > 0 } ? HashSnapshot(entry, cancellationToken)
                 : entry is { Name: BundleLayout.Signers, Length: <= LargestSigners }
                     ? await SignersAsync(entry, manifest, cancellationToken)
-                : entry is { Name: BundleLayout.PublishedRevision, Length: <= LargestRevision }
-                    ? Convert.ToHexStringLower(SHA256.HashData(Revision = await ContentAsync(entry, cancellationToken)))
+                : entry
+                    is {
+                        Name: BundleLayout.PublishedRevision or BundleLayout.ControlPlane or BundleLayout.EncryptionConfig,
+                        Length: <= LargestKept
+                    }
+                    ? Convert.ToHexStringLower(SHA256.HashData(_kept[entry.Name] = await ContentAsync(entry, cancellationToken)))
                 : Convert.ToHexStringLower(
                     entry.DataStream is { } data ? await SHA256.HashDataAsync(data, cancellationToken) : SHA256.HashData([])
                 );

@@ -1,20 +1,26 @@
 using Cpctl.Etcd.Database;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
-using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>An open, verified backup bundle. Its etcd snapshot is decrypted on demand and never written to disk.</summary>
 internal sealed class OpenedBundle : IDisposable
 {
+    private readonly IReadOnlyDictionary<string, byte[]> _files;
     private readonly IReadOnlyList<IDisposable> _held;
 
-    private OpenedBundle(BundleReport report, SignerSet signers, byte[]? revision, IByteSource snapshot, IReadOnlyList<IDisposable> held)
+    private OpenedBundle(
+        BundleReport report,
+        SignerSet signers,
+        IReadOnlyDictionary<string, byte[]> files,
+        IByteSource snapshot,
+        IReadOnlyList<IDisposable> held
+    )
     {
         Report = report;
         Signers = signers;
-        Revision = revision;
+        _files = files;
         Snapshot = snapshot;
         _held = held;
     }
@@ -22,11 +28,6 @@ internal sealed class OpenedBundle : IDisposable
     public BundleReport Report { get; }
 
     public SignerSet Signers { get; }
-
-    /// <summary>
-    /// The static pod revision of the node that created the backup, as <see cref="RevisionJson"/> reads it; null if it is absent.
-    /// </summary>
-    public byte[]? Revision { get; }
 
     /// <summary>The cluster CA that the backup comes from. An intact backup is not necessarily a trusted one.</summary>
     public BundleOrigin Origin => Report.Origin!;
@@ -73,7 +74,7 @@ internal sealed class OpenedBundle : IDisposable
             if (report.Snapshot?.Database is { IsIntact: true } database && RevisionLimit.IsNear(database.LastRevision))
                 throw new BundleException(database.Notes[^1]);
             return report.IsGood && reader.Signers is { } signers && reader.SnapshotSource is { } snapshot
-                ? new OpenedBundle(report, signers, reader.Revision, snapshot, held)
+                ? new OpenedBundle(report, signers, reader.Kept, snapshot, held)
                 : throw new BundleException($"it is damaged: {report.ProblemsAndDamage.FirstOrDefault() ?? "its signers are missing"}");
         }
         catch
@@ -82,6 +83,9 @@ internal sealed class OpenedBundle : IDisposable
             throw;
         }
     }
+
+    /// <summary>The content of the bundle's revision, ControlPlane or EncryptionConfiguration; null if it has none.</summary>
+    public byte[]? File(string path) => _files.GetValueOrDefault(path);
 
     public void Dispose() => Close(_held);
 

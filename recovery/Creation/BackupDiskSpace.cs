@@ -73,14 +73,14 @@ internal static class BackupDiskSpace
     /// The callback checks at the first write, and then at intervals.
     /// </summary>
     /// <returns>An observer that throws <see cref="CpctlException"/>, refused (3), when the reserve is gone.</returns>
-    public static Action<ReadOnlySpan<byte>> Watch(string directory, NodePaths paths, Func<string, FileSystemSpace> spaceOf)
+    public static Action<ReadOnlySpan<byte>> Watch(string directory, IReadOnlyList<string> node, Func<string, FileSystemSpace> spaceOf)
     {
         long since = BytesBetweenChecks;
         return bytes =>
         {
             if (since >= BytesBetweenChecks)
             {
-                if (ReserveProblem(directory, [paths.EtcdDataDirectory, paths.StateDirectory], spaceOf) is { } missing)
+                if (ReserveProblem(directory, node, spaceOf) is { } missing)
                     throw Stopped(missing);
                 since = 0;
             }

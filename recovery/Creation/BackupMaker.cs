@@ -1,10 +1,8 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using Cpctl.Agent.State;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
 using Cpctl.Etcd.Database;
-using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Observation;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
@@ -20,7 +18,7 @@ namespace Cpctl.Recovery.Creation;
 /// </summary>
 internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpctlVersion)
 {
-    private const string RetryRemedy = "Check the members with `cpctl etcd status`, then run the same command again.";
+    private const string RetryRemedy = "Check the members with `cpctl doctor`, then run the same command again.";
 
     /// <summary>Measures the free space of the file system that holds a directory; replaced by tests.</summary>
     internal Func<string, FileSystemSpace> SpaceOf { get; init; } = FileSystemSpace.Of;
@@ -48,19 +46,22 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
             var digest = await FetchAsync(request, snapshot, cancellationToken);
             CheckRoom(request, digest.Length, snapshot: false);
             var database = Check(snapshot, digest, cancellationToken);
-            var revision = AppliedRevision.Of(paths);
-            var parts = Parts(revision, snapshot);
-            var (identity, signers) = Own();
+            var content = request.Kubeadm?.Content(snapshot, database, request.View, paths.BackupDirectory, cancellationToken)
+                ?? BundleContent.OfOwnNode(paths, request.View);
+
+            // The snapshot is last, so the keys of a large bundle can be extracted quickly.
+            BundlePart[] parts = [.. content.Parts, new(BundleLayout.Snapshot, snapshot)];
             var manifest = new BundleManifest
             {
-                FormatVersion = BundleManifest.CurrentFormat,
+                FormatVersion = content.Kubeadm is null ? BundleManifest.OwnFormat : BundleManifest.KubeadmFormat,
                 CreatedAt = started,
                 CpctlVersion = cpctlVersion,
-                Cluster = Cluster(identity, request.View, revision),
+                Cluster = content.Cluster,
+                Kubeadm = content.Kubeadm,
                 Snapshot = Describe(request, database),
                 Files = [.. await Task.WhenAll(parts.Select(part => DescribeAsync(part, digest, cancellationToken)))],
             };
-            return await WriteAsync(request, manifest, parts, signers, database, cancellationToken);
+            return await WriteAsync(request, manifest, parts, content.Signers, database, cancellationToken);
         }
         finally
         {
@@ -80,9 +81,13 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
             demands.Add((paths.BackupDirectory, size));
         if (request.CopiedTo is { } copied)
             demands.Add((copied, bundle));
-        if (BackupDiskSpace.Missing(demands, [paths.EtcdDataDirectory, paths.StateDirectory], SpaceOf) is { } missing)
+        if (BackupDiskSpace.Missing(demands, Reserved(request), SpaceOf) is { } missing)
             throw new CpctlException(ExitCode.Refused, "there is not enough space for a backup", missing, BackupDiskSpace.Remedy);
     }
+
+    /// <summary>The directories whose disks keep a reserve.</summary>
+    private string[] Reserved(BackupRequest request) =>
+        [request.Kubeadm?.EtcdDataDirectory ?? paths.EtcdDataDirectory, paths.StateDirectory];
 
     /// <summary>
     /// Downloads the etcd snapshot and hashes it as it arrives, so that later corruption on this disk can't get into the backup unnoticed.
@@ -99,7 +104,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
         using var hasher = new SnapshotHasher();
         await using (var file = new FileStream(snapshot, options))
         await using (var early = new WritebackStream(file))
-        await using (var watched = new ObservedStream(early, BackupDiskSpace.Watch(paths.BackupDirectory, paths, SpaceOf)))
+        await using (var watched = new ObservedStream(early, BackupDiskSpace.Watch(paths.BackupDirectory, Reserved(request), SpaceOf)))
         await using (var output = new ObservedStream(watched, hasher.Add))
             await request.Fetch(output, cancellationToken);
 
@@ -125,28 +130,6 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
         }
     }
 
-    /// <summary>
-    /// The files needed to restore the cluster. The snapshot is last, so the keys of a large bundle can be extracted quickly.
-    /// </summary>
-    private IReadOnlyList<BundlePart> Parts(long? revision, string snapshot) =>
-        [
-            new(BundleLayout.Signers, paths.SignersFile),
-            new(BundleLayout.NodeIdentity, paths.NodeIdentityFile),
-            .. File.Exists(paths.EncryptionConfigFile)
-                ? (IEnumerable<BundlePart>)[new(BundleLayout.EncryptionConfig, paths.EncryptionConfigFile)]
-                : [],
-            .. revision is { } number ? FilesOf(paths.Revision(number)) : [],
-            new(BundleLayout.Snapshot, snapshot),
-        ];
-
-    private static IEnumerable<BundlePart> FilesOf(string directory) =>
-        Directory.Exists(directory)
-            ? Directory
-                .EnumerateFiles(directory, "*", SearchOption.AllDirectories)
-                .Order(StringComparer.Ordinal)
-                .Select(file => new BundlePart(BundleLayout.Revision + Path.GetRelativePath(directory, file), file))
-            : [];
-
     private static async Task<BundleFile> DescribeAsync(BundlePart part, SnapshotDigest snapshot, CancellationToken cancellationToken) =>
         part.Path == BundleLayout.Snapshot
             ? new BundleFile(part.Path, snapshot.Length, snapshot.Sha256)
@@ -169,7 +152,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
             {
                 await using var output = new ObservedStream(
                     file,
-                    BackupDiskSpace.Watch(Path.GetDirectoryName(Path.GetFullPath(request.Output))!, paths, SpaceOf)
+                    BackupDiskSpace.Watch(Path.GetDirectoryName(Path.GetFullPath(request.Output))!, Reserved(request), SpaceOf)
                 );
                 if (request.Recipients.Count == 0)
                 {
@@ -201,26 +184,6 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
         );
         return written!;
     }
-
-    private (NodeIdentity Identity, SignerSet Signers) Own() =>
-        NodeIdentity.TryLoad(paths) is { } identity && SignerSet.TryLoad(paths) is { } signers && identity.ClusterId == signers.ClusterId
-            ? (identity, signers)
-            : throw new CpctlException(
-                ExitCode.BadInput,
-                "a backup can't be made here",
-                $"{paths.NodeIdentityFile} and {paths.SignersFile} do not belong to the same cluster",
-                "Create the backup on another control-plane node."
-            );
-
-    private BundleCluster Cluster(NodeIdentity identity, ClusterView view, long? revision) =>
-        new(
-            identity.ClusterId,
-            identity.Endpoint,
-            Etcd.Client.MemberId.ToText(view.ClusterId),
-            identity.Name,
-            revision,
-            MemberIdentity.TryLoad(paths.MembershipFile)?.Epoch
-        );
 
     private static BundleSnapshot Describe(BackupRequest request, DatabaseReport database) =>
         new(
@@ -258,6 +221,9 @@ internal sealed record BackupRequest(
 {
     /// <summary>The local directory that the bundle is copied to next; null if there is no copy or it is remote.</summary>
     public string? CopiedTo { get; init; }
+
+    /// <summary>Null on a node of cpctl.</summary>
+    public KubeadmBackup? Kubeadm { get; init; }
 
     /// <summary>The backup's start time by the clock of the operator that scheduled it; null to use this node's clock.</summary>
     public DateTimeOffset? Began { get; init; }

@@ -3,6 +3,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Bootstrap;
 using Cpctl.Bootstrap.Host;
+using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Observation;
 using Cpctl.Recovery.Age;
@@ -32,14 +33,16 @@ public sealed class RequestedBackup(NodeServices services, TextWriter news)
     {
         var readers = IdentityFiles.Recipients(recipients);
         CheckRecipients(readers, plaintext);
-        using var etcd = NodeEtcdAccess.Open(services);
+        var node = KubeadmNode.TryRead(services.Paths, services.Host);
+        var kubeadm = node is null ? null : KubeadmBackup.Read(node, services.Time);
+        using var etcd = node is null ? NodeEtcdAccess.Open(services) : NodeEtcdAccess.Open(node.EtcdClient, node.EtcdServers);
         var view = await etcd.ObserveAsync(cancellationToken);
         var source = SnapshotSource.Choose(view)
             ?? throw new CpctlException(
                 ExitCode.Unreachable,
                 "no etcd voter answers",
                 view.Problem ?? "none could be reached",
-                "Start at least one control-plane node; `cpctl etcd members` lists them."
+                "Start at least one control-plane node; `cpctl doctor` lists the members that are down."
             );
         var target = Path.GetFullPath(output ?? $"cpctl-{CompactTime.Seconds(services.Time.GetUtcNow())}.tar{(plaintext ? "" : ".age")}");
         if (Path.Exists(target))
@@ -56,13 +59,15 @@ public sealed class RequestedBackup(NodeServices services, TextWriter news)
             $"{(dryRun ? "would take" : "taking")} the data of {source.Info.Display} "
                 + $"({Role(view, source)}, {Megabytes(source.Status!.DbSize)} MB) into {target}, {Openers(readers)}"
         );
+        foreach (var setting in kubeadm?.LeftOut ?? [])
+            await SayAsync($"a restore by cpctl leaves out {setting}");
         if (dryRun)
             return target;
         var started = services.Time.GetTimestamp();
         var maker = new BackupMaker(services.Paths, services.Time, BuildInfo.Version);
         var report = await BackupErrors.ExplainAsync(target, () =>
             maker.MakeAsync(
-                new BackupRequest(target, readers, view, source, etcd.Pool.At(source.Info.ClientUrl!).SnapshotAsync),
+                new BackupRequest(target, readers, view, source, etcd.Pool.At(source.Info.ClientUrl!).SnapshotAsync) { Kubeadm = kubeadm },
                 cancellationToken
             )
         );
@@ -70,7 +75,15 @@ public sealed class RequestedBackup(NodeServices services, TextWriter news)
             $"revision {report.Manifest.Snapshot.Revision}, {report.Snapshot!.Database.Keys} keys, hash {report.Manifest.Snapshot.Hash}; "
                 + $"read back and verified ({services.Time.GetElapsedTime(started).TotalSeconds:0.0} s)"
         );
-        return target;
+        return kubeadm?.Obstacles is not { Count: > 0 } obstacles
+            ? target
+            : throw new CpctlException(
+                ExitCode.Failed,
+                $"{target} is complete, but `cpctl restore` would refuse it",
+                string.Join('\n', obstacles),
+                "Keep it: it has the snapshot and kubeadm's files. Correct the cluster and create another backup. "
+                    + "A field of the spec can also be corrected at the restore, with --patch."
+            );
     }
 
     private static void CheckRecipients(IReadOnlyList<AgeRecipient> readers, bool plaintext)

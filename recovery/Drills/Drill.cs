@@ -21,7 +21,7 @@ namespace Cpctl.Recovery.Drills;
 /// loopback ports, with the bundle's own keys and data. Both are removed afterwards, whatever the outcome. The next drill, or the agent at
 /// startup, removes the leftovers of a killed drill.
 /// </summary>
-internal sealed class Drill(NodePaths paths, NodeIdentity node, ICri cri, TimeProvider time, ILogger logger)
+internal sealed class Drill(NodePaths paths, (string Name, string Ip) node, ICri cri, TimeProvider time, ILogger logger)
 {
     private readonly DrillFiles _files = new(paths);
     private readonly DrillPods _pods = new(paths, cri, time);

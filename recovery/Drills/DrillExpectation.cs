@@ -1,7 +1,9 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Members;
-using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
+using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Restore.Foreign;
 
 namespace Cpctl.Recovery.Drills;
 
@@ -11,14 +13,20 @@ namespace Cpctl.Recovery.Drills;
 /// <param name="Secrets">The Secrets, in the order of their last writes.</param>
 internal sealed record DrillExpectation(ControlPlane ControlPlane, ServedContent Content, IReadOnlyList<DrilledSecret> Secrets)
 {
-    /// <exception cref="InvalidDataException">The snapshot is damaged, or is not from a cpctl cluster.</exception>
+    /// <exception cref="InvalidDataException">The snapshot is damaged, or has no objects where a drill looks for them.</exception>
     /// <exception cref="IOException">It can't be read.</exception>
-    public static DrillExpectation Read(IByteSource snapshot, CancellationToken cancellationToken)
+    public static DrillExpectation Read(OpenedBundle bundle, CancellationToken cancellationToken)
     {
-        var facts = SnapshotFacts.Read(snapshot, cancellationToken);
+        var controlPlane = KubeadmBundle.TryRead(bundle, patch: null)?.ControlPlane
+            ?? SnapshotFacts.Read(bundle.Snapshot, cancellationToken).ControlPlane;
+
+        // Under another prefix the drill would find no Secret, and would keep the APIServices that lead into the running cluster.
+        if (EtcdPrefix.Of(controlPlane.Spec) != EtcdPrefix.Default)
+            throw new InvalidDataException($"a drill reads only objects under {EtcdPrefix.Default}, and --etcd-prefix is another");
+
         var secrets = new List<DrilledSecret>();
         var content = ServedContent.Read(
-            snapshot,
+            bundle.Snapshot,
             (key, revision, value) =>
             {
                 if (DrilledSecret.TryRead(key, revision, value) is { } secret)
@@ -26,6 +34,6 @@ internal sealed record DrillExpectation(ControlPlane ControlPlane, ServedContent
             },
             cancellationToken
         );
-        return new DrillExpectation(facts.ControlPlane, content, secrets);
+        return new DrillExpectation(controlPlane, content, secrets);
     }
 }

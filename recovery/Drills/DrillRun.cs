@@ -78,7 +78,8 @@ internal sealed class DrillRun(
         using var client = Client();
         await StartApiServerAsync(client, Manifest(content, ComponentNames.ApiServer), cancellationToken);
         var read = await ReadSecretsAsync(client, expected.Secrets, cancellationToken);
-        await ReadControlPlaneAsync(client, cancellationToken);
+        if (!IsOfKubeadm)
+            await ReadControlPlaneAsync(client, cancellationToken);
         return new DrillReport(
             bundle.Report.Manifest.Snapshot.Revision,
             expected.Content.Keys,
@@ -92,7 +93,7 @@ internal sealed class DrillRun(
 
     private DrillExpectation Build(CancellationToken cancellationToken)
     {
-        var expected = DrillExpectation.Read(bundle.Snapshot, cancellationToken);
+        var expected = DrillExpectation.Read(bundle, cancellationToken);
         NodeCredentials.EnsureControlPlane(
             bundle.Signers,
             PkiSettings.From(expected.ControlPlane.Spec, Identity.Endpoint),
@@ -100,6 +101,10 @@ internal sealed class DrillRun(
             files.Node,
             time
         );
+
+        // The drill serves the data unchanged, so it needs the keys of the other encrypted resources too.
+        if (IsOfKubeadm && bundle.File(BundleLayout.EncryptionConfig) is { } keys)
+            AtomicFile.Write(files.Node.EncryptionConfigFile, keys, FileModes.Secret);
         RestoredDirectory.Build(
             bundle.Snapshot,
             files.Data,
@@ -121,6 +126,8 @@ internal sealed class DrillRun(
                 componentRevision: 1
             )
             .Text;
+
+    private bool IsOfKubeadm => bundle.Report.Manifest.Kubeadm is not null;
 
     private NodeIdentity Identity =>
         new("drill", "127.0.0.1", NodeRole.ControlPlane, bundle.Signers.ClusterId, bundle.Report.Manifest.Cluster.Endpoint);

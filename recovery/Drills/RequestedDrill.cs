@@ -4,6 +4,7 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Host;
+using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Reading;
@@ -28,32 +29,38 @@ public sealed class RequestedDrill(BackupAccess access, TextWriter results, Text
     /// </exception>
     public async Task RunAsync(string backup, IReadOnlyList<string> identities, CancellationToken cancellationToken)
     {
-        var node = Node();
+        var kubeadm = KubeadmNode.TryRead(_services.Paths, _services.Host);
+        var node = kubeadm is null ? Node() : (kubeadm.Name, kubeadm.ApiUrl?.IdnHost ?? $"{HostAddresses.Primary}");
         using var local = await LocalBundle.OpenAsync(access, backup, cancellationToken);
         using var bundle = await OpenAsync(backup, local.Path, identities, cancellationToken);
         var database = bundle.Report.Snapshot!.Database;
         await results.WriteLineAsync(
             TerminalLine.Of($"{backup} is good: revision {database.Revision}, {database.Keys} keys, hash {database.HashText ?? "-"}")
         );
-        using var cri = new CriClient(_services.Paths.RuntimeSocket, _services.Time);
+        using var cri = new CriClient(
+            (kubeadm is null ? _services.Paths : _services.Paths.WithRuntime(kubeadm.RuntimeSocket)).RuntimeSocket,
+            _services.Time
+        );
+        var isOwn = bundle.Report.Manifest.Kubeadm is null;
         var started = _services.Time.GetTimestamp();
         try
         {
             var drill = new Drill(_services.Paths, node, cri, _services.Time, NullLogger.Instance);
             var report = await drill.RunAsync(bundle, news.WriteLine, cancellationToken);
-            await WriteAsync(report, _services.Time.GetElapsedTime(started));
-            await NoteAsync(local.Path, node.Name, passed: true, report.Text, cancellationToken);
+            await WriteAsync(report, isOwn, _services.Time.GetElapsedTime(started));
+            if (kubeadm is null)
+                await NoteAsync(local.Path, node.Name, passed: true, report.Text, cancellationToken);
         }
-        catch (CpctlException e) when (e.Code == ExitCode.Failed)
+        catch (CpctlException e) when (e.Code == ExitCode.Failed && kubeadm is null)
         {
             await NoteAsync(local.Path, node.Name, passed: false, $"{e.What}: {e.Why}", cancellationToken);
             throw;
         }
     }
 
-    private NodeIdentity Node() =>
+    private (string Name, string Ip) Node() =>
         _services.Host.IsRoot && NodeIdentity.TryLoad(_services.Paths) is { Role: NodeRole.ControlPlane } node
-            ? node
+            ? (node.Name, node.Ip)
             : throw new CpctlException(
                 ExitCode.BadInput,
                 "a drill can't run here",
@@ -84,7 +91,7 @@ public sealed class RequestedDrill(BackupAccess access, TextWriter results, Text
         return await BackupErrors.ExplainAsync(backup, () => OpenedBundle.OpenAsync(path, keys, cancellationToken));
     }
 
-    private async Task WriteAsync(DrillReport report, TimeSpan took)
+    private async Task WriteAsync(DrillReport report, bool isOwn, TimeSpan took)
     {
         await results.WriteLineAsync(
             TerminalLine.Of(
@@ -94,7 +101,8 @@ public sealed class RequestedDrill(BackupAccess access, TextWriter results, Text
         );
         await results.WriteLineAsync(
             TerminalLine.Of(
-                $"  served: an API server gives ControlPlane/cluster and {report.ReadSecrets} of {report.Secrets} Secrets; "
+                $"  served: an API server gives {(isOwn ? "ControlPlane/cluster and " : "")}"
+                    + $"{report.ReadSecrets} of {report.Secrets} Secrets; "
                     + $"{report.EncryptedSecrets} are encrypted in etcd ({took.TotalSeconds:0} s)"
             )
         );

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Host;
@@ -40,11 +41,23 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
         using var only = _services.Host.IsRoot ? NodeWorkLock.Take(_services.Paths) : null;
         if (arguments.Plain is { } given)
             return await RunPlainAsync(arguments, given, local.Path, cri, cancellationToken);
-        using var backup = await OpenedBackup.OpenAsync(local.Path, arguments.Identities, cancellationToken);
-        if (OriginRule.Objection(backup.Bundle.Origin, arguments.AuthorityPin) is { } objection)
+        using var bundle = await OpenedBackup.OpenBundleAsync(local.Path, arguments.Identities, cancellationToken);
+        if (OriginRule.Objection(bundle.Origin, arguments.AuthorityPin) is { } objection)
             throw objection;
         if (arguments is { Yes: true, AuthorityPin: null, DryRun: false })
-            dialog.Warn(Unverified(backup.Bundle.Origin));
+            dialog.Warn(Unverified(bundle.Origin));
+        if (await BackupErrors.ExplainAsync(local.Path, () => Task.FromResult(KubeadmBundle.TryRead(bundle, patch))) is { } kubeadm)
+        {
+            RefuseTakeOver(arguments);
+            var snapshot = await ForeignSnapshot.OfBundleAsync(local.Path, bundle, kubeadm, cancellationToken);
+
+            // Without a plan to confirm, nothing else would show what the restored cluster lacks.
+            foreach (var note in arguments is { Yes: true, DryRun: false } ? snapshot.Notes : [])
+                dialog.Warn(note);
+            return await RunForeignAsync(arguments, kubeadm.ControlPlane, snapshot, cri, cancellationToken);
+        }
+
+        var backup = await OpenedBackup.ReadAsync(local.Path, bundle, cancellationToken);
         var old =
             arguments.TakeOver && BootstrapRecord.TryLoad(_services.Paths) is null
                 ? await OldCluster.ReadAsync(backup, _services.Time, cancellationToken)
@@ -79,6 +92,30 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
             RestoreRequest.RefuseMember(_services.Paths, isBundle: false);
         var config = await ConfigFile.ReadForeignClusterAsync(given.Config, cancellationToken);
         using var snapshot = await ForeignSnapshot.OpenAsync(path, given, config.Spec, _services.Time, cancellationToken);
+        return await RunForeignAsync(arguments, config, snapshot, cri, cancellationToken);
+    }
+
+    private static void RefuseTakeOver(RestoreArguments arguments)
+    {
+        if (arguments.TakeOver)
+        {
+            throw new CpctlException(
+                ExitCode.BadInput,
+                "--take-over does not work with a bundle of kubeadm",
+                "its nodes have no agent that could yield to the restored cluster",
+                "Stop the old control plane, then restore without --take-over."
+            );
+        }
+    }
+
+    private async Task<string> RunForeignAsync(
+        RestoreArguments arguments,
+        ControlPlane config,
+        ForeignSnapshot snapshot,
+        CriClient cri,
+        CancellationToken cancellationToken
+    )
+    {
         var request = await new ForeignRequest(_services.Host, cri, _services.Paths).ResolveAsync(
             arguments,
             snapshot.Display,

@@ -54,6 +54,33 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
     /// </exception>
     public static async Task<OpenedBackup> OpenAsync(string path, IReadOnlyList<string> identities, CancellationToken cancellationToken)
     {
+        var bundle = await OpenBundleAsync(path, identities, cancellationToken);
+        try
+        {
+            return bundle.Report.Manifest.Kubeadm is null
+                ? await ReadAsync(path, bundle, cancellationToken)
+                : throw new CpctlException(
+                    ExitCode.BadInput,
+                    $"{path} can't be restored into a running cluster",
+                    "it is a bundle of a cluster of kubeadm",
+                    "Restore it on a bare machine, without --in-place."
+                );
+        }
+        catch
+        {
+            bundle.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Opens and verifies a bundle of any cluster.</summary>
+    /// <exception cref="CpctlException">As <see cref="OpenAsync"/>.</exception>
+    public static async Task<OpenedBundle> OpenBundleAsync(
+        string path,
+        IReadOnlyList<string> identities,
+        CancellationToken cancellationToken
+    )
+    {
         if (!await ReadableBackup.IsBundleAsync(path, identities))
         {
             throw new CpctlException(
@@ -66,20 +93,12 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
         }
 
         var keys = IdentityFiles.Read(identities);
-        return await BackupErrors.ExplainAsync(path, async () =>
-        {
-            var bundle = await OpenedBundle.OpenAsync(path, keys, cancellationToken);
-            try
-            {
-                return Read(bundle, cancellationToken);
-            }
-            catch
-            {
-                bundle.Dispose();
-                throw;
-            }
-        });
+        return await BackupErrors.ExplainAsync(path, () => OpenedBundle.OpenAsync(path, keys, cancellationToken));
     }
+
+    /// <exception cref="CpctlException">Failed (1): the bundle is not of a cluster of cpctl.</exception>
+    public static Task<OpenedBackup> ReadAsync(string path, OpenedBundle bundle, CancellationToken cancellationToken) =>
+        BackupErrors.ExplainAsync(path, () => Task.FromResult(Read(bundle, cancellationToken)));
 
     private static OpenedBackup Read(OpenedBundle bundle, CancellationToken cancellationToken)
     {
@@ -101,7 +120,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
     private Revision? NewestRevision(CancellationToken cancellationToken) =>
         Bundle.Signers.Encryption.KmsEndpoints.Count == 0
             ? StoredSecrets.Revision(Snapshot, Facts.LatestRevision, Bundle.Signers.Encryption, cancellationToken)
-        : Bundle.Revision is { } published ? RevisionJson.Read(published)
+        : Bundle.File(BundleLayout.PublishedRevision) is { } published ? RevisionJson.Read(published)
         : null;
 
     public void Dispose() => Bundle.Dispose();

@@ -41,7 +41,11 @@ internal static class RestorePatch
     /// values are left out.
     /// </summary>
     public static IEnumerable<string> Differences(ControlPlaneSpec backup, ControlPlaneSpec restored) =>
-        from line in ConfigDrift.Find(Json(backup), Json(restored))
+        Differences(Json(backup), Json(restored));
+
+    /// <inheritdoc cref="Differences(ControlPlaneSpec, ControlPlaneSpec)"/>
+    public static IEnumerable<string> Differences(JsonObject backup, JsonObject restored) =>
+        from line in ConfigDrift.Find(backup, restored)
         let field = line.Split(": ", 2)[0]
         select field.Split('.') is [_, "extraEnv" or "extraFiles", ..] ? $"spec.{field}: changed" : $"spec.{line}";
 

@@ -30,7 +30,7 @@ internal static class ForeignPlanText
               taken out   {Names(facts.ControlPlaneNodes)}
               workers     {Names(facts.Workers)}
             Not restored: addresses of API servers, leases and objects with a lease (Events), static pods of the old control plane, alarms.{new IndentedText(
-                LeftOut(snapshot.Modes),
+                LeftOut(snapshot.Modes) + string.Concat(snapshot.Notes.Select(note => Environment.NewLine + note)),
                 0
             )}
             """

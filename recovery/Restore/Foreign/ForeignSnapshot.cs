@@ -19,13 +19,13 @@ namespace Cpctl.Recovery.Restore.Foreign;
 /// <summary>An open etcd snapshot of a cluster that cpctl did not create, with the supplied files, verified to fit together.</summary>
 internal sealed class ForeignSnapshot : IRestoredCluster
 {
-    private readonly FileBytes _file;
+    private readonly IByteSource _file;
     private readonly SnapshotReport _report;
     private readonly string _prefix;
     private readonly IReadOnlyList<EncryptionKey> _keys;
 
     private ForeignSnapshot(
-        FileBytes file,
+        IByteSource file,
         SnapshotReport report,
         ForeignFacts facts,
         string prefix,
@@ -36,6 +36,9 @@ internal sealed class ForeignSnapshot : IRestoredCluster
     public ForeignFacts Facts { get; }
 
     public SignerSet Signers { get; }
+
+    /// <summary>Lines that say how the restored spec differs from the old cluster's settings.</summary>
+    public IReadOnlyList<string> Notes { get; private init; } = [];
 
     public long Revision => _report.Database.Revision;
 
@@ -79,7 +82,43 @@ internal sealed class ForeignSnapshot : IRestoredCluster
     public void Build(RestoredSpec spec, string directory, FirstMember member, CancellationToken cancellationToken) =>
         ForeignData.Build(_file, Facts, _prefix, _keys, directory, member, cancellationToken);
 
-    public void Dispose() => _file.Dispose();
+    /// <summary>Closes a snapshot's file. A bundle stays open.</summary>
+    public void Dispose() => (_file as FileBytes)?.Dispose();
+
+    /// <summary>Reads the snapshot in a bundle of a kubeadm cluster.</summary>
+    /// <exception cref="CpctlException">Bad input (2): the spec or the keys do not fit the data.</exception>
+    public static Task<ForeignSnapshot> OfBundleAsync(
+        string path,
+        OpenedBundle bundle,
+        KubeadmBundle kubeadm,
+        CancellationToken cancellationToken
+    ) => BackupErrors.ExplainAsync(path, () =>
+        {
+            var (report, spec, keys) = (bundle.Report.Snapshot!, kubeadm.ControlPlane.Spec, kubeadm.Encryption.Keys);
+            var facts = ForeignFacts.Read(bundle.Snapshot, EtcdPrefix.Of(spec), keys, cancellationToken) with
+            {
+                Kubeadm = kubeadm.Original,
+            };
+            Require(
+                ForeignConfigurationCheck.Problems(
+                    facts,
+                    report.Database.WrittenFor,
+                    spec,
+                    "the backup's spec",
+                    BundleLayout.EncryptionConfig
+                )
+            );
+            return Task.FromResult(
+                new ForeignSnapshot(bundle.Snapshot, report, facts, EtcdPrefix.Of(spec), keys, bundle.Signers)
+                {
+                    Notes =
+                    [
+                        .. kubeadm.Differences.Select(line => $"Changed by the patch: {line}"),
+                        .. bundle.Report.Manifest.Kubeadm!.LeftOut.Select(setting => $"Left out: {setting}"),
+                    ],
+                }
+            );
+        });
 
     /// <param name="path">The snapshot, or the database of a stopped member.</param>
     /// <param name="spec">The configuration's spec.</param>

@@ -12,22 +12,25 @@ internal sealed record KubeadmSettings(string? Version, string? Endpoint, string
     {
         try
         {
-            var root = Yaml.Read(clusterConfiguration) as JsonObject;
-            var networking = root?["networking"] as JsonObject;
-            return root is null
-                ? null
-                : new KubeadmSettings(
-                    Text(root, "kubernetesVersion"),
-                    Text(root, "controlPlaneEndpoint"),
-                    Text(networking, "podSubnet"),
-                    Text(networking, "serviceSubnet"),
-                    Text(networking, "dnsDomain")
-                );
+            return Yaml.Read(clusterConfiguration) is JsonObject root ? Of(root, "kubernetesVersion") : null;
         }
         catch (YamlFormatException)
         {
             return null;
         }
+    }
+
+    /// <summary>Reads a ClusterConfiguration or a ControlPlane's spec, whose fields differ only in the name of the version.</summary>
+    internal static KubeadmSettings Of(JsonObject root, string versionField)
+    {
+        var networking = root["networking"] as JsonObject;
+        return new(
+            Text(root, versionField),
+            Text(root, "controlPlaneEndpoint"),
+            Text(networking, "podSubnet"),
+            Text(networking, "serviceSubnet"),
+            Text(networking, "dnsDomain")
+        );
     }
 
     private static string? Text(JsonObject? node, string name) =>

@@ -32,7 +32,7 @@ internal sealed class SampleBundle : IDisposable
         List<BundlePart> parts = [new(BundleLayout.Signers, At("signers")), new(BundleLayout.Snapshot, snapshot ?? Snapshot)];
         var manifest = new BundleManifest
         {
-            FormatVersion = BundleManifest.CurrentFormat,
+            FormatVersion = BundleManifest.OwnFormat,
             CreatedAt = new DateTimeOffset(2026, 1, 2, 3, 4, 5, TimeSpan.Zero),
             CpctlVersion = "0.1.0",
             Cluster = new BundleCluster(signers.ClusterId, "10.0.0.9:6443", "6e3bd23ae5f1eae0", "cp1", 3),

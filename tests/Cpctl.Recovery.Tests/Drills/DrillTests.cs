@@ -88,12 +88,5 @@ public sealed class DrillTests : IDisposable
 
     private void Left(string pod) => AtomicFile.Write(_paths.Manifest(pod), "kind: Pod\n", FileModes.Secret);
 
-    private Drill Drill() =>
-        new(
-            _paths,
-            new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.Empty, "10.0.0.1:6443"),
-            _containers,
-            TimeProvider.System,
-            NullLogger.Instance
-        );
+    private Drill Drill() => new(_paths, ("cp1", "10.0.0.1"), _containers, TimeProvider.System, NullLogger.Instance);
 }

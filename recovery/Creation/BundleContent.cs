@@ -1,0 +1,58 @@
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Node;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Launch;
+using Cpctl.Etcd.Observation;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Bundles;
+
+namespace Cpctl.Recovery.Creation;
+
+/// <summary>What a bundle holds beside its snapshot.</summary>
+internal sealed record BundleContent(BundleCluster Cluster, SignerSet Signers, IReadOnlyList<BundlePart> Parts)
+{
+    /// <summary>Null in a bundle of cpctl's own cluster.</summary>
+    public BundleKubeadm? Kubeadm { get; init; }
+
+    /// <summary>The keys and the revision of a control-plane node of cpctl.</summary>
+    /// <exception cref="CpctlException">Bad input (2): the node's identity and keys do not belong together.</exception>
+    public static BundleContent OfOwnNode(NodePaths paths, ClusterView view)
+    {
+        if (
+            NodeIdentity.TryLoad(paths) is not { } identity
+            || SignerSet.TryLoad(paths) is not { } signers
+            || identity.ClusterId != signers.ClusterId
+        )
+        {
+            throw new CpctlException(
+                ExitCode.BadInput,
+                "a backup can't be made here",
+                $"{paths.NodeIdentityFile} and {paths.SignersFile} do not belong to the same cluster",
+                "Create the backup on another control-plane node."
+            );
+        }
+
+        var (revision, epoch) = (AppliedRevision.Of(paths), MemberIdentity.TryLoad(paths.MembershipFile)?.Epoch);
+        return new(
+            new(identity.ClusterId, identity.Endpoint, MemberId.ToText(view.ClusterId), identity.Name, revision, epoch),
+            signers,
+            [
+                new(BundleLayout.Signers, paths.SignersFile),
+                new(BundleLayout.NodeIdentity, paths.NodeIdentityFile),
+                .. File.Exists(paths.EncryptionConfigFile)
+                    ? (IEnumerable<BundlePart>)[new(BundleLayout.EncryptionConfig, paths.EncryptionConfigFile)]
+                    : [],
+                .. revision is { } number ? FilesOf(paths.Revision(number)) : [],
+            ]
+        );
+    }
+
+    private static IEnumerable<BundlePart> FilesOf(string directory) =>
+        Directory.Exists(directory)
+            ? Directory
+                .EnumerateFiles(directory, "*", SearchOption.AllDirectories)
+                .Order(StringComparer.Ordinal)
+                .Select(file => new BundlePart(BundleLayout.Revision + Path.GetRelativePath(directory, file), file))
+            : [];
+}
