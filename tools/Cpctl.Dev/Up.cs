@@ -14,6 +14,9 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
     /// <summary>The operating systems of new nodes, assigned in turn: the first to cp1 and w1, the second to cp2 and w2.</summary>
     public required IReadOnlyList<NodeSystem> Systems { get; init; }
 
+    /// <summary>Whether kubeadm installs the cluster. The nodes have cpctl's package all the same.</summary>
+    public bool UsesKubeadm { get; init; }
+
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
         using var cluster = new Cluster(ClusterSettings.Development, progress);
@@ -35,10 +38,15 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
             UsesConfigInit = true,
         };
         var first = controlPlane[0];
-        await installer.BootstrapAsync(first, withRegistry ? TakeKubeletsFromImage : null, cancellationToken);
-        await Task.WhenAll(
-            installer.JoinAsync(first, await MissingAsync(controlPlane.Skip(1), cancellationToken), cancellationToken: cancellationToken),
-            installer.JoinAsync(first, await MissingAsync(workerNodes, cancellationToken), worker: true, cancellationToken)
+        await (
+            UsesKubeadm
+                ? InstallWithKubeadmAsync(
+                    await installer.EndpointAsync(first, cancellationToken),
+                    controlPlane,
+                    workerNodes,
+                    cancellationToken
+                )
+                : InstallAsync(installer, controlPlane, workerNodes, cancellationToken)
         );
         await progress.StepAsync("waiting for all nodes to be Ready", () =>
             InstalledNodes.WaitReadyAsync(first, nodes + workers, NodesReady, cancellationToken)
@@ -46,6 +54,40 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
         await Kubeconfig.FetchAsync(first, cancellationToken);
         Say(await installer.EndpointAsync(first, cancellationToken), HostTools.LinkKubectl(toolchain.Kubernetes));
         return 0;
+    }
+
+    private async Task InstallAsync(
+        Installer installer,
+        IReadOnlyList<Node> controlPlane,
+        IReadOnlyList<Node> workerNodes,
+        CancellationToken cancellationToken
+    )
+    {
+        var first = controlPlane[0];
+        await installer.BootstrapAsync(first, withRegistry ? TakeKubeletsFromImage : null, cancellationToken);
+        await Task.WhenAll(
+            installer.JoinAsync(first, await MissingAsync(controlPlane.Skip(1), cancellationToken), cancellationToken: cancellationToken),
+            installer.JoinAsync(first, await MissingAsync(workerNodes, cancellationToken), worker: true, cancellationToken)
+        );
+    }
+
+    private async Task InstallWithKubeadmAsync(
+        string endpoint,
+        IReadOnlyList<Node> controlPlane,
+        IReadOnlyList<Node> workerNodes,
+        CancellationToken cancellationToken
+    )
+    {
+        var (first, kubeadm) = (controlPlane[0], new KubeadmInstaller(toolchain, endpoint) { HasAddOns = true });
+        if ((await first.ExecAsync(["test", "-e", "/etc/kubernetes/pki/ca.crt"], cancellationToken: cancellationToken)).ExitCode == 0)
+            throw new InvalidOperationException($"{first.Name} has a cluster, and kubeadm can't resume. Run `tools/dev down` first.");
+
+        await kubeadm.ConfigureAsync(first, change: null, cancellationToken);
+        var join = await progress.StepAsync($"{first.Name}: kubeadm init", () => kubeadm.InitAsync(first, cancellationToken));
+        foreach (var node in controlPlane.Skip(1).Concat(workerNodes))
+            await progress.StepAsync($"{node.Name}: kubeadm join", () =>
+                kubeadm.JoinAsync(node, join, workerNodes.Contains(node), cancellationToken)
+            );
     }
 
     private static void TakeKubeletsFromImage(JsonObject file) =>
@@ -104,7 +146,7 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
 
               export KUBECONFIG={Kubeconfig.FilePath}
               {kubectl} get nodes
-              tools/dev exec cp1 -- cpctl status
+              tools/dev exec cp1 -- cpctl {(UsesKubeadm ? "doctor" : "status")}
 
               tools/dev logs cp1 kube-apiserver    a component's log        tools/dev load    put a new build in
               tools/dev node add cp4               another bare machine     tools/dev down    remove it all

@@ -10,12 +10,9 @@ internal static class KubeadmCluster
 {
     public const string Encryption = "/etc/kubernetes/pki/encryption.yaml";
 
-    private const string Configuration = "/root/kubeadm.yaml";
-
-    /// <summary>
-    /// Runs `kubeadm init` without its preflight checks, which need crictl, and without its add-ons, whose images are missing.
-    /// </summary>
-    public static async Task InstallAsync(Node node, Toolchain toolchain)
+    /// <summary>Runs `kubeadm init` without its add-ons.</summary>
+    /// <param name="change">Changes the ClusterConfiguration.</param>
+    public static async Task InstallAsync(Node node, Toolchain toolchain, Action<JsonObject>? change = null)
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         await node.BashAsync(
@@ -36,19 +33,12 @@ internal static class KubeadmCluster
             E
             """
         );
-        await node.WriteFileAsync(
-            Configuration,
-            KubeadmFiles.Configuration(toolchain, node.Address + ":6443", node.Address, Encrypted),
-            cancellationToken
-        );
-        (
-            await node.ExecAsync(
-                ["kubeadm", "init", "--config", Configuration, "--skip-phases=addon,preflight"],
-                cancellationToken: cancellationToken
-            )
-        ).EnsureSuccess();
+        var kubeadm = new KubeadmInstaller(toolchain, node.Address + ":6443");
+        await kubeadm.ConfigureAsync(node, Encrypted + change, cancellationToken);
+        await kubeadm.InitAsync(node, cancellationToken);
     }
 
-    private static void Encrypted(JsonObject configuration) =>
-        configuration["apiServer"] = new JsonObject { ["extraArgs"] = new JsonObject { ["encryption-provider-config"] = Encryption } };
+    private static Action<JsonObject> Encrypted =>
+        configuration =>
+            configuration["apiServer"] = new JsonObject { ["extraArgs"] = new JsonObject { ["encryption-provider-config"] = Encryption } };
 }

@@ -18,6 +18,7 @@ internal static class UpCommand
         {
             Description = "Use a virtual address as the endpoint, without a load balancer.",
         };
+        var kubeadm = new Option<bool>("--kubeadm") { Description = "Install with `kubeadm init` and `kubeadm join`, not with cpctl." };
         var command = new Command("up", "Start a cluster: machines, `cpctl bootstrap` on cp1, `cpctl join` on the others.")
         {
             nodes,
@@ -26,6 +27,7 @@ internal static class UpCommand
             machine.System,
             registry,
             virtualAddress,
+            kubeadm,
         };
         command.SetAction(
             async (parsed, cancellationToken) =>
@@ -33,6 +35,8 @@ internal static class UpCommand
                 var progress = new Progress(Console.Out);
                 if (parsed.GetValue(nodes) is < 1 or > 9 || parsed.GetValue(workers) is < 0 or > 9)
                     throw new InvalidOperationException("--nodes takes 1 to 9, --workers 0 to 9.");
+                if (parsed.GetValue(kubeadm) && (parsed.GetValue(registry) || parsed.GetValue(virtualAddress)))
+                    throw new InvalidOperationException("--kubeadm works neither with --registry nor with --virtual-ip.");
                 var toolchain = await Toolchain.PrepareAsync(parsed.GetValue(machine.Version), progress, cancellationToken);
                 return await new Up(
                     toolchain,
@@ -44,6 +48,7 @@ internal static class UpCommand
                 )
                 {
                     Systems = machine.Systems(parsed),
+                    UsesKubeadm = parsed.GetValue(kubeadm),
                 }.RunAsync(cancellationToken);
             }
         );

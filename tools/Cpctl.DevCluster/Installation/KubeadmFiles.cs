@@ -4,7 +4,7 @@ using Cpctl.DevCluster.Images;
 namespace Cpctl.DevCluster.Installation;
 
 /// <summary>What kubeadm needs to install the same control plane on the same kind of node.</summary>
-public static class KubeadmFiles
+internal static class KubeadmFiles
 {
     /// <summary>kubeadm reads v1beta2 up to 1.26 and v1beta3 from 1.22 on.</summary>
     private const int FirstWithV1Beta3 = 22;
@@ -19,6 +19,9 @@ public static class KubeadmFiles
         kubelet["apiVersion"] = "kubelet.config.k8s.io/v1beta1";
         kubelet["kind"] = "KubeletConfiguration";
         kubelet["cgroupDriver"] = "systemd";
+        var proxy = KubeProxySettings.For(toolchain.Kubernetes)["config"]?.DeepClone().AsObject() ?? [];
+        proxy["apiVersion"] = "kubeproxy.config.k8s.io/v1alpha1";
+        proxy["kind"] = "KubeProxyConfiguration";
         var documents = new JsonObject[]
         {
             new()
@@ -36,12 +39,14 @@ public static class KubeadmFiles
                 ["imageRepository"] = ImageNames.Repository,
                 ["controlPlaneEndpoint"] = endpoint,
                 ["networking"] = new JsonObject { ["podSubnet"] = "10.244.0.0/16" },
+                ["dns"] = new JsonObject { ["imageTag"] = Releases.FetchedRelease.CoreDnsVersion },
                 ["etcd"] = new JsonObject
                 {
                     ["local"] = new JsonObject { ["imageRepository"] = ImageNames.Repository, ["imageTag"] = toolchain.Etcd.Version },
                 },
             },
             kubelet,
+            proxy,
         };
         change?.Invoke(documents[1]);
         return string.Join("\n---\n", documents.Select(document => document.ToJsonString())) + "\n";

@@ -14,8 +14,6 @@ namespace Cpctl.Dev.Benchmarks.Installs;
 /// </summary>
 internal sealed class KubeadmBaseline(Cluster cluster, Toolchain toolchain, Progress progress)
 {
-    private const string ConfigurationPath = "/root/kubeadm.yaml";
-
     /// <summary>
     /// The first Kubernetes minor whose kubeadm is run only with etcd 3.6 or later; 1.34.3 still picks etcd's flags by the image tag. With
     /// an etcd that does not start, kubeadm waits for minutes.
@@ -45,58 +43,21 @@ internal sealed class KubeadmBaseline(Cluster cluster, Toolchain toolchain, Prog
     public async Task<Installation> InstallAsync(IReadOnlyList<Node> nodes, CancellationToken cancellationToken)
     {
         var endpoint = await new Installer(cluster, toolchain, progress).EndpointAsync(nodes[0], cancellationToken);
-        foreach (var node in nodes)
-            await node.WriteFileAsync(ConfigurationPath, KubeadmFiles.Configuration(toolchain, endpoint, node.Address), cancellationToken);
+        var kubeadm = new KubeadmInstaller(toolchain, endpoint);
+        await kubeadm.ConfigureAsync(nodes[0], change: null, cancellationToken);
         var steps = new List<(string, TimeSpan)>();
-        var watch = Stopwatch.StartNew();
-        var output = await RunAsync(
-            "kubeadm init",
-            nodes[0],
-            ["kubeadm", "init", "--config", ConfigurationPath, "--skip-phases=addon,preflight", "--upload-certs"],
-            steps,
-            cancellationToken
-        );
-        var join = KubeadmJoin.Parse(output);
+        var total = Stopwatch.StartNew();
+        KubeadmJoin? join = null;
+        await TimeAsync($"{nodes[0].Name}: kubeadm init", async () => join = await kubeadm.InitAsync(nodes[0], cancellationToken));
         foreach (var node in nodes.Skip(1))
-        {
-            await RunAsync(
-                "kubeadm join",
-                node,
-                [
-                    "kubeadm",
-                    "join",
-                    endpoint,
-                    "--token",
-                    join.Token,
-                    "--discovery-token-ca-cert-hash",
-                    join.Hash,
-                    "--control-plane",
-                    "--certificate-key",
-                    join.CertificateKey,
-                    "--apiserver-advertise-address",
-                    node.Address,
-                    "--skip-phases=preflight",
-                    "--cri-socket",
-                    "unix:///run/containerd/containerd.sock",
-                ],
-                steps,
-                cancellationToken
-            );
-        }
-        return new Installation(steps, watch.Elapsed);
-    }
+            await TimeAsync($"{node.Name}: kubeadm join", () => kubeadm.JoinAsync(node, join!, isWorker: false, cancellationToken));
+        return new Installation(steps, total.Elapsed);
 
-    private async Task<string> RunAsync(
-        string title,
-        Node node,
-        string[] command,
-        List<(string, TimeSpan)> steps,
-        CancellationToken cancellationToken
-    )
-    {
-        var watch = Stopwatch.StartNew();
-        var result = await progress.StepAsync($"{node.Name}: {title}", () => node.ExecAsync(command, cancellationToken: cancellationToken));
-        steps.Add(($"{node.Name}: {title}", watch.Elapsed));
-        return result.EnsureSuccess().Output;
+        async Task TimeAsync(string title, Func<Task> step)
+        {
+            var watch = Stopwatch.StartNew();
+            await progress.StepAsync(title, step);
+            steps.Add((title, watch.Elapsed));
+        }
     }
 }

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Cpctl.Dev.Benchmarks.Installs;
+namespace Cpctl.DevCluster.Installation;
 
 /// <summary>The join parameters that `kubeadm init` prints.</summary>
 internal sealed partial record KubeadmJoin(string Token, string Hash, string CertificateKey)

@@ -1,0 +1,40 @@
+using System.Text.Json.Nodes;
+using Cpctl.DevCluster.Nodes;
+
+namespace Cpctl.DevCluster.Installation;
+
+/// <summary>Installs a cluster with kubeadm, as its documentation describes. It skips preflight, which needs crictl.</summary>
+/// <param name="endpoint">HOST:PORT of the API.</param>
+internal sealed class KubeadmInstaller(Toolchain toolchain, string endpoint)
+{
+    private const string ConfigurationPath = "/root/kubeadm.yaml";
+
+    /// <summary>Whether kubeadm installs kube-proxy and CoreDNS.</summary>
+    public bool HasAddOns { get; init; }
+
+    /// <param name="change">Changes the ClusterConfiguration.</param>
+    public Task ConfigureAsync(Node first, Action<JsonObject>? change, CancellationToken cancellationToken) =>
+        first.WriteFileAsync(ConfigurationPath, KubeadmFiles.Configuration(toolchain, endpoint, first.Address, change), cancellationToken);
+
+    public async Task<KubeadmJoin> InitAsync(Node first, CancellationToken cancellationToken)
+    {
+        var skipped = HasAddOns ? "preflight" : "addon,preflight";
+        return KubeadmJoin.Parse(
+            await RunAsync(first, $"init --config {ConfigurationPath} --skip-phases={skipped} --upload-certs", cancellationToken)
+        );
+    }
+
+    public Task JoinAsync(Node node, KubeadmJoin join, bool isWorker, CancellationToken cancellationToken) =>
+        RunAsync(
+            node,
+            $"join {endpoint} --token {join.Token} --discovery-token-ca-cert-hash {join.Hash} --skip-phases=preflight"
+                + " --cri-socket unix:///run/containerd/containerd.sock"
+                + (
+                    isWorker ? "" : $" --control-plane --certificate-key {join.CertificateKey} --apiserver-advertise-address {node.Address}"
+                ),
+            cancellationToken
+        );
+
+    private static async Task<string> RunAsync(Node node, string arguments, CancellationToken cancellationToken) =>
+        (await node.ExecAsync(["kubeadm", .. arguments.Split(' ')], cancellationToken: cancellationToken)).EnsureSuccess().Output;
+}
