@@ -8,6 +8,7 @@ using Cpctl.Cli.Certs;
 using Cpctl.Cli.Completion;
 using Cpctl.Cli.Config;
 using Cpctl.Cli.Diff;
+using Cpctl.Cli.Doctor;
 using Cpctl.Cli.Endpoint;
 using Cpctl.Cli.Etcd;
 using Cpctl.Cli.Help;
@@ -49,6 +50,7 @@ internal static class CommandTree
             JoinCommand.Create(services),
             TokenCommand.Create(services),
             StatusCommand.Create(services),
+            DoctorCommand.Create(services),
             VerifyCommand.Create(services),
             ConfigCommand.Create(services),
             DiffCommand.Create(services),

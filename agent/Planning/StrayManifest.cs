@@ -10,7 +10,7 @@ namespace Cpctl.Agent.Planning;
 /// </summary>
 /// <param name="FileName">Its name in the directory.</param>
 /// <param name="Component">The cpctl component whose manifest the file copies; null for any other file.</param>
-internal sealed partial record StrayManifest(string FileName, string? Component)
+public sealed partial record StrayManifest(string FileName, string? Component)
 {
     /// <summary>The usual suffixes of manifests. Users may put their own static pods in the directory.</summary>
     private static readonly string[] Usual = [".yaml", ".yml", ".json", ".manifest"];

@@ -5,7 +5,7 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Cluster.Status;
 
 /// <summary>Finds etcd problems, for the Degraded condition and for diagnostics while the API is down. Pure.</summary>
-internal static class EtcdHealthRules
+public static class EtcdHealthRules
 {
     /// <param name="etcd">The state that the members report; null if unknown.</param>
     /// <param name="nodes">The names of all ControlPlaneNodes; null if the caller does not know them all.</param>

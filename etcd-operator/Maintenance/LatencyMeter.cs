@@ -9,8 +9,11 @@ namespace Cpctl.Etcd.Maintenance;
 /// Derives each voter's latency from etcd's own histograms. Timing requests would favour the member on this node, and reads do not wait
 /// for a disk.
 /// </summary>
-internal sealed class LatencyMeter
+public sealed class LatencyMeter
 {
+    /// <summary>The latency from which a member is slow: the default interval of etcd's heartbeats.</summary>
+    public const int SlowMilliseconds = 100;
+
     private const string Sync = "etcd_disk_wal_fsync_duration_seconds";
     private const string RoundTrip = "etcd_network_peer_round_trip_time_seconds";
 
@@ -41,6 +44,12 @@ internal sealed class LatencyMeter
                 NetworkMilliseconds = Milliseconds(roundTrips.Take(view.Quorum - 1).LastOrDefault()),
             };
     }
+
+    /// <summary>The mean time of a member's log syncs since it started, from one reading; null if the series have none.</summary>
+    public static int? DiskMillisecondsSinceStart(IReadOnlyDictionary<string, double> series) =>
+        series.TryGetValue($"{Sync}_sum", out var sum) && series.GetValueOrDefault($"{Sync}_count") is > 0 and var count
+            ? Milliseconds(sum / count)
+            : null;
 
     private static int Milliseconds(double seconds) => (int)Math.Ceiling(Math.Clamp(seconds, 0, 3600) * 1000);
 

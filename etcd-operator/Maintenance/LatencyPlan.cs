@@ -14,8 +14,7 @@ internal static class LatencyPlan
     /// <summary>The number of consecutive measurements that must favour the same voter before leadership moves to it.</summary>
     public const int Sustained = 4;
 
-    /// <summary>The latency from which a member is slow: the default interval of etcd's heartbeats.</summary>
-    private const int SlowMilliseconds = 100;
+    private const int SlowMilliseconds = LatencyMeter.SlowMilliseconds;
 
     /// <summary>How many times faster than the leader a voter must be to take over, so that leadership stays when all are slow.</summary>
     private const int Advantage = 3;

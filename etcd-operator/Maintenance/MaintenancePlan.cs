@@ -32,7 +32,7 @@ internal static class MaintenancePlan
             return new MaintenanceStep.Compact(view.Leader!.Status!.Revision);
 
         var answering = view.Voters.Where(m => m.IsHealthy).ToList();
-        var full = answering.Where(m => !HasRoom(m, rules)).ToList();
+        var full = answering.Where(m => !rules.HasRoom(m)).ToList();
         var step = Defragmentation.Next(
             view,
             [
@@ -65,7 +65,7 @@ internal static class MaintenancePlan
 
         List<ObservedMember> due =
         [
-            .. view.Voters.Where(m => IsDue(m, rules) && !memory.DefragmentedWithin(m.Id, MaintenanceRules.DefragmentInterval)),
+            .. view.Voters.Where(m => rules.IsFragmented(m) && !memory.DefragmentedWithin(m.Id, MaintenanceRules.DefragmentInterval)),
         ];
         if (due.Count == 0)
             return new MaintenanceStep.Nothing();
@@ -77,14 +77,6 @@ internal static class MaintenancePlan
 
     private static bool CostsLeadership(ClusterView view, ObservedMember member) =>
         member.Id == view.Leader?.Id && view.SuccessorOf(member.Id) is not null;
-
-    private static bool IsDue(ObservedMember member, MaintenanceRules rules) =>
-        member.Status is { } status
-        && status.DbSize >= rules.MinimumSizeBytes
-        && Defragmentation.Percent(member) >= rules.FragmentationPercent;
-
-    private static bool HasRoom(ObservedMember member, MaintenanceRules rules) =>
-        member.Status!.DbSize <= rules.QuotaBytes / 100 * MaintenanceRules.EnoughRoomPercent;
 
     private static string Megabytes(long bytes) => (bytes / 1e6).ToString("0.#", CultureInfo.InvariantCulture);
 }

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Maintenance;
 
@@ -8,7 +9,7 @@ namespace Cpctl.Etcd.Maintenance;
 /// </param>
 /// <param name="MinimumSizeBytes">Smaller databases are left alone.</param>
 /// <param name="QuotaBytes">Size at which etcd refuses writes.</param>
-internal sealed record MaintenanceRules(int FragmentationPercent, long MinimumSizeBytes, long QuotaBytes)
+public sealed record MaintenanceRules(int FragmentationPercent, long MinimumSizeBytes, long QuotaBytes)
 {
     /// <summary>The minimum time between two routine defragmentations of one member.</summary>
     public static readonly TimeSpan DefragmentInterval = TimeSpan.FromMinutes(10);
@@ -33,4 +34,11 @@ internal sealed record MaintenanceRules(int FragmentationPercent, long MinimumSi
             spec.Defragmentation.MinimumSizeBytes,
             spec.QuotaBackendBytes
         );
+
+    /// <summary>Whether the member's database is large and empty enough for a routine defragmentation.</summary>
+    public bool IsFragmented(ObservedMember member) =>
+        member.Status is { } status && status.DbSize >= MinimumSizeBytes && Defragmentation.Percent(member) >= FragmentationPercent;
+
+    /// <summary>Whether the database of a member that has answered is safely below the quota.</summary>
+    public bool HasRoom(ObservedMember member) => member.Status!.DbSize <= QuotaBytes / 100 * EnoughRoomPercent;
 }

@@ -11,6 +11,7 @@ namespace Cpctl.Pki.Inspection;
 public sealed partial class FileInspector(DateTimeOffset now, X509Certificate2Collection? authorities = null)
 {
     private const UnixFileMode Others = ~FileModes.Secret;
+    private const string Exposed = "lets other users read or change a private key; set it to 0600";
 
     /// <param name="path">PEM or a kubeconfig. A certificate's key is looked for beside it, under the name with .key for .crt.</param>
     /// <exception cref="IOException">It can't be read.</exception>
@@ -42,6 +43,9 @@ public sealed partial class FileInspector(DateTimeOffset now, X509Certificate2Co
                 ],
             };
     }
+
+    /// <summary>Whether a defect is a file's mode, which does not keep a component from using the file.</summary>
+    public static bool IsExposure(string defect) => defect.EndsWith(Exposed, StringComparison.Ordinal);
 
     internal static string Read(string path) => FileText.Read(path).Text;
 
@@ -114,10 +118,7 @@ public sealed partial class FileInspector(DateTimeOffset now, X509Certificate2Co
     {
         var mode = File.GetUnixFileMode(path);
         if ((mode & Others) != UnixFileMode.None)
-        {
-            yield return $"{path}: its mode {Convert.ToString((int)mode, 8).PadLeft(4, '0')} lets other users read "
-                + "or change a private key; set it to 0600";
-        }
+            yield return $"{path}: its mode {Convert.ToString((int)mode, 8).PadLeft(4, '0')} {Exposed}";
     }
 
     // The label must be on a line of its own, because a YAML comment may mention it.

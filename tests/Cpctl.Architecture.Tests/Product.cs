@@ -21,6 +21,7 @@ internal static class Product
         "Cpctl.Updates",
         "Cpctl.Bootstrap",
         "Cpctl.Recovery",
+        "Cpctl.Adoption",
         "cpctl",
     ];
 
@@ -36,6 +37,7 @@ internal static class Product
         "updates",
         "bootstrap",
         "recovery",
+        "adoption",
         "cli",
     ];
 

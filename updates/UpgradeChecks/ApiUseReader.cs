@@ -7,7 +7,7 @@ namespace Cpctl.Updates.UpgradeChecks;
 /// <summary>
 /// Finds the users of APIs that are about to be removed, from objects' managed fields and the API server's request metrics.
 /// </summary>
-internal sealed class ApiUseReader(IKubernetesClient api)
+public sealed class ApiUseReader(IKubernetesClient api)
 {
     /// <summary>Field managers that are upgraded together with the API.</summary>
     private static readonly string[] OwnComponents = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "cpctl"];
@@ -19,11 +19,30 @@ internal sealed class ApiUseReader(IKubernetesClient api)
 
     private readonly ServedApis _served = new(api);
 
-    public async Task<IReadOnlyList<ApiUse>> ReadAsync(IReadOnlyList<RemovedApi> apis, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<ApiUse>> ReadAsync(IReadOnlyList<RemovedApi> apis, CancellationToken cancellationToken) =>
+        apis.Count == 0 ? [] : await UsesAsync(apis, await api.GetRawAsync("/metrics", cancellationToken), cancellationToken);
+
+    /// <summary>
+    /// Finds the APIs that clients use and any release after <paramref name="minor"/> removes: those of <see cref="RemovedApiTable"/>, and
+    /// those whose removal only the API server announces.
+    /// </summary>
+    public async Task<IReadOnlyList<ApiUse>> ReadUsedAsync(int minor, CancellationToken cancellationToken)
     {
-        if (apis.Count == 0)
-            return [];
-        var requested = DeprecatedRequests.Of(await api.GetRawAsync("/metrics", cancellationToken));
+        var metrics = await api.GetRawAsync("/metrics", cancellationToken);
+        var known = await UsesAsync([.. RemovedApiTable.Between(minor, int.MaxValue)], metrics, cancellationToken);
+        return
+        [
+            .. known.Where(use => use.IsUsedByClients),
+            .. DeprecatedRequests
+                .Announced(metrics)
+                .Where(one => !RemovedApiTable.All.Any(row => row.ApiVersion == one.ApiVersion && row.Resource == one.Resource))
+                .Select(one => new ApiUse(one, 0, Requested: true)),
+        ];
+    }
+
+    private async Task<IReadOnlyList<ApiUse>> UsesAsync(IReadOnlyList<RemovedApi> apis, string metrics, CancellationToken cancellationToken)
+    {
+        var requested = DeprecatedRequests.Of(metrics);
         var uses = new List<ApiUse>();
         foreach (var removed in apis)
         {

@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.Updates.UpgradeChecks;
 
@@ -11,6 +13,18 @@ internal static partial class DeprecatedRequests
     private const string Metric = "apiserver_requested_deprecated_apis{";
 
     public static IReadOnlySet<(string Group, string Version, string Resource)> Of(string metrics) =>
+        Requests(metrics).Select(request => (request.Group, request.Version, request.Resource)).ToHashSet();
+
+    /// <summary>The requested APIs for which the server itself names the release that removes them. It names no replacement.</summary>
+    public static IEnumerable<RemovedApi> Announced(string metrics) =>
+        (
+            from request in Requests(metrics)
+            let release = ReleaseVersion.TryParse($"{request.RemovedIn}.0")
+            where release is { Major: 1 }
+            select new RemovedApi(request.Group, request.Version, request.Resource, release.Minor, Instead: null)
+        ).Distinct();
+
+    private static IEnumerable<(string Group, string Version, string Resource, string RemovedIn)> Requests(string metrics) =>
         metrics
             .Split('\n')
             .Where(line => line.StartsWith(Metric, StringComparison.Ordinal) && !line.TrimEnd().EndsWith(" 0", StringComparison.Ordinal))
@@ -20,9 +34,13 @@ internal static partial class DeprecatedRequests
                     .ToDictionary(match => match.Groups["name"].Value, match => match.Groups["value"].Value, StringComparer.Ordinal)
             )
             .Select(labels =>
-                (labels.GetValueOrDefault("group", ""), labels.GetValueOrDefault("version", ""), labels.GetValueOrDefault("resource", ""))
-            )
-            .ToHashSet();
+                (
+                    labels.GetValueOrDefault("group", ""),
+                    labels.GetValueOrDefault("version", ""),
+                    labels.GetValueOrDefault("resource", ""),
+                    labels.GetValueOrDefault("removed_release", "")
+                )
+            );
 
     [GeneratedRegex(@"(?<name>[a-z_]+)=""(?<value>[^""]*)""", RegexOptions.ExplicitCapture, RegexTimeout.Milliseconds)]
     private static partial Regex Label();

@@ -7,7 +7,7 @@ namespace Cpctl.StaticPods.Revisions.History;
 /// Detects and hides confidential values. cpctl itself puts only file paths into a revision, but a user's extra argument or webhook
 /// configuration may contain a secret, which is why revisions are stored as Secrets.
 /// </summary>
-internal static partial class SensitiveValues
+public static partial class SensitiveValues
 {
     public const string Hidden = "(hidden)";
     public const string HiddenAndChanged = "(hidden, another value)";

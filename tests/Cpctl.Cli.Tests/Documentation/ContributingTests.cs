@@ -21,6 +21,7 @@ public sealed partial class ContributingTests
         "updates",
         "bootstrap",
         "recovery",
+        "adoption",
         "cli",
         "tests",
         "tools",

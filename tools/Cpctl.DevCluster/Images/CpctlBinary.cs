@@ -23,6 +23,7 @@ public sealed record CpctlBinary(string Path, string Version, string Hash)
         "updates",
         "bootstrap",
         "recovery",
+        "adoption",
         "cli",
     ];
     private static readonly string[] SourceFiles = ["Directory.Build.props", "Directory.Packages.props", "global.json"];

@@ -1,0 +1,114 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.Pki.Inspection;
+using Cpctl.Pki.Leaves;
+
+namespace Cpctl.Adoption.Doctor;
+
+/// <summary>Reports the defects that <c>cpctl certs inspect</c> finds, and certificates that expire, the soonest first. Pure.</summary>
+internal static class CertificateRules
+{
+    private const string Check = DoctorChecks.Certificates;
+
+    /// <summary>
+    /// How long before its end a manual renewal is due. A share of the lifetime would not do, because older releases of kubeadm let every
+    /// certificate begin when its CA began.
+    /// </summary>
+    private static readonly TimeSpan ManualLead = TimeSpan.FromDays(60);
+
+    private static readonly TimeSpan Imminent = TimeSpan.FromDays(7);
+
+    /// <summary>The kubelet renews at a random time between 70 % and this share of the lifetime.</summary>
+    private const double KubeletShare = 0.9;
+
+    public static IEnumerable<DoctorFinding> Of(DoctorFacts facts) =>
+        facts.Certificates.Judge(Check, files =>
+            files
+                .OrderBy(file => First(file)?.NotAfter)
+                .ThenBy(file => file.File.Path, StringComparer.Ordinal)
+                .SelectMany(file => Defects(file, facts).Concat(Expiry(file, facts)))
+        );
+
+    /// <summary>The file's own certificate. Its issuers and a kubeconfig's CAs are reported only once they have a defect.</summary>
+    private static CertificateFacts? First(InspectedFile file) =>
+        file.Inspection.Certificates.FirstOrDefault(one => !one.IsAuthority || file.File.Renewer == Renewer.Rotation)?.Certificate;
+
+    private static IEnumerable<DoctorFinding> Defects(InspectedFile file, DoctorFacts facts) =>
+        file.Inspection.Defects.Select(defect =>
+            FileInspector.IsExposure(defect)
+                ? new DoctorFinding(
+                    Severity.Warning,
+                    Check,
+                    defect,
+                    "Run `chmod 600` on the file. If others may have read the key, replace it."
+                )
+                : new DoctorFinding(Severity.Critical, Check, $"{file.File.Path}: {defect}", Remedy(file, facts))
+        );
+
+    private static IEnumerable<DoctorFinding> Expiry(InspectedFile file, DoctorFacts facts)
+    {
+        if (First(file) is not { } certificate)
+            yield break;
+
+        var (end, renewer) = (certificate.NotAfter, file.File.Renewer);
+        var isAutomatic = renewer is Renewer.Agent or Renewer.Kubelet;
+        var status = new CertificateStatus
+        {
+            NotBefore = certificate.NotBefore,
+            NotAfter = end,
+            RenewedBy = isAutomatic ? renewer.ToString() : null,
+            RenewAt = renewer switch
+            {
+                Renewer.Agent => certificate.RenewAt,
+                Renewer.Kubelet => certificate.NotBefore + ((end - certificate.NotBefore) * KubeletShare),
+                Renewer.Rotation when facts.Node.Kubeadm is null || certificate.RenewAt < end - ManualLead => certificate.RenewAt,
+                _ => end - ManualLead,
+            },
+        };
+
+        // A certificate that has expired or is not yet valid has a defect.
+        Severity? severity = CertificateStateRule.Of(status, facts.Now) switch
+        {
+            CertificateState.Overdue => end - facts.Now < Imminent ? Severity.Critical : Severity.Warning,
+            CertificateState.Due when !isAutomatic => Severity.Notice,
+            _ => null,
+        };
+        if (severity is { } found)
+        {
+            var left = (end - facts.Now).Days switch
+            {
+                0 => "less than a day",
+                1 => "1 day",
+                var days => $"{days} days",
+            };
+            yield return new(found, Check, $"{file.File.Path} expires in {left}, at {ReadableTime.Minutes(end)}", Remedy(file, facts));
+        }
+    }
+
+    private static string Remedy(InspectedFile file, DoctorFacts facts) =>
+        file.File.Renewer switch
+        {
+            _ when First(file)?.NotBefore > facts.Now => "Compare this machine's clock with the right time: `timedatectl`.",
+            Renewer.Agent => "Run `cpctl certs renew`, and read in the log of cpctl-agent why it has not renewed the certificate.",
+            Renewer.Rotation => facts.Remedy(
+                "Copy a damaged CA from another control-plane node. kubeadm can't renew a CA: "
+                    + "follow \"Manual Rotation of CA Certificates\" in Kubernetes' documentation.",
+                "Replace the authority with `cpctl certs rotate`."
+            ),
+            Renewer.Kubelet => "Read in `journalctl -u kubelet` why the kubelet does not renew it, and look for pending requests with "
+                + "`kubectl get csr`. Replace an expired kubelet.conf with `kubeadm kubeconfig user`.",
+            Renewer.KubeletByHand => "Write a new kubelet.conf with `kubeadm kubeconfig user` if it has expired. Then run "
+                + "`kubeadm init phase kubelet-finalize all`, so that the kubelet renews it from now on.",
+            Renewer.Issuer => "kubeadm can't renew this certificate: have its authority issue a new one, and restart the pod that uses it.",
+            _ when First(file) is null || file.Inspection.Certificates[0].HasItsKey == false =>
+                "Move the file and its key away, and run `kubeadm init phase "
+                    + (
+                        file.File.Name.EndsWith(".conf", StringComparison.Ordinal)
+                            ? $"kubeconfig {Path.GetFileNameWithoutExtension(file.File.Name)}"
+                            : $"certs {file.File.Name}"
+                    )
+                    + " --config FILE` with the cluster's configuration.",
+            _ => $"Run `kubeadm certs renew {file.File.Name}`, and restart the static pod that uses it, if any.",
+        };
+}

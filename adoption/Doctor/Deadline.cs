@@ -1,0 +1,35 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes;
+
+namespace Cpctl.Adoption.Doctor;
+
+/// <summary>One time limit for all observations. A failure or the end of the time becomes the reason why a fact is not known.</summary>
+internal sealed class Deadline(TimeSpan limit, TimeProvider time, CancellationToken cancellationToken) : IDisposable
+{
+    private readonly TimeoutToken _timeout = new(limit, time, cancellationToken);
+
+    /// <param name="source">What is read, for the reason.</param>
+    /// <exception cref="OperationCanceledException">The user interrupted the command.</exception>
+    public async Task<Observed<T>> ObserveAsync<T>(string source, Func<CancellationToken, Task<T>> read)
+        where T : class
+    {
+        var token = _timeout.Token;
+        try
+        {
+            // A read that ignores its token, such as one of a hung disk, is left behind.
+            return new(await Task.Run(() => read(token), token).WaitAsync(token));
+        }
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+        {
+            var why = e switch
+            {
+                OperationCanceledException => "no answer in time",
+                CpctlException explained => $"{explained.What}: {explained.Why}",
+                _ => RefusalClassifier.Explain(e),
+            };
+            return new(null, $"{source}: {why}");
+        }
+    }
+
+    public void Dispose() => _timeout.Dispose();
+}

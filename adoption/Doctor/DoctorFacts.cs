@@ -1,0 +1,71 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.Etcd.Observation;
+using Cpctl.Pki.Inspection;
+using Cpctl.StaticPods.Upgrades;
+
+namespace Cpctl.Adoption.Doctor;
+
+/// <summary>Everything that the rules of <c>cpctl doctor</c> decide from.</summary>
+internal sealed record DoctorFacts
+{
+    public required DateTimeOffset Now { get; init; }
+
+    public required ExaminedNode Node { get; init; }
+
+    public required Observed<IReadOnlyList<InspectedFile>> Certificates { get; init; }
+
+    /// <summary>The provider with which this node's API server writes Secrets; "identity" if it does not encrypt them.</summary>
+    public required Observed<string> SecretProvider { get; init; }
+
+    public required ApiFacts Api { get; init; }
+
+    public required EtcdFacts Etcd { get; init; }
+
+    /// <summary>Chooses the remedy for the tool that manages the node.</summary>
+    public string Remedy(string kubeadm, string cpctl) => Node.Kubeadm is null ? cpctl : kubeadm;
+}
+
+/// <summary>What the API server reported.</summary>
+internal sealed record ApiFacts
+{
+    public required Observed<ReleaseVersion> Version { get; init; }
+
+    /// <summary>Why the cluster's endpoint did not answer; null if it did.</summary>
+    public string? EndpointProblem { get; init; }
+
+    public required Observed<IReadOnlyList<KubeNode>> Nodes { get; init; }
+
+    /// <summary>The mirror pods of the control plane's components.</summary>
+    public required Observed<IReadOnlyList<ComponentPod>> Pods { get; init; }
+
+    public required Observed<IReadOnlyList<ApiUse>> RemovedApis { get; init; }
+
+    /// <summary>Null on a kubeadm node.</summary>
+    public Observed<OwnObjects>? Own { get; init; }
+}
+
+/// <summary>cpctl's objects, with a status that an operator has just renewed.</summary>
+internal sealed record OwnObjects(ControlPlane ControlPlane, IReadOnlyList<ControlPlaneNode> Nodes);
+
+/// <summary>What etcd's members reported.</summary>
+/// <param name="Metrics">The series of each member that reported its status, by its id.</param>
+internal sealed record EtcdFacts(
+    Observed<ClusterView> View,
+    IReadOnlyDictionary<ulong, Observed<IReadOnlyDictionary<string, double>>> Metrics,
+    Observed<SecretCount> Secrets
+);
+
+/// <summary>How many Secrets were read in etcd, how many of them are not encrypted, and whether those were all.</summary>
+internal sealed record SecretCount(int Read, int Plain, bool IsComplete);
+
+internal sealed record InspectedFile(CertificateFile File, FileInspection Inspection);
+
+/// <summary>A fact, or the reason why it is not known.</summary>
+internal sealed record Observed<T>(T? Value, string? Problem = null)
+    where T : class
+{
+    /// <summary>Applies a rule to the fact. Without the fact, the check is reported as not made.</summary>
+    public IEnumerable<DoctorFinding> Judge(string check, Func<T, IEnumerable<DoctorFinding>> rule) =>
+        Value is null ? [DoctorFinding.Unchecked(check, Problem)] : rule(Value);
+}

@@ -1,0 +1,137 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Cluster.Status;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
+
+namespace Cpctl.Adoption.Doctor;
+
+/// <summary>Judges etcd's quorum, members and alarms, and compares the members with the control-plane Nodes. Pure.</summary>
+internal static class EtcdMemberRules
+{
+    private const string Check = DoctorChecks.EtcdMembers;
+
+    public static IEnumerable<DoctorFinding> Of(DoctorFacts facts) =>
+        [
+            .. facts.Etcd.View.Judge(Check, view => Health(view, facts).Concat(AgainstNodes(view, facts))),
+            .. facts.Etcd.View.Judge(DoctorChecks.EtcdAlarms, view => Alarms(view, facts)),
+        ];
+
+    private static IEnumerable<DoctorFinding> Health(ClusterView view, DoctorFacts facts)
+    {
+        var remedy = facts.Remedy(
+            "Check that the member's machine is up, and read etcd's log there: `crictl ps -a --name etcd`, then `crictl logs`.",
+            "Check that the member's machine is up, and run `cpctl status` there. If most are lost for good, see `cpctl recover --help`."
+        );
+        if (!view.IsLinearizable)
+        {
+            var what = view.Members.Count == 0 ? "no etcd member answers" : "etcd serves no reads through a quorum";
+            yield return new(Severity.Critical, Check, $"{what}: {view.Problem}", remedy);
+        }
+
+        foreach (var member in view.Members)
+        {
+            foreach (var message in Problems(view with { Members = [member], Alarms = [] }, ConditionReasons.EtcdMemberUnhealthy))
+                yield return new(Severity.Critical, Check, $"{message}: {member.Problem}", remedy);
+        }
+
+        foreach (var learner in view.Learners)
+        {
+            var id = MemberId.ToText(learner.Id);
+            yield return new(
+                Severity.Warning,
+                Check,
+                $"etcd's learner {learner.Info.Display} has no vote, and keeps other nodes from joining",
+                facts.Remedy(
+                    $"Unless a node is joining now, run `etcdctl member promote {id}`, or `etcdctl member remove {id}` if the join failed.",
+                    "Unless a node is joining now, `cpctl status` shows what the operator waits for."
+                )
+            );
+        }
+    }
+
+    private static IEnumerable<DoctorFinding> AgainstNodes(ClusterView view, DoctorFacts facts)
+    {
+        if (facts.Node.Kubeadm is { HasExternalEtcd: true } || view.Members.Count == 0)
+            return [];
+
+        return facts.Api.Nodes.Judge(Check, nodes =>
+            [
+                .. from member in view.Members
+                where !nodes.Any(node => Hosts(node, member))
+                let id = MemberId.ToText(member.Id)
+                select new DoctorFinding(
+                    Severity.Warning,
+                    Check,
+                    $"etcd member {member.Info.Display} at {string.Join(", ", member.Info.PeerUrls)} belongs to no Node",
+                    facts.Remedy(
+                        $"If its machine is gone for good, run `etcdctl member remove {id}`. Otherwise restart its kubelet.",
+                        "`cpctl status` shows whether the operator removes the member or has its Node registered again."
+                    )
+                ),
+                .. from node in nodes
+                where ComponentRules.IsControlPlane(node) && !view.Members.Any(member => Hosts(node, member))
+                select new DoctorFinding(
+                    Severity.Warning,
+                    Check,
+                    $"the control-plane Node {node.Metadata.Name} has no etcd member",
+                    facts.Remedy(
+                        "Run `kubeadm reset` and `kubeadm join --control-plane` on it, or `kubectl delete node` if it is gone for good.",
+                        "`cpctl status` shows what its member waits for. If the machine is gone for good, run `cpctl node remove`."
+                    )
+                ),
+            ]
+        );
+    }
+
+    /// <summary>A member has its node's name unless extraArgs set another, or it has not started yet.</summary>
+    private static bool Hosts(KubeNode node, ObservedMember member) =>
+        member.Info.Name == node.Metadata.Name
+        || member.Info.PeerUrls.Any(peer =>
+            Uri.TryCreate(peer, UriKind.Absolute, out var url) && node.Status?.Addresses.Any(own => own.Address == url.IdnHost) == true
+        );
+
+    private static IEnumerable<DoctorFinding> Alarms(ClusterView view, DoctorFacts facts)
+    {
+        if (view.Members.All(member => member.Status is null))
+            return [DoctorFinding.Unchecked(DoctorChecks.EtcdAlarms, "no etcd member answers")];
+
+        return from alarm in view.Alarms.Count > 0 ? view.Alarms : AlarmsInStatus(view)
+            from message in Problems(view with { Members = [], Alarms = [alarm] }, ConditionReasons.EtcdAlarm)
+            select new DoctorFinding(
+                Severity.Critical,
+                DoctorChecks.EtcdAlarms,
+                $"{message}, so etcd refuses writes",
+                alarm.Kind == EtcdAlarmKind.NoSpace
+                    ? facts.Remedy(
+                        "Run `etcdctl compact REVISION` and `etcdctl defrag --cluster`, or raise --quota-backend-bytes. "
+                            + "Then run `etcdctl alarm disarm`.",
+                        "The operator frees what space it can. If the alarm stays, see `cpctl etcd alarms --help`."
+                    )
+                    : facts.Remedy(
+                        "Find the member that differs with `etcdctl endpoint hashkv --cluster`, remove it, and join its node again. "
+                            + "Then run `etcdctl alarm disarm`.",
+                        "Run `cpctl etcd repair`."
+                    )
+            );
+    }
+
+    /// <summary>Without a quorum, alarms can't be listed, but each member's status has them as "memberID:N alarm:KIND".</summary>
+    private static IEnumerable<EtcdAlarm> AlarmsInStatus(ClusterView view) =>
+        from member in view.Members
+        from error in member.Status?.Errors ?? []
+        let words = error.Split([' ', ':'], StringSplitOptions.RemoveEmptyEntries)
+        where words is [.., "alarm", _]
+        select new EtcdAlarm(
+            words is ["memberID", var number, ..] && ulong.TryParse(number, out var id) ? id : 0,
+            Enum.TryParse<EtcdAlarmKind>(words[^1], ignoreCase: true, out var kind) ? kind : EtcdAlarmKind.Other
+        );
+
+    /// <summary>The messages that <c>cpctl status</c> has for one reason.</summary>
+    private static IEnumerable<string> Problems(ClusterView view, string reason) =>
+        EtcdHealthRules
+            .Problems(MembershipStatus.Of(view, [], knownEpoch: null), nodes: null)
+            .Where(problem => problem.Reason == reason)
+            .Select(problem => problem.Message);
+}

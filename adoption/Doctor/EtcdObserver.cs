@@ -1,0 +1,78 @@
+using System.Text;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Maintenance;
+using Cpctl.Etcd.Observation;
+using Cpctl.Pki.Signers;
+
+namespace Cpctl.Adoption.Doctor;
+
+/// <summary>Reads from etcd's members directly, so that it needs no API server.</summary>
+internal sealed class EtcdObserver(ExaminedNode node, Deadline deadline) : IDisposable
+{
+    public const string Quota = "etcd_server_quota_backend_bytes";
+    public const string Started = "process_start_time_seconds";
+
+    /// <summary>The beginning of the series that counts the snapshots that a member has sent completely.</summary>
+    public const string Snapshots = "grpc_server_handled_total{grpc_code=\"OK\",grpc_method=\"Snapshot\"";
+
+    /// <summary>A Secret can have a megabyte, so they are read in small pages, and only so many that etcd is not burdened.</summary>
+    private const int SecretsInPage = 50;
+    private const int MostSecrets = 500;
+
+    /// <summary>Without a quorum, two calls in a row run into these limits, and both must fit into the command's time.</summary>
+    private static readonly EtcdTimeouts Timeouts = new() { Connect = TimeSpan.FromSeconds(1.5), Read = TimeSpan.FromSeconds(1.5) };
+
+    private static readonly byte[] Encrypted = Encoding.ASCII.GetBytes(EncryptionConfiguration.EncryptedPrefix);
+
+    private readonly EtcdMemberPool _pool = new(node.Kubeadm?.EtcdClient ?? EtcdCredentialFiles.Agent(node.Paths), Timeouts);
+
+    /// <param name="api">Awaited only if this node's member does not answer: the mirror pods name the other members.</param>
+    public async Task<EtcdFacts> ObserveAsync(Task<ApiFacts> api)
+    {
+        var near = node.Kubeadm?.EtcdServers ?? [EtcdUrls.Local];
+        var view = await ViewAsync(near);
+        if (view.Value is { Members.Count: 0 })
+        {
+            string[] others = [.. ((await api).Pods.Value ?? []).SelectMany(pod => pod.Flag("advertise-client-urls")?.Split(',') ?? [])];
+            if (others.Length > 0 && await ViewAsync(others) is { Value.Members.Count: > 0 } farther)
+                view = farther;
+        }
+
+        var members = view.Value?.Members ?? [];
+        var metrics = Task.WhenAll(members.Where(member => member.Status is not null).Select(MetricsAsync));
+        var secrets = members.FirstOrDefault(member => member.ServesQuorumReads) is { } serving
+            ? await deadline.ObserveAsync("the Secrets in etcd", token => CountSecretsAsync(_pool.At(serving.Info.ClientUrl!), token))
+            : new(null, "no etcd member serves reads");
+        return new(view, (await metrics).ToDictionary(), secrets);
+    }
+
+    public void Dispose() => _pool.Dispose();
+
+    private Task<Observed<ClusterView>> ViewAsync(IReadOnlyCollection<string> endpoints) =>
+        deadline.ObserveAsync("etcd", token => new ClusterObserver(_pool).ObserveAsync(endpoints, token));
+
+    private async Task<(ulong, Observed<IReadOnlyDictionary<string, double>>)> MetricsAsync(ObservedMember member) =>
+        (
+            member.Id,
+            await deadline.ObserveAsync($"the metrics of etcd member {member.Info.Display}", token =>
+                _pool.At(member.Info.ClientUrl!).MetricsAsync([Quota, Started, Snapshots, .. LatencyMeter.Prefixes], token)
+            )
+        );
+
+    private async Task<SecretCount> CountSecretsAsync(EtcdMember member, CancellationToken cancellationToken)
+    {
+        var prefix = $"/{(node.ApiServer?.Flag("etcd-prefix") ?? EtcdPrefix.Default).Trim('/')}/secrets/";
+        var count = new SecretCount(0, 0, IsComplete: false);
+        string? after = null;
+        while (count is { IsComplete: false, Read: < MostSecrets })
+        {
+            var page = await member.RangeAsync(prefix, after, SecretsInPage, revision: 0, cancellationToken);
+            var plain = page.Values.Count(secret => !secret.Value.Span.StartsWith(Encrypted));
+            count = new(count.Read + page.Values.Count, count.Plain + plain, IsComplete: !page.HasMore);
+            after = page.HasMore ? page.Values[^1].Key : null;
+        }
+
+        return count;
+    }
+}

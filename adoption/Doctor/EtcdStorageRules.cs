@@ -1,0 +1,111 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Preflight.Checks;
+using Cpctl.Etcd.Maintenance;
+using Cpctl.Etcd.Observation;
+using Cpctl.Etcd.Versions;
+
+namespace Cpctl.Adoption.Doctor;
+
+/// <summary>Judges each etcd member's database, disk and release, by the limits of the operator and of preflight. Pure.</summary>
+internal static class EtcdStorageRules
+{
+    private static readonly MaintenanceRules Defaults = MaintenanceRules.Of(new EtcdSpec());
+
+    public static IEnumerable<DoctorFinding> Of(DoctorFacts facts) =>
+        [
+            .. EachMember(facts, DoctorChecks.EtcdSize, Size),
+            .. EachMember(facts, DoctorChecks.EtcdFragmentation, Fragmentation),
+            .. EachMember(facts, DoctorChecks.EtcdDisk, Disk),
+            .. EachMember(facts, DoctorChecks.EtcdRelease, Release),
+        ];
+
+    private static IEnumerable<DoctorFinding> EachMember(
+        DoctorFacts facts,
+        string check,
+        Func<ObservedMember, DoctorFacts, IEnumerable<DoctorFinding>> rule
+    ) =>
+        facts.Etcd.View.Judge(check, view =>
+            view.Members.Count == 0
+                ? [DoctorFinding.Unchecked(check, "no etcd member answers")]
+                : view.Members.SelectMany(member =>
+                    member.Status is null
+                        ? [DoctorFinding.Unchecked(check, $"etcd member {member.Info.Display} does not answer")]
+                        : rule(member, facts)
+                )
+        );
+
+    private static IEnumerable<DoctorFinding> Size(ObservedMember member, DoctorFacts facts)
+    {
+        const string Check = DoctorChecks.EtcdSize;
+        var metrics = facts.Etcd.Metrics[member.Id];
+        if (metrics.Value is null || !metrics.Value.TryGetValue(EtcdObserver.Quota, out var quota))
+        {
+            yield return DoctorFinding.Unchecked(Check, metrics.Problem ?? $"etcd member {member.Info.Display} reports no quota");
+        }
+        else if (quota > 0 && !(Defaults with { QuotaBytes = (long)quota }).HasRoom(member))
+        {
+            yield return new(
+                Severity.Critical,
+                Check,
+                $"the database of etcd member {member.Info.Display} has {Megabytes(member.Status!.DbSize)}, of which "
+                    + $"{Megabytes(member.Status.DbSizeInUse)} are in use; writes stop at its quota of {Megabytes((long)quota)}",
+                facts.Remedy(
+                    "Delete objects and run `etcdctl defrag --cluster`, or raise --quota-backend-bytes in etcd.yaml on each node.",
+                    "Delete objects and run `cpctl etcd defrag`, or raise spec.etcd.quotaBackendBytes."
+                )
+            );
+        }
+    }
+
+    private static IEnumerable<DoctorFinding> Fragmentation(ObservedMember member, DoctorFacts facts)
+    {
+        if (Defaults.IsFragmented(member))
+        {
+            yield return new(
+                Severity.Warning,
+                DoctorChecks.EtcdFragmentation,
+                $"{Defragmentation.Percent(member)} % of the {Megabytes(member.Status!.DbSize)} "
+                    + $"of etcd member {member.Info.Display} are unused",
+                facts.Remedy("Run `etcdctl defrag` on the member's node; the member pauses meanwhile.", "Run `cpctl etcd defrag`.")
+            );
+        }
+    }
+
+    private static IEnumerable<DoctorFinding> Disk(ObservedMember member, DoctorFacts facts)
+    {
+        const string Check = DoctorChecks.EtcdDisk;
+        var metrics = facts.Etcd.Metrics[member.Id];
+        if (metrics.Value is null || LatencyMeter.DiskMillisecondsSinceStart(metrics.Value) is not { } mean)
+        {
+            yield return DoctorFinding.Unchecked(Check, metrics.Problem ?? $"etcd member {member.Info.Display} reports no disk syncs");
+        }
+        else if (mean > FsyncCheck.Advised.TotalMilliseconds)
+        {
+            yield return new(
+                mean >= LatencyMeter.SlowMilliseconds ? Severity.Warning : Severity.Notice,
+                Check,
+                $"etcd member {member.Info.Display} has needed {mean} ms for a disk sync on average since it started; "
+                    + $"etcd recommends less than {FsyncCheck.Advised.TotalMilliseconds:0} ms",
+                "Put etcd's data directory on a local SSD that nothing else keeps busy."
+            );
+        }
+    }
+
+    private static IEnumerable<DoctorFinding> Release(ObservedMember member, DoctorFacts facts) =>
+        ReleaseVersion.TryParse(member.Status!.Version) is not { } version
+            ? [DoctorFinding.Unchecked(DoctorChecks.EtcdRelease, $"\"{member.Status.Version}\" is not a release of etcd")]
+            : EtcdVersionTable
+                .KnownProblems(version)
+                .Select(problem => new DoctorFinding(
+                    problem.MustRefuse ? Severity.Critical : Severity.Warning,
+                    DoctorChecks.EtcdRelease,
+                    $"etcd {version} is in use: {problem.Text}",
+                    facts.Remedy(
+                        "Take a snapshot. Set etcd.local.imageTag in the ConfigMap kubeadm-config, and change the image in etcd.yaml "
+                            + "on one node at a time. Upgrade an external etcd with its own tools.",
+                        "Set spec.etcd.version; `cpctl upgrade plan` checks the step."
+                    )
+                ));
+
+    private static string Megabytes(long bytes) => $"{bytes / 1e6:0} MB";
+}

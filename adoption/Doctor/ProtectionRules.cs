@@ -1,0 +1,116 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.Cluster.Status;
+using Cpctl.Etcd.Observation;
+using Cpctl.Recovery.Status;
+
+namespace Cpctl.Adoption.Doctor;
+
+/// <summary>Judges whether Secrets are encrypted, and whether backups are made. Pure.</summary>
+internal static class ProtectionRules
+{
+    private const string Rewrite = "`kubectl get secrets -A -o json | kubectl replace -f -`";
+
+    /// <summary>Snapshots that are rarer than this on average are no schedule.</summary>
+    private const int MostDaysBetweenSnapshots = 7;
+
+    public static IEnumerable<DoctorFinding> Of(DoctorFacts facts) =>
+        [
+            .. facts.SecretProvider.Judge(DoctorChecks.Encryption, provider => Encryption(provider, facts)),
+            .. facts.Api.Own is { } own
+                ? own.Judge(DoctorChecks.Backup, objects => Backups(objects.ControlPlane, facts.Now))
+                : facts.Etcd.View.Judge(DoctorChecks.Backup, view => Snapshots(view, facts)),
+        ];
+
+    private static IEnumerable<DoctorFinding> Encryption(string provider, DoctorFacts facts)
+    {
+        const string Check = DoctorChecks.Encryption;
+        const string Rotate = "Run `cpctl certs rotate encryption`.";
+        if (provider == EncryptedResource.NoEncryption)
+        {
+            yield return new(
+                Severity.Warning,
+                Check,
+                "this node's API server stores Secrets unencrypted, so etcd's disks and every snapshot reveal them",
+                facts.Remedy(
+                    "Give every API server the same --encryption-provider-config, whose first provider for secrets is not identity. "
+                        + $"Then run {Rewrite}.",
+                    Rotate
+                )
+            );
+        }
+        else if (facts.Etcd.Secrets.Value is not { } count)
+        {
+            yield return DoctorFinding.Unchecked(Check, facts.Etcd.Secrets.Problem);
+        }
+        else if (count.Plain > 0)
+        {
+            yield return new(
+                Severity.Warning,
+                Check,
+                $"encryption is configured, but etcd holds unencrypted Secrets: {count.Plain} of the {count.Read} that were read",
+                facts.Remedy($"Store them again: {Rewrite}.", Rotate)
+            );
+        }
+        else if (!count.IsComplete)
+        {
+            yield return new(
+                Severity.Notice,
+                Check,
+                $"only the first {count.Read} Secrets were read; they are encrypted",
+                facts.Remedy($"If some are older than the encryption, store them again: {Rewrite}.", "Nothing: cpctl encrypts all Secrets.")
+            );
+        }
+    }
+
+    private static IEnumerable<DoctorFinding> Backups(ControlPlane controlPlane, DateTimeOffset now) =>
+        new RiskRule(() => [])
+            .Notices(controlPlane, now)
+            .Where(notice => notice.Reason == NoticeReasons.NoBackups)
+            .Select(notice => notice.Message)
+            .Concat(
+                from condition in controlPlane.Status?.Conditions ?? []
+                where condition is { Type: BackupConditionTypes.BackupCurrent, Status: not ConditionStatus.True }
+                select condition.Message ?? "there is no current backup"
+            )
+            .Take(1)
+            .Select(message => new DoctorFinding(
+                Severity.Warning,
+                DoctorChecks.Backup,
+                message,
+                "Run `cpctl backup create` now, and check spec.backup."
+            ));
+
+    /// <summary>kubeadm records no backups, but etcd counts the snapshots that it has sent, whichever tool asked for them.</summary>
+    private static IEnumerable<DoctorFinding> Snapshots(ClusterView view, DoctorFacts facts)
+    {
+        var members = (
+            from metrics in facts.Etcd.Metrics.Values
+            let series = metrics.Value
+            where series?.ContainsKey(EtcdObserver.Started) == true
+            select (
+                Days: (facts.Now.ToUnixTimeSeconds() - series![EtcdObserver.Started]) / TimeSpan.SecondsPerDay,
+                Sent: series.Where(one => one.Key.StartsWith(EtcdObserver.Snapshots, StringComparison.Ordinal)).Sum(one => one.Value)
+            )
+        ).ToList();
+        if (members.Exists(member => member.Sent > 0 && member.Days / (member.Sent + 1) <= MostDaysBetweenSnapshots))
+            yield break;
+
+        if (members.Count == 0 || members.Count < view.Members.Count)
+        {
+            yield return DoctorFinding.Unchecked(DoctorChecks.Backup, "not every etcd member reports how many snapshots it has sent");
+            yield break;
+        }
+
+        var (sent, days) = (members.Sum(member => member.Sent), members.Max(member => member.Days));
+        yield return new(
+            Severity.Warning,
+            DoctorChecks.Backup,
+            $"there is no sign of regular backups: etcd's members have sent {(sent == 1 ? "1 snapshot" : $"{sent} snapshots")} "
+                + $"since they started, {(days < 2 ? "less than two" : $"up to {days:0}")} days ago",
+            "Schedule `cpctl backup create`, and keep the bundles on another machine. "
+                + "If you back up in another way, add --ignore backup."
+        );
+    }
+}

@@ -1,0 +1,47 @@
+using System.CommandLine;
+using Cpctl.Adoption.Doctor;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+
+namespace Cpctl.Cli.Doctor;
+
+internal static class DoctorCommand
+{
+    public static Command Create(CliServices services)
+    {
+        var output = CommonOptions.Output();
+        var ignore = new Option<string[]>("--ignore")
+        {
+            Description = "Show the findings of a check as notices, which do not change the exit code. Can be repeated.",
+            HelpName = "CHECK",
+        };
+        ignore.AcceptOnlyFromAmong([.. DoctorChecks.All]);
+        var command = new DetailedCommand(
+            "doctor",
+            "Examine a control plane of kubeadm or cpctl, and list its faults with their remedies. Changes nothing.",
+            $"""
+            Run it as root on a control-plane node. The command reads the node's files, and asks etcd and the API with the
+            node's own credentials. It ends within five seconds, and lists what it could not check. Certificates and
+            manifests are those of this node, so run it on each one.
+            Checks: {string.Join(", ", DoctorChecks.All.Take(DoctorChecks.All.Count / 2))},
+            {string.Join(", ", DoctorChecks.All.Skip(DoctorChecks.All.Count / 2))}.
+            Exit codes: 0 nothing but notices, 1 a critical finding or a warning, 2 not root or no control-plane node,
+            4 no fault was found, but not everything could be checked.
+
+            Examples:
+              cpctl doctor
+              cpctl doctor --ignore backup -o json | jq -r '.findings[].message'
+            """
+        )
+        {
+            output,
+            ignore,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                new DoctorHandler(services).RunAsync(parsed.GetValue(ignore) ?? [], output.Of(parsed), cancellationToken)
+        );
+        return command;
+    }
+}

@@ -1,0 +1,49 @@
+using System.Text.Json;
+using Cpctl.Adoption.Doctor;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Cli.Services;
+using Cpctl.Cli.Terminal;
+
+namespace Cpctl.Cli.Doctor;
+
+/// <summary><c>cpctl doctor</c>: prints the findings of an examination, the worst first.</summary>
+internal sealed class DoctorHandler(CliServices services)
+{
+    private const int SeverityWidth = 11;
+
+    public async Task<int> RunAsync(IReadOnlyCollection<string> ignored, OutputFormat format, CancellationToken cancellationToken)
+    {
+        var report = await new Examination(services, StalenessAsync).RunAsync(ignored, cancellationToken);
+        if (format == OutputFormat.Table)
+            Write(services.Console.Out, report);
+        else
+            ResultWriter.Write(services.Console.Out, format, JsonSerializer.SerializeToNode(report, DoctorJson.Default.DoctorReport)!);
+        return (int)report.ExitCode;
+    }
+
+    private static void Write(TerminalWriter output, DoctorReport report)
+    {
+        // One cause often keeps many checks from being made, so those share an entry.
+        foreach (var same in report.Findings.GroupBy(finding => (finding.Severity, finding.Message, finding.Remedy)))
+        {
+            var checks = string.Join(", ", same.Select(finding => finding.Check));
+            output.WriteLine($"{Name(same.Key.Severity), -SeverityWidth}{checks}: {same.Key.Message}");
+            if (same.Key.Severity != Severity.Unchecked)
+                output.WriteLine($"{"", SeverityWidth}do: {same.Key.Remedy}");
+        }
+
+        var counts = report.Findings.CountBy(finding => finding.Severity).Select(count => $"{Name(count.Key)} {count.Value}");
+        var summary = report.Findings.Count == 0 ? "nothing found" : string.Join(", ", counts);
+        output.WriteLine($"{DoctorChecks.All.Count} checks on {report.Node}, a node of {report.Installer}: {summary}.");
+    }
+
+    private static string Name(Severity severity) => severity.ToString().ToLowerInvariant();
+
+    /// <summary>Unlike <c>cpctl status</c>, the command has no time to wait for the next renewal.</summary>
+    private async Task<string?> StalenessAsync(IKubernetesClient api, ControlPlane controlPlane, CancellationToken cancellationToken)
+    {
+        var renewal = await new RenewalCheck(api, services.Console, services.Time).RenewalAsync(controlPlane, cancellationToken);
+        return renewal.IsFresh(services.Time.GetUtcNow()) ? null : renewal.Text;
+    }
+}
