@@ -85,9 +85,11 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
         await kubeadm.ConfigureAsync(first, change: null, cancellationToken);
         var join = await progress.StepAsync($"{first.Name}: kubeadm init", () => kubeadm.InitAsync(first, cancellationToken));
         foreach (var node in controlPlane.Skip(1).Concat(workerNodes))
+        {
             await progress.StepAsync($"{node.Name}: kubeadm join", () =>
                 kubeadm.JoinAsync(node, join, workerNodes.Contains(node), cancellationToken)
             );
+        }
     }
 
     private static void TakeKubeletsFromImage(JsonObject file) =>
