@@ -12,9 +12,6 @@ internal static class ComponentRules
 {
     private const string Check = DoctorChecks.Components;
 
-    /// <summary>The role label that kubeadm set before 1.20, and that nodes of upgraded clusters may still have alone.</summary>
-    private const string OldRole = "node-role.kubernetes.io/master";
-
     public static IEnumerable<DoctorFinding> Of(DoctorFacts facts) =>
         [
             .. Api(facts),
@@ -23,9 +20,6 @@ internal static class ComponentRules
                 : facts.Api.Nodes.Judge(Check, nodes => facts.Api.Pods.Judge(Check, pods => Pods(nodes, pods, facts))),
             .. Manifests(facts),
         ];
-
-    public static bool IsControlPlane(KubeNode node) =>
-        node.Metadata.Labels is { } labels && (labels.ContainsKey(NodeLabels.ControlPlane) || labels.ContainsKey(OldRole));
 
     private static IEnumerable<DoctorFinding> Api(DoctorFacts facts)
     {
@@ -59,7 +53,7 @@ internal static class ComponentRules
 
     private static IEnumerable<DoctorFinding> Pods(IReadOnlyList<KubeNode> nodes, IReadOnlyList<ComponentPod> pods, DoctorFacts facts)
     {
-        foreach (var node in nodes.Where(IsControlPlane))
+        foreach (var node in nodes.Where(node => NodeLabels.IsControlPlane(node.Metadata.Labels)))
         {
             var name = node.Metadata.Name;
             if (!node.IsReady())

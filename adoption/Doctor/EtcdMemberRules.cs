@@ -4,6 +4,7 @@ using Cpctl.Cluster.Status;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Adoption.Doctor;
 
@@ -71,7 +72,7 @@ internal static class EtcdMemberRules
                     )
                 ),
                 .. from node in nodes
-                where ComponentRules.IsControlPlane(node) && !view.Members.Any(member => Hosts(node, member))
+                where NodeLabels.IsControlPlane(node.Metadata.Labels) && !view.Members.Any(member => Hosts(node, member))
                 select new DoctorFinding(
                     Severity.Warning,
                     Check,

@@ -49,24 +49,14 @@ public static class ConfigFile
     public static ControlPlane ForeignCluster(JsonObject spec, string source) =>
         ForeignClusterProblems(spec) is { Count: > 0 } problems
             ? throw Bad(source, problems)
-            : ClusterConfigReader.Read(Document(spec).ToJsonString(), source).Value!;
+            : ClusterConfigReader.Read(ClusterConfigReader.Document(spec).ToJsonString(), source).Value!;
 
     /// <summary>The problems that <see cref="ForeignCluster"/> would report.</summary>
     public static IReadOnlyList<ConfigProblem> ForeignClusterProblems(JsonObject spec) =>
-        ClusterConfigReader.Read(Document(spec).ToJsonString(), StandardInput) switch
+        ClusterConfigReader.Read(ClusterConfigReader.Document(spec).ToJsonString(), StandardInput) switch
         {
             { Value.Spec: { } valid } => [.. RunProblems(valid), .. ForeignClusterProblems(valid)],
             var result => [.. result.Problems.Select(problem => problem with { File = null, Position = null })],
-        };
-
-    /// <summary>The configuration file that has this spec.</summary>
-    public static JsonObject Document(JsonObject spec) =>
-        new()
-        {
-            ["apiVersion"] = OwnApi.Current,
-            ["kind"] = ResourceTypes.ControlPlanes.Kind,
-            ["metadata"] = new JsonObject { ["name"] = ControlPlane.OnlyName },
-            ["spec"] = spec.DeepClone(),
         };
 
     /// <summary>

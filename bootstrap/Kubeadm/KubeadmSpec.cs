@@ -44,8 +44,8 @@ public sealed record KubeadmSpec(JsonObject Fields, IReadOnlyList<string> LeftOu
     }
 
     /// <summary>
-    /// Adds to the basis each setting with which the spec has no further problem. The rules of every configuration decide, so that they
-    /// are written only once.
+    /// Adds to the basis each setting with which the spec has no further problem. It validates the spec like a configuration file,
+    /// so this class needs no list of the settings that cpctl refuses.
     /// </summary>
     private static KubeadmSpec Accepted(JsonObject basis, IReadOnlyList<DerivedSetting> settings)
     {

@@ -29,7 +29,7 @@ internal static class DnsManifests
     private const int PolicyV1Since = 21;
     private const int UnhealthyEvictionSince = 27;
 
-    private static readonly string[] ToleratedTaints = [NodeLabels.ControlPlane, "node-role.kubernetes.io/master", "CriticalAddonsOnly"];
+    private static readonly string[] ToleratedTaints = [NodeLabels.ControlPlane, NodeLabels.Master, "CriticalAddonsOnly"];
 
     /// <returns>An empty set if cpctl runs no DNS; null while the API servers' versions are unknown.</returns>
     public static ManifestSet? Render(ControlPlaneSpec spec, DnsFacts facts)

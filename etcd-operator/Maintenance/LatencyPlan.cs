@@ -14,8 +14,6 @@ internal static class LatencyPlan
     /// <summary>The number of consecutive measurements that must favour the same voter before leadership moves to it.</summary>
     public const int Sustained = 4;
 
-    private const int SlowMilliseconds = LatencyMeter.SlowMilliseconds;
-
     /// <summary>How many times faster than the leader a voter must be to take over, so that leadership stays when all are slow.</summary>
     private const int Advantage = 3;
 
@@ -43,9 +41,11 @@ internal static class LatencyPlan
                     member with
                     {
                         IsSlow = Find(published?.Members ?? [], member.Id) is { IsSlow: true }
-                            ? samples.TakeLast(2).Any(sample => Find(sample, member.Id)?.Milliseconds >= SlowMilliseconds / 2)
+                            ? samples.TakeLast(2).Any(sample => Find(sample, member.Id)?.Milliseconds >= LatencyMeter.SlowMilliseconds / 2)
                             : samples.Count >= 2
-                                && samples.TakeLast(2).All(sample => Find(sample, member.Id)?.Milliseconds >= SlowMilliseconds),
+                                && samples
+                                    .TakeLast(2)
+                                    .All(sample => Find(sample, member.Id)?.Milliseconds >= LatencyMeter.SlowMilliseconds),
                     }
                 ),
         ];
@@ -103,7 +103,7 @@ internal static class LatencyPlan
             : null;
     }
 
-    private static bool Outruns(int? candidate, int? leader) => leader >= SlowMilliseconds && candidate * Advantage <= leader;
+    private static bool Outruns(int? candidate, int? leader) => leader >= LatencyMeter.SlowMilliseconds && candidate * Advantage <= leader;
 
     private static int? Of(IReadOnlyList<EtcdMemberLatency> sample, ObservedMember member) =>
         Find(sample, MemberId.ToText(member.Id))?.Milliseconds;

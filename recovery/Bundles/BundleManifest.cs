@@ -9,8 +9,11 @@ public sealed record BundleManifest
     /// <summary>The format of a bundle of cpctl's own cluster.</summary>
     public const int OwnFormat = 1;
 
-    /// <summary>The format of a bundle of a kubeadm cluster, and the newest that this release reads.</summary>
+    /// <summary>The format of a bundle of a kubeadm cluster.</summary>
     public const int KubeadmFormat = 2;
+
+    /// <summary>Bundles of a newer format are refused.</summary>
+    public const int NewestFormat = KubeadmFormat;
 
     /// <summary>The prefix of the signed content, which ties a signature to this document type.</summary>
     internal const string SignedAs = "cpctl.dev/bundle/v1";
@@ -28,7 +31,7 @@ public sealed record BundleManifest
 
     /// <summary>Null in a bundle of cpctl's own cluster.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public BundleKubeadm? Kubeadm { get; init; }
+    public KubeadmDetails? Kubeadm { get; init; }
 
     /// <summary>All other files of the bundle, in archive order.</summary>
     public required IReadOnlyList<BundleFile> Files { get; init; }
@@ -45,7 +48,7 @@ public sealed record BundleCluster(Guid Id, string Endpoint, string EtcdClusterI
 
 /// <summary>What only a bundle of a kubeadm cluster says.</summary>
 /// <param name="LeftOut">The node's settings that the bundle's ControlPlane lacks, each with the reason.</param>
-public sealed record BundleKubeadm(IReadOnlyList<string> LeftOut);
+public sealed record KubeadmDetails(IReadOnlyList<string> LeftOut);
 
 /// <summary>The manifest's entry for one file of a backup bundle.</summary>
 /// <param name="Path">The path in the archive, with forward slashes.</param>

@@ -111,10 +111,10 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
         {
             using var document = await JsonDocument.ParseAsync(data, cancellationToken: cancellationToken);
             var format = document.RootElement.GetProperty("formatVersion").GetInt32();
-            if (format > BundleManifest.KubeadmFormat)
+            if (format > BundleManifest.NewestFormat)
             {
                 throw new BundleException(
-                    $"its format is version {format}, made by a newer cpctl; this one reads up to version {BundleManifest.KubeadmFormat}"
+                    $"its format is version {format}, made by a newer cpctl; this one reads up to version {BundleManifest.NewestFormat}"
                 );
             }
 

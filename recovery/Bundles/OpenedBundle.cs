@@ -29,6 +29,8 @@ internal sealed class OpenedBundle : IDisposable
 
     public SignerSet Signers { get; }
 
+    public bool IsOfKubeadm => Report.Manifest.Kubeadm is not null;
+
     /// <summary>The cluster CA that the backup comes from. An intact backup is not necessarily a trusted one.</summary>
     public BundleOrigin Origin => Report.Origin!;
 

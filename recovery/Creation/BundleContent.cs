@@ -13,7 +13,7 @@ namespace Cpctl.Recovery.Creation;
 internal sealed record BundleContent(BundleCluster Cluster, SignerSet Signers, IReadOnlyList<BundlePart> Parts)
 {
     /// <summary>Null in a bundle of cpctl's own cluster.</summary>
-    public BundleKubeadm? Kubeadm { get; init; }
+    public KubeadmDetails? Kubeadm { get; init; }
 
     /// <summary>The keys and the revision of a control-plane node of cpctl.</summary>
     /// <exception cref="CpctlException">Bad input (2): the node's identity and keys do not belong together.</exception>

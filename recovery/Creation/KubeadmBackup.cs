@@ -96,13 +96,13 @@ internal sealed class KubeadmBackup
             signers,
             [
                 Staged(BundleLayout.Signers, signers.ToJson()),
-                Staged(BundleLayout.ControlPlane, Encoding.UTF8.GetBytes(Yaml.Write(ConfigFile.Document(_derived.Fields)))),
+                Staged(BundleLayout.ControlPlane, Encoding.UTF8.GetBytes(Yaml.Write(ClusterConfigReader.Document(_derived.Fields)))),
                 .. _encryptionFile is null ? [] : new[] { new BundlePart(BundleLayout.EncryptionConfig, _encryptionFile) },
                 .. Originals().Select(file => new BundlePart(BundleLayout.Kubeadm + _node.Paths.OnNode(file).TrimStart('/'), file)),
             ]
         )
         {
-            Kubeadm = new BundleKubeadm(LeftOut),
+            Kubeadm = new KubeadmDetails(LeftOut),
         };
 
         BundlePart Staged(string name, byte[] content)

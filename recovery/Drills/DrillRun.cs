@@ -78,7 +78,7 @@ internal sealed class DrillRun(
         using var client = Client();
         await StartApiServerAsync(client, Manifest(content, ComponentNames.ApiServer), cancellationToken);
         var read = await ReadSecretsAsync(client, expected.Secrets, cancellationToken);
-        if (!IsOfKubeadm)
+        if (!bundle.IsOfKubeadm)
             await ReadControlPlaneAsync(client, cancellationToken);
         return new DrillReport(
             bundle.Report.Manifest.Snapshot.Revision,
@@ -103,7 +103,7 @@ internal sealed class DrillRun(
         );
 
         // The drill serves the data unchanged, so it needs the keys of the other encrypted resources too.
-        if (IsOfKubeadm && bundle.File(BundleLayout.EncryptionConfig) is { } keys)
+        if (bundle.IsOfKubeadm && bundle.File(BundleLayout.EncryptionConfig) is { } keys)
             AtomicFile.Write(files.Node.EncryptionConfigFile, keys, FileModes.Secret);
         RestoredDirectory.Build(
             bundle.Snapshot,
@@ -126,8 +126,6 @@ internal sealed class DrillRun(
                 componentRevision: 1
             )
             .Text;
-
-    private bool IsOfKubeadm => bundle.Report.Manifest.Kubeadm is not null;
 
     private NodeIdentity Identity =>
         new("drill", "127.0.0.1", NodeRole.ControlPlane, bundle.Signers.ClusterId, bundle.Report.Manifest.Cluster.Endpoint);

@@ -41,13 +41,12 @@ public sealed class RequestedDrill(BackupAccess access, TextWriter results, Text
             (kubeadm is null ? _services.Paths : _services.Paths.WithRuntime(kubeadm.RuntimeSocket)).RuntimeSocket,
             _services.Time
         );
-        var isOwn = bundle.Report.Manifest.Kubeadm is null;
         var started = _services.Time.GetTimestamp();
         try
         {
             var drill = new Drill(_services.Paths, node, cri, _services.Time, NullLogger.Instance);
             var report = await drill.RunAsync(bundle, news.WriteLine, cancellationToken);
-            await WriteAsync(report, isOwn, _services.Time.GetElapsedTime(started));
+            await WriteAsync(report, bundle.IsOfKubeadm, _services.Time.GetElapsedTime(started));
             if (kubeadm is null)
                 await NoteAsync(local.Path, node.Name, passed: true, report.Text, cancellationToken);
         }
@@ -91,7 +90,7 @@ public sealed class RequestedDrill(BackupAccess access, TextWriter results, Text
         return await BackupErrors.ExplainAsync(backup, () => OpenedBundle.OpenAsync(path, keys, cancellationToken));
     }
 
-    private async Task WriteAsync(DrillReport report, bool isOwn, TimeSpan took)
+    private async Task WriteAsync(DrillReport report, bool isOfKubeadm, TimeSpan took)
     {
         await results.WriteLineAsync(
             TerminalLine.Of(
@@ -101,7 +100,7 @@ public sealed class RequestedDrill(BackupAccess access, TextWriter results, Text
         );
         await results.WriteLineAsync(
             TerminalLine.Of(
-                $"  served: an API server gives {(isOwn ? "ControlPlane/cluster and " : "")}"
+                $"  served: an API server gives {(isOfKubeadm ? "" : "ControlPlane/cluster and ")}"
                     + $"{report.ReadSecrets} of {report.Secrets} Secrets; "
                     + $"{report.EncryptedSecrets} are encrypted in etcd ({took.TotalSeconds:0} s)"
             )

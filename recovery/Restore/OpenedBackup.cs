@@ -57,7 +57,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
         var bundle = await OpenBundleAsync(path, identities, cancellationToken);
         try
         {
-            return bundle.Report.Manifest.Kubeadm is null
+            return !bundle.IsOfKubeadm
                 ? await ReadAsync(path, bundle, cancellationToken)
                 : throw new CpctlException(
                     ExitCode.BadInput,

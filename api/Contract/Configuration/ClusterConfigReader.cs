@@ -40,6 +40,16 @@ public static class ClusterConfigReader
         return Read(document, fileName);
     }
 
+    /// <summary>The configuration file that has this spec.</summary>
+    public static JsonObject Document(JsonObject spec) =>
+        new()
+        {
+            ["apiVersion"] = OwnApi.Current,
+            ["kind"] = ResourceTypes.ControlPlanes.Kind,
+            ["metadata"] = new JsonObject { ["name"] = ControlPlane.OnlyName },
+            ["spec"] = spec.DeepClone(),
+        };
+
     /// <param name="document">A document whose root is a mapping.</param>
     internal static ConfigResult Read(YamlDocumentNode document, string fileName) => new DocumentCheck(document, fileName).Run();
 

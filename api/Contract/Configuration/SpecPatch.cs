@@ -67,12 +67,9 @@ public sealed class SpecPatch
     /// </summary>
     public ConfigResult ApplyTo(ControlPlaneSpec spec)
     {
-        var patched = new JsonObject
-        {
-            ["apiVersion"] = OwnApi.Current,
-            ["kind"] = ResourceTypes.ControlPlanes.Kind,
-            ["spec"] = Merge(JsonSerializer.SerializeToNode(spec, ApiJson.Default.ControlPlaneSpec)!.AsObject(), Fields),
-        };
+        var patched = ClusterConfigReader.Document(
+            Merge(JsonSerializer.SerializeToNode(spec, ApiJson.Default.ControlPlaneSpec)!.AsObject(), Fields)
+        );
         var result = ClusterConfigReader.Read(patched.ToJsonString(), _file);
         return new ConfigResult(result.Value, [.. result.Problems.Select(Locate)]) { Locate = Locate };
     }

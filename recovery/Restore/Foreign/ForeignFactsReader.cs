@@ -2,6 +2,7 @@ using System.Text;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
@@ -67,7 +68,7 @@ internal sealed class ForeignFactsReader(ForeignKeys places, IReadOnlyList<Encry
             _nodes.Add(
                 new ForeignNode(
                     place[RegistryKeys.Nodes.Length..],
-                    ForeignFacts.IsControlPlane(StoredObject.Map(content, ObjectFields.Labels)),
+                    NodeLabels.IsControlPlane(StoredObject.Map(content, ObjectFields.Labels)),
                     StoredObject.Text(content, ObjectFields.KubeletVersion)
                 )
             );
@@ -108,8 +109,6 @@ internal sealed record ForeignFacts(
     bool IsOfCpctl
 )
 {
-    private static readonly string[] ControlPlaneLabels = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
-
     /// <summary>
     /// The control-plane nodes in the snapshot. A restore removes them, because their etcd members and components are lost.
     /// </summary>
@@ -132,8 +131,6 @@ internal sealed record ForeignFacts(
         SnapshotKeys.Visit(snapshot, reading.Visit, cancellationToken);
         return reading.Facts();
     }
-
-    internal static bool IsControlPlane(IReadOnlyDictionary<string, string> labels) => ControlPlaneLabels.Any(labels.ContainsKey);
 }
 
 /// <summary>A Node of the old cluster.</summary>

@@ -24,7 +24,7 @@ internal sealed record KubeadmBundle(
     /// <exception cref="InvalidDataException">The bundle has no readable ControlPlane.</exception>
     public static KubeadmBundle? TryRead(OpenedBundle bundle, SpecPatch? patch)
     {
-        if (bundle.Report.Manifest.Kubeadm is null)
+        if (!bundle.IsOfKubeadm)
             return null;
 
         var stored = Stored(bundle);

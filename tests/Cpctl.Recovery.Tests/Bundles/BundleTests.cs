@@ -122,7 +122,7 @@ public sealed class BundleTests : IDisposable
     [Fact]
     public async Task Read_NewerFormat_IsRefusedByName()
     {
-        var bundle = await _sample.BuildAsync(manifest => manifest with { FormatVersion = BundleManifest.KubeadmFormat + 1 });
+        var bundle = await _sample.BuildAsync(manifest => manifest with { FormatVersion = BundleManifest.NewestFormat + 1 });
 
         var error = await Assert.ThrowsAsync<BundleException>(() => ReadAsync(bundle));
 
