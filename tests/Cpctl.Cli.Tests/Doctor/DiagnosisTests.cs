@@ -205,7 +205,7 @@ public sealed class DiagnosisTests : IDisposable
         ),
         ["old Secrets"] = (c => c.Secrets = new(40, 3, true), "Warning encryption", "3 of the 40", "kubectl replace"),
         ["many Secrets"] = (c => c.Secrets = new(500, 0, false), "Notice encryption", "only the first 500", "kubectl replace"),
-        ["no snapshot"] = (c => c.Series[ExaminedCluster.Snapshots] = 0, "Warning backup", "have sent 0 snapshots", "snapshot save"),
+        ["no snapshot"] = (c => c.Series[ExaminedCluster.Snapshots] = 0, "Warning backup", "have sent 0 snapshots", "cpctl backup create"),
         ["one snapshot in a month"] = (c => c.Series[ExaminedCluster.Snapshots] = 1, "Warning backup", "up to 30 days", "--ignore backup"),
     };
 
