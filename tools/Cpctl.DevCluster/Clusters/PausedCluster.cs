@@ -1,4 +1,5 @@
 using Cpctl.DevCluster.Engine;
+using Docker.DotNet;
 
 namespace Cpctl.DevCluster.Clusters;
 
@@ -7,9 +8,14 @@ namespace Cpctl.DevCluster.Clusters;
 /// </summary>
 public sealed class PausedCluster : IAsyncDisposable
 {
+    private const int Attempts = 5;
+
     private readonly List<string> _containers = [];
 
-    /// <summary>Pauses the running nodes. It starts the engine first, because nodes that ran when the engine ended start with it.</summary>
+    /// <summary>
+    /// Pauses the running nodes, and stops one that can't be paused. It starts the engine first, because nodes that ran when the engine
+    /// ended start with it.
+    /// </summary>
     public async Task PauseAsync(ClusterSettings settings, Progress progress, CancellationToken cancellationToken)
     {
         await ContainerEngine.EnsureAsync(progress, cancellationToken);
@@ -18,7 +24,8 @@ public sealed class PausedCluster : IAsyncDisposable
             if (container.State != "running" || !container.Labels!.TryGetValue(ClusterLabels.Node, out var node))
                 continue;
             _containers.Add(container.ID);
-            await ContainerEngine.Client.Containers.PauseContainerAsync(container.ID, cancellationToken);
+            if (!await TryPauseAsync(container.ID, cancellationToken))
+                await ContainerEngine.StopAsync(container.ID, cancellationToken);
             progress.Say($"{node} is paused until this run ends; `tools/dev up` resumes it earlier");
         }
     }
@@ -27,8 +34,27 @@ public sealed class PausedCluster : IAsyncDisposable
     {
         foreach (var container in _containers)
         {
-            if (await ContainerEngine.FindAsync(container, CancellationToken.None) is { State.Paused: true })
+            if (await ContainerEngine.FindAsync(container, CancellationToken.None) is { State: { Paused: true } or { Running: false } })
                 await ContainerEngine.StartAsync(container, CancellationToken.None);
         }
+    }
+
+    /// <summary>The freezer of cgroup v1 gives up on a node that is booting, because its processes keep forking.</summary>
+    private static async Task<bool> TryPauseAsync(string container, CancellationToken cancellationToken)
+    {
+        for (var attempt = 0; attempt < Attempts; attempt++)
+        {
+            try
+            {
+                await ContainerEngine.Client.Containers.PauseContainerAsync(container, cancellationToken);
+                return true;
+            }
+            catch (DockerApiException)
+            {
+                await Task.Delay(TimeSpan.FromSeconds(1), cancellationToken);
+            }
+        }
+
+        return false;
     }
 }
