@@ -92,7 +92,7 @@ internal sealed partial class IssuedTokens(IKubernetesClient client, TimeProvide
     }
 
     /// <summary>
-    /// Lists the Secrets whose service-account token was signed by the retired key and must be re-signed. Signatures are verified, so that
+    /// Lists the Secrets whose service-account token was signed by a retired key and must be re-signed. Signatures are verified, so that
     /// nobody can get forged claims signed by writing them to a Secret.
     /// </summary>
     private async IAsyncEnumerable<(Secret Secret, SecretToken Token)> OldAsync(
@@ -100,7 +100,7 @@ internal sealed partial class IssuedTokens(IKubernetesClient client, TimeProvide
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        using var key = TokenKey.FromPem(context.Signers.ServiceAccounts.RetiredPublicKeys[0]);
+        var retired = context.Signers.ServiceAccounts.RetiredPublicKeys;
         string? page = null;
         do
         {
@@ -113,12 +113,18 @@ internal sealed partial class IssuedTokens(IKubernetesClient client, TimeProvide
             var list = await client.ListAsync(ResourceTypes.Secrets, null, options, cancellationToken);
             foreach (var secret in list.Items)
             {
-                if (SecretToken.Of(secret) is { } token && token.IsSignedBy(key))
+                if (SecretToken.Of(secret) is { } token && retired.Any(pem => IsSignedBy(token, pem)))
                     yield return (secret, token);
             }
 
             page = list.Metadata.Continue;
         } while (!string.IsNullOrEmpty(page));
+
+        static bool IsSignedBy(SecretToken token, string pem)
+        {
+            using var key = TokenKey.FromPem(pem);
+            return token.IsSignedBy(key);
+        }
     }
 
     [LoggerMessage(2220, LogLevel.Information, "Signed the tokens of {Count} Secrets again; {Refused} failed.")]

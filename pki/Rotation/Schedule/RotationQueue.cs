@@ -77,7 +77,9 @@ internal sealed class RotationQueue(
             }
             : new KeyRotationStatus
             {
-                Id = unfinished.Name == request.Name ? request.Id : $"resumed-{signers.Generation}",
+                // Keys that came from kubeadm may have older ones beside them. Dropping those is not the rotation that was asked for.
+                Id =
+                    unfinished.Name == request.Name && !(isAsked && signers.Generation == 0) ? request.Id : $"resumed-{signers.Generation}",
                 Name = unfinished.Name,
                 Generation = BeganAt(signers, unfinished.Of(signers).Phase),
             };
