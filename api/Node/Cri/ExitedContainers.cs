@@ -17,17 +17,26 @@ public sealed class ExitedContainers(ICri cri, string nodeName)
             if (sandbox.Name != name)
                 continue;
 
-            if (!sandbox.IsReady)
+            try
             {
-                await cri.RemoveSandboxAsync(sandbox.Id, cancellationToken);
-                continue;
+                if (sandbox.IsReady)
+                    await RemoveExitedAsync(sandbox.Id, cancellationToken);
+                else
+                    await cri.RemoveSandboxAsync(sandbox.Id, cancellationToken);
             }
+            catch (CriException e) when (e.Message.Contains("already in removing state", StringComparison.Ordinal))
+            {
+                // The kubelet removes the same container.
+            }
+        }
+    }
 
-            foreach (var container in await cri.ListContainersAsync(sandbox.Id, null, cancellationToken))
-            {
-                if (container.State == CriContainerState.Exited)
-                    await cri.RemoveContainerAsync(container.Id, cancellationToken);
-            }
+    private async Task RemoveExitedAsync(string sandbox, CancellationToken cancellationToken)
+    {
+        foreach (var container in await cri.ListContainersAsync(sandbox, null, cancellationToken))
+        {
+            if (container.State == CriContainerState.Exited)
+                await cri.RemoveContainerAsync(container.Id, cancellationToken);
         }
     }
 }
