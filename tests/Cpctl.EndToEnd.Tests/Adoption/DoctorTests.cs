@@ -14,7 +14,8 @@ public sealed class DoctorTests(FreshNodes nodes)
         export KUBECONFIG=/etc/kubernetes/admin.conf ETCDCTL_API=3
         cd /etc/kubernetes
         ctl() { {{NodeCommands.Etcdctl}} --command-timeout 60s "$@"; }
-        fill() { for i in $(seq $1 $2); do head -c 1000000 /dev/zero | tr '\0' x | ctl put /fill/$i > /dev/null; done; }
+        size() { ctl endpoint status -w fields | awk '/"DBSize"/ {print $3}'; }
+        fill() { while [ $(size) -lt $1 ] && head -c 500000 /dev/zero | tr '\0' x | ctl put /fill/$(date +%s%N) > /dev/null; do :; done; }
         node() { echo '{"apiVersion":"v1","kind":"Node","metadata":'"$1"',"status":{"nodeInfo":{"kubeletVersion":"'$2'"} } }' | kubectl create -f -; }
 
         """;
@@ -63,8 +64,8 @@ public sealed class DoctorTests(FreshNodes nodes)
             "kubectl get secrets -A -o json | kubectl replace -f -"
         ),
         ("kubectl get --raw /apis/networking.k8s.io/v1beta1/servicecidrs", "removed-apis: networking.k8s.io/v1beta1 servicecidrs", ""),
-        ("fill 1 110", "critical etcd-size: the database of etcd member doctor1", ""),
-        ("fill 111 140 || true", "has raised the alarm NoSpace", ""),
+        ("fill 109000000", "critical etcd-size: the database of etcd member doctor1", ""),
+        ("fill 200000000", "has raised the alarm NoSpace", ""),
         (
             """
             ctl del --prefix /fill/
