@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using Cpctl.Cli.Adopt;
 using Cpctl.Cli.Agent;
 using Cpctl.Cli.Archive;
 using Cpctl.Cli.Backup;
@@ -9,6 +10,7 @@ using Cpctl.Cli.Completion;
 using Cpctl.Cli.Config;
 using Cpctl.Cli.Diff;
 using Cpctl.Cli.Doctor;
+using Cpctl.Cli.Eject;
 using Cpctl.Cli.Endpoint;
 using Cpctl.Cli.Etcd;
 using Cpctl.Cli.Help;
@@ -51,6 +53,8 @@ internal static class CommandTree
             TokenCommand.Create(services),
             StatusCommand.Create(services),
             DoctorCommand.Create(services),
+            AdoptCommand.Create(services),
+            EjectCommand.Create(services),
             VerifyCommand.Create(services),
             ConfigCommand.Create(services),
             DiffCommand.Create(services),

@@ -5,6 +5,7 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.Pki.Import;
 using Cpctl.Pki.Inspection;
 using Cpctl.Pki.Signers;
 
@@ -41,11 +42,11 @@ internal sealed record ExaminedNode(NodePaths Paths, string Name, IReadOnlyList<
     /// <summary>Finds the provider that writes Secrets: the first one in the first entry of the configuration that covers them.</summary>
     /// <exception cref="InvalidDataException">The API server's manifest or its configuration can't be read.</exception>
     public string ReadSecretProvider() =>
-        EncryptedResource
-            .ReadAll(Paths, ApiServer ?? throw new InvalidDataException("this node has no manifest of kube-apiserver"))
-            .FirstOrDefault(resource => resource.Name is "secrets" or "*." or "*.*")
+        ServerEncryption
+            .Read(Paths, ApiServer ?? throw new InvalidDataException("this node has no manifest of kube-apiserver"))
+            .Writers.FirstOrDefault(use => use.Resource is "secrets" or "*." or "*.*")
             ?.Provider
-        ?? EncryptedResource.NoEncryption;
+        ?? ProviderUse.NoEncryption;
 
     private static CpctlException Refusal(string why) =>
         new(

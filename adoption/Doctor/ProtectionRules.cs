@@ -3,6 +3,7 @@ using Cpctl.Api.Contract.Status;
 using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.Cluster.Status;
 using Cpctl.Etcd.Observation;
+using Cpctl.Pki.Import;
 using Cpctl.Recovery.Status;
 
 namespace Cpctl.Adoption.Doctor;
@@ -27,7 +28,7 @@ internal static class ProtectionRules
     {
         const string Check = DoctorChecks.Encryption;
         const string Rotate = "Run `cpctl certs rotate encryption`.";
-        if (provider == EncryptedResource.NoEncryption)
+        if (provider == ProviderUse.NoEncryption)
         {
             yield return new(
                 Severity.Warning,

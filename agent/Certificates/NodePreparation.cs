@@ -22,7 +22,7 @@ internal sealed class NodePreparation(
 ) : INodePreparation
 {
     private readonly OwnSigners _own = new(paths);
-    private readonly LaunchPrograms _programs = new(paths);
+    private readonly LaunchPrograms _programs = new(paths.BinDirectory);
 
     public KeysStatus? Keys { get; private set; }
 

@@ -26,7 +26,7 @@ internal sealed class WorkerPreparation(
 ) : INodePreparation
 {
     private readonly WorkerTrust _trust = new(client, paths);
-    private readonly LaunchPrograms _programs = new(paths);
+    private readonly LaunchPrograms _programs = new(paths.BinDirectory);
 
     /// <summary>The generation of the cluster's keys with which this worker's components were started; those on disk may differ.</summary>
     public KeysStatus? Keys => committed() is { } revision ? RevisionKeys.Read(revision.Files) : null;

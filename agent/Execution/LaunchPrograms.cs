@@ -11,7 +11,8 @@ namespace Cpctl.Agent.Execution;
 /// Copies this program, its loader and its libraries to the host, for the machine service and for etcd-launch, which runs in etcd's image
 /// without a libc. Every loaded library is copied: the loader would take a missing one from the host, where it may need a different libc.
 /// </summary>
-internal sealed partial class LaunchPrograms(NodePaths paths)
+/// <param name="directory">Where the copy goes.</param>
+public sealed partial class LaunchPrograms(string directory)
 {
     /// <summary>The start of the dynamic loader's file name, as in ld-linux-x86-64.so.2 and ld-linux-aarch64.so.1.</summary>
     private const string LoaderPrefix = "ld-linux";
@@ -58,7 +59,7 @@ internal sealed partial class LaunchPrograms(NodePaths paths)
     {
         foreach (var (name, source) in files)
         {
-            var target = Path.Combine(paths.BinDirectory, name);
+            var target = Path.Combine(directory, name);
             if (_published.GetValueOrDefault((source, target)) is { Changed: false })
                 continue;
 

@@ -10,7 +10,7 @@ namespace Cpctl.Agent.Failover;
 /// <summary>
 /// Redirects the API server to another node's etcd, with an nftables rule that sends loopback traffic to a relay in this process.
 /// </summary>
-internal sealed class EtcdFailover : IEtcdFailover, IDisposable
+public sealed class EtcdFailover : IEtcdFailover, IDisposable
 {
     private readonly NodePaths _paths;
     private readonly Nft _nft;

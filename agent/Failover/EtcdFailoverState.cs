@@ -1,7 +1,7 @@
 namespace Cpctl.Agent.Failover;
 
 /// <summary>Where new etcd connections of this node's API server go.</summary>
-internal enum EtcdFailoverState
+public enum EtcdFailoverState
 {
     /// <summary>Connections go to the node's own etcd member; the normal state.</summary>
     Closed,

@@ -7,7 +7,7 @@ namespace Cpctl.Agent.Planning;
 
 /// <summary>A manifest in the kubelet's directory.</summary>
 /// <param name="PodName">File name without ".yaml".</param>
-internal sealed partial record ManifestFile(string PodName, string Text)
+public sealed partial record ManifestFile(string PodName, string Text)
 {
     /// <summary>The temporary etcd of a first install. It is a separate member, not an older revision of this node's etcd.</summary>
     public const string BootstrapEtcd = "bootstrap-etcd";

@@ -99,6 +99,17 @@ public sealed class ApiServerSlots : IApiServerSlots
             cancellationToken
         );
 
+    /// <summary>
+    /// Lets an API server that listens on port 6443 itself start beside the one on a slot. Does nothing without a redirect.
+    /// </summary>
+    /// <exception cref="SlotException">nft could not be run or refused.</exception>
+    public Task SpareLoopbackAsync(CancellationToken cancellationToken) =>
+        ChangeRedirectAsync(NftScript.SpareLoopback(ComponentPorts.ApiServer), cancellationToken);
+
+    /// <summary>Leaves new connections to whoever listens on port 6443. Established ones stay with the server on its slot.</summary>
+    /// <exception cref="SlotException">nft could not be run or refused.</exception>
+    public Task EndRedirectAsync(CancellationToken cancellationToken) => ChangeRedirectAsync(NftScript.EndRedirect, cancellationToken);
+
     public async Task RemoveAsync(CancellationToken cancellationToken)
     {
         await _nft.DeleteAsync(NftScript.Table, cancellationToken);
@@ -117,6 +128,13 @@ public sealed class ApiServerSlots : IApiServerSlots
         {
             Table.Release();
         }
+    }
+
+    private async Task ChangeRedirectAsync(string script, CancellationToken cancellationToken)
+    {
+        if (await ReadSlotAsync(cancellationToken) is not null)
+            await _nft.ApplyAsync(script, cancellationToken);
+        _last = null;
     }
 
     private async Task<int?> ReadSlotAsync(CancellationToken cancellationToken)

@@ -40,6 +40,22 @@ internal static partial class NftScript
             """;
 
     /// <summary>
+    /// The nft script that exempts the loopback addresses from the redirect. An API server that listens on the port itself connects to
+    /// them, and becomes ready only if it reaches itself there.
+    /// </summary>
+    internal static string SpareLoopback(int port) =>
+        $"""
+            insert rule inet {Table} output ip daddr 127.0.0.1 tcp dport {port} accept
+            insert rule inet {Table} output ip6 daddr ::1 tcp dport {port} accept
+
+            """;
+
+    /// <summary>
+    /// The nft script that ends the redirect. The chains stay, because established connections are translated only in them.
+    /// </summary>
+    internal static string EndRedirect => $"flush table inet {Table}\n";
+
+    /// <summary>
     /// The nft script that drops the TCP resets with which the kernel refuses remote connections to an API server port without a listener;
     /// their sequence number is 0 (RFC 9293, 3.10.7.1). Lasts until the table is rewritten.
     /// </summary>

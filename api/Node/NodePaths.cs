@@ -118,6 +118,15 @@ public sealed class NodePaths
 
     /// <summary>The working directory of a quorum recovery or an in-place restore; 0700, removed afterwards.</summary>
     public string RecoveryDirectory => At("var/lib/cpctl/recovery");
+
+    /// <summary>
+    /// kubeadm's files, in their layout on a node: those from before an adoption, or those that an ejection has prepared.
+    /// </summary>
+    public string KubeadmFilesDirectory => At("var/lib/cpctl/kubeadm");
+
+    /// <summary>The task, the program and the result of an adoption or ejection that is under way on this node.</summary>
+    public string NodeTaskDirectory => At("var/lib/cpctl/task");
+
     public string LocksDirectory => At("var/lib/cpctl/locks");
 
     /// <summary>

@@ -7,7 +7,7 @@ namespace Cpctl.Bootstrap.Host;
 /// Reads the machine's DNS servers, which the kubelet passes to pods (by default from /etc/resolv.conf). A loopback server is unreachable
 /// from a pod, and the cluster's DNS would forward external names to itself.
 /// </summary>
-internal static class HostResolver
+public static class HostResolver
 {
     /// <summary>The file in which systemd-resolved lists its upstream servers. kubeadm also gives this file to the kubelet.</summary>
     private const string ResolvedFile = "/run/systemd/resolve/resolv.conf";

@@ -8,7 +8,7 @@ namespace Cpctl.Bootstrap.Install;
 /// Repeats an idempotent write to an API server that has only just started: its namespaces, resource definitions and admission come up one
 /// after the other, each answering with an error until then.
 /// </summary>
-internal sealed class ApiStartupRetry(TimeProvider time)
+public sealed class ApiStartupRetry(TimeProvider time)
 {
     public Task<T> TryAsync<T>(Func<Task<T>> write, CancellationToken cancellationToken) =>
         RetryPipeline.ApiServerStarts.RunAsync(_ => write(), IsTransient, time, cancellationToken);

@@ -17,7 +17,9 @@ public sealed class JoinSequence(Joining joining)
         var identity = new IdentityPhase(joining);
         try
         {
-            foreach (var phase in new IPhase[] { new PreflightPhase(this), new TrustPhase(joining), identity })
+            // Preflight expects a bare machine. An adoption has made its own checks.
+            IPhase[] phases = [new PreflightPhase(this), new TrustPhase(joining), identity];
+            foreach (var phase in phases.Skip(joining.Input.IsAdoption ? 1 : 0))
                 await StepAsync(phase, progress, cancellationToken);
         }
         catch (CpctlException e) when (e.Code == ExitCode.BadInput && !JoinJournal.IsUnfinished(joining.Paths))

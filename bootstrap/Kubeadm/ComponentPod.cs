@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Kubeadm;
 
@@ -26,8 +28,8 @@ public sealed record ComponentPod
     /// <summary>The values of each flag in their order, by the flag's name without dashes. A flag without a value has "true".</summary>
     public ILookup<string, string> Flags { get; init; } = FlagsOf([]);
 
-    /// <summary>The container's hostPath volumes: where each is mounted, and its path on the node.</summary>
-    public IReadOnlyList<(string Inside, string Outside)> Mounts { get; init; } = [];
+    /// <summary>The container's hostPath volumes.</summary>
+    public IReadOnlyList<ExtraVolume> Mounts { get; init; } = [];
 
     /// <summary>The container's environment variables that have a literal value.</summary>
     public IReadOnlyList<(string Name, string Value)> Environment { get; init; } = [];
@@ -66,6 +68,7 @@ public sealed record ComponentPod
                         .Select(one => $"the container {one["name"]}"),
                     .. Items(container["env"]).Where(one => one["valueFrom"] is not null).Select(one => $"the variable {one["name"]}"),
                     .. Items(pod["spec"]!["hostAliases"]).Take(1).Select(_ => "hostAliases"),
+                    .. container["resources"]?["limits"] is JsonObject { Count: > 0 } ? ["the resource limits"] : Array.Empty<string>(),
                 ],
                 Mounts =
                 [
@@ -74,7 +77,14 @@ public sealed record ComponentPod
                     let inside = (string?)mount["mountPath"]
                     let outside = (string?)volume["hostPath"]?["path"]
                     where inside is not null && outside is not null
-                    select (inside.TrimEnd('/'), Path.Join(outside, (string?)mount["subPath"])),
+                    select new ExtraVolume
+                    {
+                        Name = $"{mount["name"]}",
+                        MountPath = inside.TrimEnd('/'),
+                        HostPath = Path.Join(outside, (string?)mount["subPath"]).TrimEnd('/'),
+                        ReadOnly = (bool?)mount["readOnly"] == true,
+                        PathType = mount["subPath"] is null ? $"{volume["hostPath"]!["type"]}" : "",
+                    },
                 ],
             };
         }
@@ -107,12 +117,13 @@ public sealed record ComponentPod
     public string? HostFile(string flag) => Flag(flag) is { } file ? HostPath(file) : null;
 
     /// <summary>The path on the node of a file in the container; null if no hostPath volume has it.</summary>
-    internal string? HostPath(string file) =>
+    internal string? HostPath(string file) => MountOf(file) is { } mount ? mount.HostPath + file[mount.MountPath.Length..] : null;
+
+    /// <summary>The volume in which the container finds a file; null if no hostPath volume has it.</summary>
+    public ExtraVolume? MountOf(string file) =>
         Mounts
-            .Where(mount => $"{file}/".StartsWith($"{mount.Inside}/", StringComparison.Ordinal))
-            .OrderByDescending(mount => mount.Inside.Length)
-            .Select(mount => mount.Outside.TrimEnd('/') + file[mount.Inside.Length..])
-            .FirstOrDefault();
+            .Where(mount => $"{file}/".StartsWith($"{mount.MountPath}/", StringComparison.Ordinal))
+            .MaxBy(mount => mount.MountPath.Length);
 
     private static List<JsonNode> Items(JsonNode? list) => [.. (list?.AsArray() ?? []).OfType<JsonNode>()];
 }

@@ -9,12 +9,12 @@ namespace Cpctl.Bootstrap.Kubeadm;
 /// goes to extraArgs; <see cref="KubeadmSpec"/> finds out whether cpctl accepts it there.
 /// </summary>
 /// <param name="field">The component's field in the spec.</param>
-internal sealed class FlagSettings(KubeadmNode node, ComponentPod pod, string field)
+/// <param name="inPlace">Whether the component stays on its machine, so that it can keep its volumes.</param>
+internal sealed class FlagSettings(KubeadmNode node, ComponentPod pod, string field, bool inPlace)
 {
     private const string OtherFile = "it names a file that only the old machine has";
 
-    /// <summary>A kubeconfig has credentials, which do not belong in a spec.</summary>
-    private const string OtherKubeconfig = "it needs a kubeconfig that only the old machine has";
+    private const string OtherKubeconfig = "it needs a kubeconfig, whose credentials do not belong in a spec";
 
     /// <summary>The admission plugin that keeps an API server from starting without its kubeconfig.</summary>
     private const string ImagePolicy = "ImagePolicyWebhook";
@@ -32,6 +32,8 @@ internal sealed class FlagSettings(KubeadmNode node, ComponentPod pod, string fi
         ["oidc-groups-prefix"] = "groupsPrefix",
     };
 
+    private readonly KeptVolumes _volumes = new(pod);
+
     public IEnumerable<DerivedSetting> Read() =>
         [
             .. from flag in pod.Flags
@@ -43,6 +45,10 @@ internal sealed class FlagSettings(KubeadmNode node, ComponentPod pod, string fi
                 DerivedSetting.Of($"{variable.Name} of {pod.Component}", variable.Value, field, "extraEnv", variable.Name)
             ),
             .. pod.Additions.Select(part => DerivedSetting.Impossible($"{part} of {pod.Component}", "a spec has no field for it")),
+            .. inPlace ? _volumes.Settings(field) : [],
+            .. inPlace && field == "apiServer" && pod.Flag("kubelet-certificate-authority") is null
+                ? [DerivedSetting.Of("kubelets with self-signed certificates", false, field, "verifyKubelets")]
+                : Array.Empty<DerivedSetting>(),
         ];
 
     private DerivedSetting[] Translate(string flag, string[] values)
@@ -81,8 +87,9 @@ internal sealed class FlagSettings(KubeadmNode node, ComponentPod pod, string fi
                 (_, "goaway-chance") => Set("goawayChance", Number(value)),
                 (_, "audit-policy-file") => Set("auditPolicy", Document(value)),
 
+                (_, "kubelet-certificate-authority") when value == pod.Flag("client-ca-file") => [],
                 // cpctl always writes an audit log, in a directory of its own.
-                (_, "audit-log-path") when value != "-" => [],
+                (_, "audit-log-path") when value != "-" && !inPlace => [],
                 (_, "authentication-config") => Set("authenticationConfiguration", Document(value)),
                 (_, "authorization-config") => Document(value) is var authorizers && NamesKubeconfig(authorizers)
                     ? [DerivedSetting.Impossible(source, OtherKubeconfig)]
@@ -93,8 +100,15 @@ internal sealed class FlagSettings(KubeadmNode node, ComponentPod pod, string fi
                 _ when OidcFields.ContainsKey(flag) => [],
                 ("scheduler", "config") => Set("configuration", Scheduling(value)),
 
-                _ when IsOfMachine(value) => [DerivedSetting.Impossible(source, "its value belongs to the old machine")],
-                _ when value.StartsWith('/') && flag != "etcd-prefix" => [DerivedSetting.Impossible(source, OtherFile)],
+                _ when IsOfMachine(value) => [DerivedSetting.Impossible(source, "its value belongs to one machine")],
+                _ when inPlace && values.Length == 1 && _volumes.Keep(value) is { } kept =>
+                [
+                    DerivedSetting.Of(source, kept, field, "extraArgs", flag),
+                ],
+                _ when value.StartsWith('/') && flag != "etcd-prefix" =>
+                [
+                    DerivedSetting.Impossible(source, inPlace ? "no volume that cpctl can keep has its file" : OtherFile),
+                ],
                 _ when values.Length > 1 => [DerivedSetting.Impossible(source, "it is given several times")],
                 _ => [DerivedSetting.Of(source, value, field, "extraArgs", flag)],
             };

@@ -73,10 +73,15 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Liv
         if (!host.IsRoot || File.Exists(paths.NodeIdentityFile) || File.Exists(paths.SignersFile))
             return null;
 
-        var manifests = LiveManifest.ReadAll(paths);
-        if (!manifests.Any(file => file.Pod?.Component is not null) && !File.Exists(Path.Combine(paths.PkiDirectory, "apiserver.crt")))
-            return null;
+        var node = Read(paths, host);
+        return node.Manifests.Any(file => file.Pod?.Component is not null) || File.Exists(Path.Combine(paths.PkiDirectory, "apiserver.crt"))
+            ? node
+            : null;
+    }
 
+    /// <summary>Reads the files of any node, also of a worker.</summary>
+    public static KubeadmNode Read(NodePaths paths, IHost host)
+    {
         // Each file has a line such as KUBELET_KUBEADM_ARGS="--a=b --c=d".
         var words = KubeletFlagFiles(paths)
             .Where(LiveManifest.IsConfiguration)
@@ -84,7 +89,7 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Liv
             .Where(line => !line.TrimStart().StartsWith('#'))
             .SelectMany(line => line.Split('=', 2)[^1].Split(['"', '\'', ' '], StringSplitOptions.RemoveEmptyEntries));
         var flags = ComponentPod.FlagsOf([.. words]);
-        return new(paths, flags["hostname-override"].LastOrDefault() ?? host.HostName.ToLowerInvariant(), manifests)
+        return new(paths, flags["hostname-override"].LastOrDefault() ?? host.HostName.ToLowerInvariant(), LiveManifest.ReadAll(paths))
         {
             KubeletFlags = flags,
         };

@@ -15,10 +15,11 @@ public sealed record KubeadmSpec(JsonObject Fields, IReadOnlyList<string> LeftOu
 {
     private const string ServiceName = "kubernetes.default.svc.";
 
+    /// <param name="inPlace">Whether the spec will run on the same machines, which keep their addresses and files.</param>
     /// <exception cref="InvalidDataException">A manifest is missing, or lacks what every spec needs.</exception>
     /// <exception cref="IOException">The API server's certificate can't be read.</exception>
     /// <exception cref="System.Security.Cryptography.CryptographicException">The API server's certificate is damaged.</exception>
-    public static KubeadmSpec Of(KubeadmNode node, Uri? endpoint)
+    public static KubeadmSpec Of(KubeadmNode node, Uri? endpoint, bool inPlace = false)
     {
         (string Field, ComponentPod Pod)[] components =
         [
@@ -34,11 +35,11 @@ public sealed record KubeadmSpec(JsonObject Fields, IReadOnlyList<string> LeftOu
             basis,
             [
                 .. components.Select(component => Image(basis, component.Field, component.Pod)),
-                .. Addresses(node, endpoint, basis, names),
+                .. Addresses(node, endpoint, basis, names, inPlace),
                 .. Cluster(manager),
-                .. components.SelectMany(component => new FlagSettings(node, component.Pod, component.Field).Read()),
+                .. components.SelectMany(component => new FlagSettings(node, component.Pod, component.Field, inPlace).Read()),
                 .. Encryption(node),
-                .. KubeletSettings.Of(node),
+                .. KubeletSettings.Of(node, inPlace),
             ]
         );
     }
@@ -125,16 +126,24 @@ public sealed record KubeadmSpec(JsonObject Fields, IReadOnlyList<string> LeftOu
         return new($"the image of {pod.Component}", fields);
     }
 
-    private static IEnumerable<DerivedSetting> Addresses(KubeadmNode node, Uri? endpoint, JsonObject basis, IReadOnlyList<string> names)
+    private static IEnumerable<DerivedSetting> Addresses(
+        KubeadmNode node,
+        Uri? endpoint,
+        JsonObject basis,
+        IReadOnlyList<string> names,
+        bool inPlace
+    )
     {
         var own = node.ApiUrl?.IdnHost;
-        var isShared = endpoint is { IsLoopback: false } && endpoint.IdnHost != own;
+        var isShared = endpoint is { IsLoopback: false } && (inPlace || endpoint.IdnHost != own);
         yield return isShared
             ? DerivedSetting.Of("the endpoint", $"{endpoint!.Host}:{endpoint.Port}", "controlPlaneEndpoint")
             : DerivedSetting.Impossible(
                 $"the endpoint {endpoint?.Authority ?? own}",
-                "it is the old machine's own address, so the new machine's becomes the endpoint; "
-                    + "workers and kubeconfigs still name the old one"
+                inPlace
+                    ? "other machines can't reach it, so this node's address becomes the endpoint"
+                    : "it is the old machine's own address, so the new machine's becomes the endpoint; "
+                        + "workers and kubeconfigs still name the old one"
             );
 
         // Without a shared endpoint the old address stays in the certificate, in case it is routed to the new machine.
@@ -189,10 +198,7 @@ public sealed record KubeadmSpec(JsonObject Fields, IReadOnlyList<string> LeftOu
     /// <summary>Lists the resources besides Secrets that are written encrypted. Their keys are not part of a spec.</summary>
     private static IEnumerable<DerivedSetting> Encryption(KubeadmNode node)
     {
-        var resources = EncryptedResource
-            .ReadAll(node.Paths, node.ApiServer!)
-            .Where(entry => entry.Provider != EncryptedResource.NoEncryption)
-            .Select(entry => entry.Name);
+        var resources = ServerEncryption.Read(node.Paths, node.ApiServer!).Writers.Where(use => use.Encrypts).Select(use => use.Resource);
         var named = resources.Where(name => name != "secrets").ToLookup(name => name.Contains('*', StringComparison.Ordinal));
         foreach (var pattern in named[true])
             yield return DerivedSetting.Impossible($"the encryption of {pattern}", "spec.encryption.resources names each resource");

@@ -1,11 +1,12 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Host;
 
 namespace Cpctl.Bootstrap.Kubeadm;
 
 /// <summary>Translates the kubelet's configuration file on a kubeadm node into fields of spec.kubelet.</summary>
-internal static class KubeletSettings
+public static class KubeletSettings
 {
     /// <summary>The fields that kubeadm fills in for one machine, or that cpctl sets in its own way.</summary>
     private static readonly string[] Standard =
@@ -36,17 +37,36 @@ internal static class KubeletSettings
         "pod-infra-container-image",
     ];
 
-    public static IEnumerable<DerivedSetting> Of(KubeadmNode node) =>
-        [
-            .. TryRead(node.Paths) is { } fields
-                ? from field in fields
+    /// <summary>The flags whose effect is stored in the Node, so that a registered kubelet does not need them.</summary>
+    private static readonly string[] OfRegistration = ["node-labels", "provider-id", "register-with-taints"];
+
+    /// <param name="inPlace">Whether the kubelet stays on its machine and keeps its pods.</param>
+    internal static IEnumerable<DerivedSetting> Of(KubeadmNode node, bool inPlace) =>
+        TryRead(node.Paths) is not { } fields
+            ? [DerivedSetting.Impossible("the kubelet's configuration", "its file can't be read")]
+            :
+            [
+                .. from field in fields
                 where !Standard.Contains(field.Key, StringComparer.Ordinal) && !IsUnset(field.Key, field.Value)
-                select DerivedSetting.Of($"{field.Key} of the kubelet", field.Value!.DeepClone(), "kubelet", field.Key)
-                : [DerivedSetting.Impossible("the kubelet's configuration", "its file can't be read")],
-            .. from flag in node.KubeletFlags
-            where !StandardFlags.Contains(flag.Key, StringComparer.Ordinal)
-            select DerivedSetting.Impossible($"--{flag.Key} of the kubelet", "it is set for one node, and spec.kubelet is for all"),
-        ];
+                select Field(field.Key, field.Value!.DeepClone()),
+                .. inPlace ? OfMachine(node, fields) : [],
+                .. IsOpen(fields)
+                    ? [DerivedSetting.Impossible("the kubelet's open API", "cpctl's kubelets authorize every request")]
+                    : Array.Empty<DerivedSetting>(),
+                .. from flag in node.KubeletFlags
+                let source = $"--{flag.Key} of the kubelet"
+                where !StandardFlags.Contains(flag.Key, StringComparer.Ordinal)
+                where !inPlace || !OfRegistration.Contains(flag.Key, StringComparer.Ordinal)
+                select inPlace
+                    ? DerivedSetting.Of(source, flag.Last(), "kubelet", "extraArgs", flag.Key)
+                    : DerivedSetting.Impossible(source, "it is set for one node, and spec.kubelet is for all"),
+            ];
+
+    /// <summary>The spec.kubelet with which this node's kubelet would run as it does now.</summary>
+    public static JsonObject InPlace(KubeadmNode node) =>
+        Of(node, inPlace: true).Aggregate(new JsonObject(), (spec, setting) => SpecPatch.Merge(spec, setting.Fields ?? []))["kubelet"]
+            as JsonObject
+        ?? [];
 
     /// <returns>Null if the kubelet's configuration file is missing or malformed.</returns>
     public static JsonObject? TryRead(NodePaths paths)
@@ -59,6 +79,22 @@ internal static class KubeletSettings
         {
             return null;
         }
+    }
+
+    private static DerivedSetting Field(string name, JsonNode value) => DerivedSetting.Of($"{name} of the kubelet", value, "kubelet", name);
+
+    private static bool IsOpen(JsonObject fields) =>
+        fields["authentication"]?["anonymous"]?["enabled"]?.ToString() == "true"
+        || fields["authorization"]?["mode"]?.ToString() == "AlwaysAllow";
+
+    /// <summary>The fields that differ from what cpctl would choose for the machine.</summary>
+    private static IEnumerable<DerivedSetting> OfMachine(KubeadmNode node, JsonObject fields)
+    {
+        var driver = node.KubeletFlags["cgroup-driver"].LastOrDefault() ?? fields["cgroupDriver"]?.ToString() ?? "cgroupfs";
+        if (driver != "systemd")
+            yield return Field("cgroupDriver", driver);
+        if (fields["resolvConf"]?.ToString() is { } file && file != (HostResolver.KubeletFile(node.Paths) ?? "/etc/resolv.conf"))
+            yield return Field("resolvConf", file);
     }
 
     /// <summary>kubeadm writes the zero values of durations and structures, for which the kubelet uses its defaults.</summary>

@@ -6,7 +6,7 @@ namespace Cpctl.Bootstrap.Kubeadm;
 /// The flags that kubeadm writes by itself, and for which cpctl has flags of its own. An entry with a value stands only for
 /// that value, or for a file of that name in any directory. Source: kubeadm's phases/controlplane and phases/etcd.
 /// </summary>
-internal static class StandardFlags
+public static class StandardFlags
 {
     private const string Etcd = """
         advertise-client-urls cert-file=/etcd/server.crt client-cert-auth=true data-dir experimental-initial-corrupt-check=true

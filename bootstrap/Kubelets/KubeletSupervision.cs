@@ -11,7 +11,7 @@ namespace Cpctl.Bootstrap.Kubelets;
 /// Runs the kubelet with the configuration and arguments on disk. Under systemd it configures, enables and starts the unit; otherwise the
 /// user's supervisor starts the kubelet as soon as both files exist.
 /// </summary>
-internal sealed partial class KubeletSupervision(IHost host, NodePaths paths)
+public sealed partial class KubeletSupervision(IHost host, NodePaths paths)
 {
     /// <summary>The systemd units that wait for the agent's requests, for a shutdown, or for something to repair.</summary>
     private static readonly string[] Watches =
@@ -116,18 +116,24 @@ internal sealed partial class KubeletSupervision(IHost host, NodePaths paths)
             return;
         }
 
+        await RemoveUnitsAsync(stopsKubelet: true, cancellationToken);
+    }
+
+    /// <summary>
+    /// Stops and deletes cpctl's units and drop-ins. A kubelet that keeps running gets its package's arguments at a restart.
+    /// </summary>
+    public async Task RemoveUnitsAsync(bool stopsKubelet, CancellationToken cancellationToken)
+    {
         // systemctl fails when asked to disable a unit that does not exist.
         var ours = KubeletUnits.Present(paths);
-        string[] enabled = [.. Watches, MachineUnits.Service, KubeletUnits.Kubelet];
-        var there = enabled
-            .Where(unit =>
-                ours.Contains(KubeletUnits.FileOf(paths, unit)) || (unit == KubeletUnits.Kubelet && KubeletUnits.HasKubelet(paths))
-            )
-            .ToList();
+        var there = Watches.Append(MachineUnits.Service).Where(unit => ours.Contains(KubeletUnits.FileOf(paths, unit))).ToList();
+        if (stopsKubelet && (ours.Contains(KubeletUnits.FileOf(paths, KubeletUnits.Kubelet)) || KubeletUnits.HasKubelet(paths)))
+            there.Add(KubeletUnits.Kubelet);
         if (there.Count > 0)
             await SystemctlAsync(["disable", "--now", .. there], cancellationToken);
         if (ours.Count == 0)
             return;
+
         KubeletUnits.Remove(ours);
         await SystemctlAsync(["daemon-reload"], cancellationToken);
     }
@@ -171,7 +177,8 @@ internal sealed partial class KubeletSupervision(IHost host, NodePaths paths)
     )]
     private static partial Regex NamedKubelet();
 
-    private async Task SystemctlAsync(IReadOnlyList<string> arguments, CancellationToken cancellationToken)
+    /// <exception cref="CpctlException">systemd refused.</exception>
+    public async Task SystemctlAsync(IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {
         var run = await Systemctl(arguments, cancellationToken);
         if (run.ExitCode == 0)

@@ -11,7 +11,7 @@ namespace Cpctl.Bootstrap.NodeImages;
 /// Pulls the images that a node needs before its kubelet starts, which reveals pull errors early. A sandbox image in a private registry can
 /// be pulled only this way, because containerd's own pull of that image has no credentials from the kubelet.
 /// </summary>
-internal sealed class FirstImages(IHost host, ICri cri, NodePaths paths)
+public sealed class FirstImages(IHost host, ICri cri, NodePaths paths)
 {
     /// <param name="pause">The configured sandbox image, used when the runtime does not report its own; null when none is
     /// configured.</param>

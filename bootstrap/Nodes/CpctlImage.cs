@@ -80,13 +80,13 @@ public static class CpctlImage
                 $"spec.images.cpctl is not set, containerd has no image */cpctl:{version}*, "
                     + "and this build of cpctl is not a release with a registry",
                 "Load the image with `cpctl images load FILE`, "
-                    + "or specify one in a registry with spec.images.cpctl (for a new cluster: `cpctl bootstrap --image`)."
+                    + "or specify one in a registry with spec.images.cpctl (for a new or adopted cluster: --image)."
             ),
             _ => throw new CpctlException(
                 ExitCode.BadInput,
                 "several images for cpctl's agent and operator",
                 $"spec.images.cpctl is not set, and containerd has {string.Join(", ", found)}",
-                "Remove all but one, or choose one with spec.images.cpctl (for a new cluster: `cpctl bootstrap --image`)."
+                "Remove all but one, or choose one with spec.images.cpctl (for a new or adopted cluster: --image)."
             ),
         };
 }

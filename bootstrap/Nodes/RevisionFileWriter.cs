@@ -7,7 +7,7 @@ namespace Cpctl.Bootstrap.Nodes;
 /// Writes the first configuration files and static pod manifests on a new node, in that order. The kubelet's environment file is written
 /// last, because the kubelet's supervisor starts the kubelet as soon as that file exists.
 /// </summary>
-internal static class RevisionFileWriter
+public static class RevisionFileWriter
 {
     public static void Write(IReadOnlyList<RevisionFile> files, NodePaths paths)
     {

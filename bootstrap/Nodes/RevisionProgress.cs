@@ -6,7 +6,7 @@ namespace Cpctl.Bootstrap.Nodes;
 /// <summary>
 /// Describes how far a new node's agent has come in applying its first revision (static pod manifests and configuration).
 /// </summary>
-internal static class RevisionProgress
+public static class RevisionProgress
 {
     /// <summary>
     /// Describes what a new node still waits for before it runs its first static pod revision; null once a revision is applied.

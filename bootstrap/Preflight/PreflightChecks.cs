@@ -69,6 +69,15 @@ public sealed class PreflightChecks
     /// <summary>The checks that depend on the cluster's keys, which a joining node gets only after it is admitted.</summary>
     public static PreflightChecks OfKeys(TimeProvider time) => new([(PreflightCatalog.KmsPlugin, new KmsPluginCheck(time))]);
 
+    /// <summary>The checks of what cpctl needs beyond a working node of kubeadm.</summary>
+    public static PreflightChecks OfAdoption(IHost host, ICri cri) =>
+        new([
+            (PreflightCatalog.Runtime, new RuntimeCheck(cri, host)),
+            (PreflightCatalog.Nft, new NftCheck(host)),
+            (PreflightCatalog.MountOptions, new MountOptionsCheck()),
+            (PreflightCatalog.Firewall, new FirewallCheck(host)),
+        ]);
+
     /// <summary>Returns these preflight checks without the given one, which the caller runs later.</summary>
     public PreflightChecks Without(CheckDescription later) =>
         new([.. _checks.Where(check => check.Description != later)]) { Adapt = Adapt };

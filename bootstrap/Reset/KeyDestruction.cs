@@ -34,6 +34,7 @@ internal static class KeyDestruction
             {
                 paths.CredentialsDirectory,
                 Path.Combine(paths.StateDirectory, "join"),
+                paths.KubeadmFilesDirectory,
                 paths.KubeletPkiDirectory,
                 paths.PkiDirectory,
             }

@@ -49,6 +49,10 @@ public sealed class NodeReset(NodeServices services, KubernetesClientOptions opt
         var done = TerminalLine.Of($"This machine is no longer a node. Its files are in {services.Paths.ArchiveDirectory}.\n");
         if (situation.Identity is not { Role: NodeRole.ControlPlane })
             return done;
+
+        var archive = services.Paths.ArchiveDirectory;
+        if (holder is not null && Directory.Exists(archive) && Directory.GetFiles(archive, "*-before-*.tar") is [_, ..] bundles)
+            done += TerminalLine.Of($"These backups stay, and have the cluster's keys unencrypted: {string.Join(", ", bundles)}.\n");
         return done
             + (
                 holder is not null

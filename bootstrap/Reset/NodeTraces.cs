@@ -4,7 +4,7 @@ using Cpctl.Bootstrap.Members;
 namespace Cpctl.Bootstrap.Reset;
 
 /// <summary>All paths that cpctl leaves on a node, in the order in which a reset archives them. The node's identity goes last.</summary>
-internal static class NodeTraces
+public static class NodeTraces
 {
     public static IReadOnlyList<string> Of(NodePaths paths) =>
         [
@@ -31,6 +31,7 @@ internal static class NodeTraces
             paths.BackupDirectory,
             paths.DrillDirectory,
             paths.RecoveryDirectory,
+            paths.KubeadmFilesDirectory,
             new RecoveryFiles(paths).Finished,
             paths.LocksDirectory,
             Path.Combine(paths.StateDirectory, "join"),

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Cpctl.Adoption.Nodes;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Repair;
@@ -18,10 +19,14 @@ internal static class MachineCommand
         shutdown.SetAction((_, cancellationToken) => ShutDownAsync(services, cancellationToken));
         var repair = new Command("repair", "Repairs the node's units, and brings a lost agent back.") { Hidden = true };
         repair.SetAction((_, cancellationToken) => RepairAsync(services, cancellationToken));
+        var task = new Command("task", "Adopts this node, or returns it to kubeadm.") { Hidden = true };
+        task.SetAction((_, cancellationToken) => new TaskUnit(services).ServeAsync(services.Console.Error, cancellationToken));
+        var pod = new Command("task-pod", "Brings a task from a pod to its host.") { Hidden = true };
+        pod.SetAction((_, cancellationToken) => TaskPodProgram.RunAsync(services, services.Console.Out, cancellationToken));
         return new Command("machine", "Runs in units of systemd; not for interactive use.")
         {
             Hidden = true,
-            Subcommands = { serve, shutdown, repair },
+            Subcommands = { serve, shutdown, repair, task, pod },
         };
     }
 

@@ -72,5 +72,7 @@ internal static class CommonOptions
             HelpName = "FILE",
         };
 
+    public static Option<bool> Yes() => new("--yes", "-y") { Description = "Do not ask for confirmation." };
+
     public static Option<bool> DryRun(string what) => new("--dry-run") { Description = what };
 }

@@ -9,7 +9,7 @@ internal static class ResetCommand
 {
     public static Command Create(CliServices services)
     {
-        var yes = new Option<bool>("--yes", "-y") { Description = "Do not ask for confirmation." };
+        var yes = CommonOptions.Yes();
         var socket = CommonOptions.CriSocket();
         var dryRun = CommonOptions.DryRun("Show what would be done and whether it would be refused. Changes nothing.");
         var command = new DetailedCommand(

@@ -25,7 +25,7 @@ internal static class RestoreCommand
         };
         var (name, ip) = (CommonOptions.NodeName(), CommonOptions.NodeIp());
         var socket = CommonOptions.CriSocket();
-        var yes = new Option<bool>("--yes", "-y") { Description = "Do not ask for confirmation." };
+        var yes = CommonOptions.Yes();
         var inPlace = new Option<bool>("--in-place")
         {
             Description = "Restore the running cluster of this node from one of its own backups.",

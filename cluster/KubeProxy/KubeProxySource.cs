@@ -54,7 +54,7 @@ public sealed class KubeProxySource
         var spec = KubeProxyDefault.OfExistingCluster(controlPlane.Spec, running.IsOwn);
         var keys = _signers();
         var facts = new KubeProxyFacts(
-            UsesLocalEndpoint(running) ? LocalEndpoint : SharedEndpoint(),
+            UsesLocalEndpoint(running) && !OwnSets.IsEjecting(controlPlane) ? LocalEndpoint : SharedEndpoint(),
             keys?.Cluster.Bundle ?? "",
             OwnSets.ApiServerVersions(spec, keys, _revisions, _nodes.List()),
             [.. NodeKubelet.Of(_kubeNodes.List(), []).Select(kubelet => kubelet.Version)]

@@ -53,6 +53,7 @@ public sealed partial class ManifestsController : ControlPlaneController
             ResetBackoffIf(
                 change.Previous is not { } previous
                     || previous.Metadata.Generation != change.Object.Metadata.Generation
+                    || OwnSets.IsEjecting(previous) != OwnSets.IsEjecting(change.Object)
                     || WaveHold.OfSpec(previous)?.Reason != WaveHold.OfSpec(change.Object)?.Reason
             )
         );

@@ -5,6 +5,7 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.RevisionStorage;
@@ -15,6 +16,10 @@ namespace Cpctl.Cluster.Manifests;
 internal static class OwnSets
 {
     public static bool Contains(string set) => set is ManifestsReference.KubeProxy or ManifestsReference.Dns;
+
+    /// <summary>Whether the agents are about to stop for good, so that no add-on may depend on them.</summary>
+    internal static bool IsEjecting(ControlPlane controlPlane) =>
+        controlPlane.Metadata.Annotations?.ContainsKey(ClusterNames.EjectingAnnotation) == true;
 
     /// <summary>
     /// The versions of the running API servers. Empty while the cluster's CA keys are missing or the spec is invalid, which keeps the

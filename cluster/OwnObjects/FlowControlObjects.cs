@@ -11,7 +11,7 @@ namespace Cpctl.Cluster.OwnObjects;
 /// cpctl's own FlowSchema and priority level, which keep other clients from starving operators and agents. The API version is discovered
 /// from the server, because it changes in nearly every release and can be disabled.
 /// </summary>
-internal static class FlowControlObjects
+public static class FlowControlObjects
 {
     public const string Name = "cpctl";
     private const string Group = "flowcontrol.apiserver.k8s.io";

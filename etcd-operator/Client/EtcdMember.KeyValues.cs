@@ -21,6 +21,15 @@ public sealed partial class EtcdMember
         return Required(answer.Header).Revision;
     }
 
+    /// <summary>Writes a key that etcd deletes after <paramref name="life"/>.</summary>
+    public async Task PutExpiringAsync(string key, ReadOnlyMemory<byte> value, TimeSpan life, CancellationToken cancellationToken)
+    {
+        var (leases, request) = (new Etcdserverpb.Lease.LeaseClient(_channel), ToPut(key, value));
+        var grant = new LeaseGrantRequest { TTL = (long)life.TotalSeconds };
+        request.Lease = (await CallAsync(o => leases.LeaseGrantAsync(grant, o), _timeouts.Change, cancellationToken)).ID;
+        await CallAsync(o => _keyValues.PutAsync(request, o), _timeouts.Change, cancellationToken);
+    }
+
     /// <returns>False when there was no such key.</returns>
     public async Task<bool> DeleteAsync(string key, CancellationToken cancellationToken)
     {

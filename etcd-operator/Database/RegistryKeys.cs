@@ -46,6 +46,14 @@ public static class RegistryKeys
     public const string ControlPlaneNodes = Root + "cpctl.dev/controlplanenodes/";
     public const string EtcdBackups = Root + "cpctl.dev/etcdbackups/";
 
+    /// <summary>The record of an adoption or an ejection, and the prefixes of the objects that take their tasks to nodes.</summary>
+    public static IReadOnlyList<string> HandOver { get; } =
+    [
+        $"{ConfigMaps}{ClusterNames.SystemNamespace}/adoption",
+        $"{Pods}{ClusterNames.SystemNamespace}/cpctl-task-",
+        $"{Secrets}{ClusterNames.SystemNamespace}/cpctl-task-",
+    ];
+
     /// <summary>The key prefix of the Secrets that hold the control plane's revisions; the revision's number follows it.</summary>
     public const string Revisions = Secrets + $"{ClusterNames.SystemNamespace}/revision-";
 

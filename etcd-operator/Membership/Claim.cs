@@ -26,6 +26,8 @@ public sealed record Claim(string Node, string Operation, string Id, bool StopsE
             Disruptions.Removal => "the removal of its etcd member",
             Disruptions.Repair => "the repair of its etcd member",
             Disruptions.Restore => "a restore in place",
+            Disruptions.Adoption => "its adoption",
+            Disruptions.Ejection => "its return to kubeadm",
             _ => Operation,
         };
 

@@ -91,24 +91,26 @@ public sealed record ClusterImport(AuthorityImport Authorities, ServiceAccountKe
     /// <summary>Builds cpctl's set of CAs and keys from the imported ones, with a new cluster id.</summary>
     /// <param name="read">The existing encryption keys. They are kept for decryption; a new key encrypts.</param>
     /// <param name="settings">The settings for the new encryption key.</param>
-    public SignerSet ToSigners(IReadOnlyList<EncryptionKey> read, PkiSettings settings, TimeProvider time)
+    public SignerSet ToSigners(IReadOnlyList<EncryptionKey> read, PkiSettings settings, TimeProvider time) =>
+        // A restore decrypts all but Secrets. If the key does not cover those resources, the operator encrypts them again.
+        ToSigners(
+            Guid.NewGuid(),
+            new EncryptionKeys { Active = EncryptionKey.Create(settings with { EncryptedResources = [] }, time), Retired = read }
+        );
+
+    /// <summary>Builds the set without generating anything, so that every node of a cluster builds the same.</summary>
+    public SignerSet ToSigners(Guid clusterId, EncryptionKeys encryption)
     {
         AuthorityKeyRing Ring(AuthorityKind kind) => new() { Active = Authorities.Authorities[kind] };
-
         return new SignerSet
         {
-            ClusterId = Guid.NewGuid(),
+            ClusterId = clusterId,
             Cluster = Ring(AuthorityKind.Cluster),
             Etcd = Ring(AuthorityKind.Etcd),
             FrontProxy = Ring(AuthorityKind.FrontProxy),
             ServiceAccounts = ServiceAccounts ?? throw new InvalidOperationException("there are problems, and nothing may be done"),
-
-            // A restore decrypts all but Secrets. If the key does not cover those resources, the operator encrypts them again.
-            Encryption = new EncryptionKeys
-            {
-                Active = EncryptionKey.Create(settings with { EncryptedResources = [] }, time),
-                Retired = read,
-            },
+            Encryption = encryption,
+            IsAuthenticated = true,
         };
     }
 }

@@ -42,40 +42,48 @@ public static class EncryptionFile
 
     private static EncryptionImport Keys(string file, JsonNode root)
     {
-        var (keys, problems) = (new List<EncryptionKey>(), new List<string>());
-        foreach (var entry in List(root["resources"]).SelectMany(resource => List(resource?["providers"])))
+        var (keys, problems, uses) = (new List<EncryptionKey>(), new List<string>(), new List<ProviderUse>());
+        foreach (var entry in List(root["resources"]))
         {
-            foreach (var (name, provider) in Providers)
-            {
-                foreach (var key in List(entry?[name]?["keys"]))
-                    Add(file, name, provider, key, keys, problems);
-            }
+            var providers = (
+                from provider in List(entry?["providers"])
+                from kind in provider?.AsObject() ?? []
+                where kind.Value is not null
+                from key in List(kind.Value["keys"]) is { Count: > 0 } list ? [.. list] : new JsonNode?[] { null }
+                select (Name: kind.Key, Key: Read(file, kind.Key, key, keys, problems))
+            ).ToList();
+            uses.AddRange(
+                from resource in List(entry?["resources"])
+                from provider in providers
+                select new ProviderUse($"{resource}", provider.Name, provider.Key)
+            );
         }
 
-        return new EncryptionImport(keys, problems);
+        return new EncryptionImport(keys, problems) { Uses = uses };
     }
 
-    private static void Add(
-        string file,
-        string name,
-        EncryptionProvider provider,
-        JsonNode? key,
-        List<EncryptionKey> keys,
-        List<string> problems
-    )
+    /// <summary>Reads one key, and adds it to <paramref name="keys"/> unless it is there.</summary>
+    /// <returns>Null for a provider without keys, and for an unusable key.</returns>
+    private static EncryptionKey? Read(string file, string name, JsonNode? key, List<EncryptionKey> keys, List<string> problems)
     {
-        var (keyName, secret) = ((string?)key?["name"] ?? "", new byte[64]);
-        var isText = Convert.TryFromBase64String((string?)key?["secret"] ?? "", secret, out var length);
+        if (key is null || Array.Find(Providers, known => known.Name == name) is not { Name: not null, Provider: var provider })
+            return null;
+
+        var (keyName, secret) = ((string?)key["name"] ?? "", new byte[64]);
+        var isText = Convert.TryFromBase64String((string?)key["secret"] ?? "", secret, out var length);
         if (keyName.Length == 0 || !isText || !EncryptionKey.IsSize(provider, length))
         {
             var fault = keyName.Length == 0 ? "it has no name" : "its secret is not valid base64 or has the wrong length for the provider";
             problems.Add($"{file}: key \"{keyName}\" of {name}: {fault}");
-            return;
+            return null;
         }
 
-        var found = new EncryptionKey(keyName, provider, secret[..length]);
-        if (!keys.Any(known => known.Provider == provider && known.Name == keyName && known.Secret.AsSpan().SequenceEqual(found.Secret)))
-            keys.Add(found);
+        var found = keys.Find(known =>
+            known.Provider == provider && known.Name == keyName && known.Secret.AsSpan().SequenceEqual(secret.AsSpan(0, length))
+        );
+        if (found is null)
+            keys.Add(found = new EncryptionKey(keyName, provider, secret[..length]));
+        return found;
     }
 
     private static JsonArray List(JsonNode? node) => node?.AsArray() ?? [];
@@ -88,4 +96,49 @@ public sealed record EncryptionImport(IReadOnlyList<EncryptionKey> Keys, IReadOn
 {
     /// <summary>The empty result, used when no EncryptionConfiguration was given.</summary>
     public static EncryptionImport None { get; } = new([], []);
+
+    /// <summary>Each provider of each resource, in the file's order: a resource's first provider writes it.</summary>
+    public IReadOnlyList<ProviderUse> Uses { get; init; } = [];
+
+    public IEnumerable<ProviderUse> Writers => Uses.DistinctBy(use => use.Resource, StringComparer.Ordinal);
+
+    /// <summary>
+    /// Arranges the keys so that cpctl writes what the file's API servers write, and reads what they read. Both kinds of server can then
+    /// share one etcd.
+    /// </summary>
+    /// <exception cref="InvalidDataException">cpctl's keys can't say the same; the message has the remedy.</exception>
+    public EncryptionKeys InUse()
+    {
+        if (Uses.FirstOrDefault(use => use is { Key: null, Encrypts: true }) is { } other)
+            throw new InvalidDataException($"{other.Resource} has the provider {other.Provider}: change to a local key first");
+        if (Uses.FirstOrDefault(use => use.Resource.Contains('*', StringComparison.Ordinal)) is { } pattern)
+            throw new InvalidDataException($"the encryption configuration has the pattern {pattern.Resource}: name each resource");
+
+        var active = Writers.FirstOrDefault(use => use.Resource == EncryptionKeys.Secrets)?.Key;
+        // One key writes all that cpctl encrypts, and it writes every resource that it reads.
+        var odd = Writers.FirstOrDefault(use => use.Key != active && (use.Encrypts || ResourcesOf(active).Contains(use.Resource)));
+        return odd is not null
+            ? throw new InvalidDataException($"{odd.Resource} and secrets are written with different keys: give both the same first key")
+            : new EncryptionKeys
+            {
+                Active = active is null ? EncryptionKey.None : Scoped(active),
+                Retired = [.. Keys.Where(key => key != active).Select(Scoped)],
+            };
+
+        EncryptionKey Scoped(EncryptionKey key) => new(key.Name, key.Provider, key.Secret) { Resources = [.. ResourcesOf(key)] };
+    }
+
+    private SortedSet<string> ResourcesOf(EncryptionKey? key) =>
+        new(Uses.Where(use => use.Key == key).Select(use => use.Resource).Except([EncryptionKeys.Secrets]), StringComparer.Ordinal);
+}
+
+/// <summary>One provider of one resource in an EncryptionConfiguration.</summary>
+/// <param name="Resource">A name such as "secrets", or a pattern such as "*.*".</param>
+/// <param name="Key">Null for the providers identity and kms.</param>
+public sealed record ProviderUse(string Resource, string Provider, EncryptionKey? Key)
+{
+    /// <summary>The provider that does not encrypt.</summary>
+    public const string NoEncryption = "identity";
+
+    public bool Encrypts => Provider != NoEncryption;
 }

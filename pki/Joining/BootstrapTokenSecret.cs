@@ -17,7 +17,14 @@ internal static class BootstrapTokenSecret
     internal static string Group(NodeRole role) =>
         role == NodeRole.ControlPlane ? ClusterNames.ControlPlaneBootstrappers : ClusterNames.WorkerBootstrappers;
 
-    internal static Secret Create(BootstrapToken token, NodeRole role, DateTimeOffset expires, string? description, string? pool = null)
+    internal static Secret Create(
+        BootstrapToken token,
+        NodeRole role,
+        DateTimeOffset expires,
+        string? description,
+        string? pool = null,
+        string? adopts = null
+    )
     {
         var data = new Dictionary<string, string>(StringComparer.Ordinal)
         {
@@ -30,10 +37,12 @@ internal static class BootstrapTokenSecret
         };
         var annotations = new Dictionary<string, string>(StringComparer.Ordinal)
         {
-            [ClusterNames.SingleUseAnnotation] = role == NodeRole.ControlPlane ? "true" : "false",
+            [ClusterNames.SingleUseAnnotation] = role == NodeRole.ControlPlane || adopts is not null ? "true" : "false",
         };
         if (pool is not null)
             annotations[ClusterNames.PoolAnnotation] = pool;
+        if (adopts is not null)
+            annotations[ClusterNames.AdoptsAnnotation] = adopts;
         return new Secret
         {
             Metadata = new ObjectMeta

@@ -17,6 +17,9 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
     /// <summary>The NodePool of nodes that join with tokens created here; null for none.</summary>
     public string? Pool { get; init; }
 
+    /// <summary>The running worker that gets an agent with a token created here, which admits no other node; null for new nodes.</summary>
+    public string? Adopts { get; init; }
+
     /// <summary>Creates a new token; control-plane tokens admit one node, worker tokens any number until they expire.</summary>
     /// <param name="lifetime">Null for the role's default.</param>
     public async Task<BootstrapToken> CreateAsync(
@@ -47,7 +50,7 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
     )
     {
         var life = lifetime ?? (role == NodeRole.ControlPlane ? ControlPlaneLifetime : WorkerLifetime);
-        var secret = BootstrapTokenSecret.Create(token, role, time.GetUtcNow() + life, description, Pool);
+        var secret = BootstrapTokenSecret.Create(token, role, time.GetUtcNow() + life, description, Pool, Adopts);
         return client.TryCreateAsync(ResourceTypes.Secrets, secret, cancellationToken);
     }
 

@@ -48,6 +48,9 @@ public static class ClusterNames
     /// </summary>
     public const string RotateAnnotation = "cpctl.dev/rotate";
 
+    /// <summary>The annotation of the ControlPlane that announces that the agents will stop, so that nothing may depend on them.</summary>
+    public const string EjectingAnnotation = "cpctl.dev/ejecting";
+
     /// <summary>
     /// The annotation on a single-use bootstrap token with the key fingerprint of the node that used it. No other key may use the token.
     /// </summary>
@@ -58,6 +61,9 @@ public static class ClusterNames
     /// choose its own settings.
     /// </summary>
     internal const string PoolAnnotation = "cpctl.dev/node-pool";
+
+    /// <summary>The annotation of a bootstrap token that names the running worker whose identity the token's holder may take.</summary>
+    internal const string AdoptsAnnotation = "cpctl.dev/adopts";
 
     /// <summary>The annotation on a worker's ControlPlaneNode with the fingerprint of the key with which the worker joined.</summary>
     public const string IdentityAnnotation = "cpctl.dev/identity";

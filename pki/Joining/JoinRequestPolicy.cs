@@ -135,6 +135,9 @@ internal static class JoinRequestPolicy
                 );
         }
 
+        if (facts.Token?.Metadata.Annotations?.GetValueOrDefault(ClusterNames.AdoptsAnnotation) is { } adopted)
+            return adopted == terms.Node ? null : JoinDecision.Deny("TokenForOtherNode", $"the token admits only {adopted}");
+
         var isRetry = facts.Token is { } secret && BootstrapTokenSecret.Read(secret)?.UsedBy == terms.KeyFingerprint;
         if (facts.ControlPlaneNode is { } worker)
         {

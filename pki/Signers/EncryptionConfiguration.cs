@@ -62,6 +62,7 @@ public static class EncryptionConfiguration
             EncryptionProvider.Secretbox => "secretbox",
             EncryptionProvider.Aesgcm => "aesgcm",
             EncryptionProvider.Aescbc => "aescbc",
+            EncryptionProvider.Identity => "identity",
             _ => throw new ArgumentOutOfRangeException(nameof(key)),
         };
 }

@@ -22,6 +22,9 @@ public sealed class EncryptionKey
         Secret = [];
     }
 
+    /// <summary>Stands for the key of a cluster that does not encrypt, so that a rotation can replace it like any other.</summary>
+    public static EncryptionKey None { get; } = new("none", EncryptionProvider.Identity, []);
+
     public string Name { get; }
 
     public EncryptionProvider Provider { get; }
@@ -43,12 +46,15 @@ public sealed class EncryptionKey
         provider switch
         {
             EncryptionProvider.Kms => false,
+            EncryptionProvider.Identity => length == 0,
             EncryptionProvider.Secretbox => length == 32,
             _ => length is 16 or 24 or 32,
         };
 
     /// <param name="resource">"secrets", or another name as in <see cref="Resources"/>.</param>
-    internal bool Encrypts(string resource) => resource == EncryptionKeys.Secrets || Resources.Contains(resource, StringComparer.Ordinal);
+    internal bool Encrypts(string resource) =>
+        Provider != EncryptionProvider.Identity
+        && (resource == EncryptionKeys.Secrets || Resources.Contains(resource, StringComparer.Ordinal));
 
     /// <summary>Creates a local key, even if the spec names a KMS: a new cluster cannot know yet whether the plugin responds.</summary>
     public static EncryptionKey Create(PkiSettings settings, TimeProvider time) =>

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Pki.Signers;
 
@@ -17,6 +18,9 @@ internal static class SignerSetMapping
     /// The format version of signers.json when it has KMS keys, which an earlier cpctl would mistake for damaged local keys.
     /// </summary>
     private const int VersionWithKms = 3;
+
+    /// <summary>The format version of signers.json when it has <see cref="EncryptionKey.None"/>, which an earlier cpctl lacks.</summary>
+    private const int VersionWithoutEncryption = 4;
 
     internal static SignerSetDocument ToDocument(SignerSet signers) =>
         new()
@@ -45,8 +49,10 @@ internal static class SignerSetMapping
         };
 
     internal static SignerSet FromDocument(SignerSetDocument document) =>
-        document.Version is < Version or > VersionWithKms
-            ? throw new CryptographicException($"the signers have format {document.Version}; this cpctl reads up to {VersionWithKms}")
+        document.Version is < Version or > VersionWithoutEncryption
+            ? throw new CryptographicException(
+                $"the signers have format {document.Version}; this cpctl reads up to {VersionWithoutEncryption}"
+            )
             : new SignerSet
             {
                 ClusterId = document.ClusterId,
@@ -72,7 +78,8 @@ internal static class SignerSetMapping
             };
 
     private static int VersionOf(EncryptionKeys keys) =>
-        keys.All.Any(key => key.Kms is not null) ? VersionWithKms
+        keys.All.Any(key => key.Provider == EncryptionProvider.Identity) ? VersionWithoutEncryption
+        : keys.All.Any(key => key.Kms is not null) ? VersionWithKms
         : keys.All.Any(key => key.Resources.Count > 0) ? VersionWithResources
         : Version;
 

@@ -36,8 +36,8 @@ internal sealed class KubeadmBackup
         _endpoint = node.ReadEndpoint() ?? node.ApiUrl;
         _derived = KubeadmSpec.Of(node, _endpoint);
         _pki = ClusterFolder.Read(node.PkiDirectory, time.GetUtcNow());
-        _encryptionFile = EncryptedResource.FileOf(node.Paths, node.ApiServer!);
-        _encryption = _encryptionFile is { } file ? EncryptionFile.Parse(file, File.ReadAllText(file)) : EncryptionImport.None;
+        _encryptionFile = ServerEncryption.FileOf(node.Paths, node.ApiServer!);
+        _encryption = ServerEncryption.Read(node.Paths, node.ApiServer!);
     }
 
     public string EtcdDataDirectory => _node.EtcdDataDirectory;
@@ -56,8 +56,7 @@ internal sealed class KubeadmBackup
         try
         {
             var backup = new KubeadmBackup(node, time);
-            string[] problems = [.. backup._pki.Problems, .. backup._encryption.Problems];
-            return problems.Length == 0 ? backup : throw Refusal(string.Join('\n', problems));
+            return backup._pki.Problems.Count == 0 ? backup : throw Refusal(string.Join('\n', backup._pki.Problems));
         }
         catch (Exception e)
             when (e is IOException or UnauthorizedAccessException or InvalidDataException or CryptographicException or FormatException)

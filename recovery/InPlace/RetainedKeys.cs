@@ -37,6 +37,8 @@ internal static class RetainedKeys
         RegistryKeys.ConfigMaps + "kube-system/extension-apiserver-authentication",
         RegistryKeys.KubernetesEndpoints,
         RegistryKeys.KubernetesEndpointSlice,
+        // Nodes stay adopted, and finished tasks do not run again.
+        .. RegistryKeys.HandOver,
         // Bundles created since the backup still exist.
         RegistryKeys.EtcdBackups,
         RegistryKeys.CustomResourceDefinitions + "controlplanes.cpctl.dev",

@@ -11,7 +11,7 @@ namespace Cpctl.Recovery.Repair;
 /// </summary>
 /// <param name="endpoints">Client URLs of the etcd members.</param>
 /// <param name="tell">Prints what the command waits for.</param>
-internal sealed class GrantedWork(IGateStore store, IReadOnlyCollection<string> endpoints, TimeProvider time, Func<string, Task> tell)
+public sealed class GrantedWork(IGateStore store, IReadOnlyCollection<string> endpoints, TimeProvider time, Func<string, Task> tell)
 {
     private static readonly TimeSpan Poll = TimeSpan.FromSeconds(1);
 
@@ -22,6 +22,11 @@ internal sealed class GrantedWork(IGateStore store, IReadOnlyCollection<string> 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(12);
 
     private readonly GateClient _gate = new(store, time);
+
+    public GateFacts Facts { get; init; } = GateFacts.None;
+
+    /// <summary>Whether interrupted work has already disrupted the node, and therefore continues even without the grant.</summary>
+    public bool IsUnderWay { get; init; }
 
     /// <summary>
     /// Waits for the cluster-wide disruption lock, then runs a step if etcd's leader and members are unchanged since the step was planned.
@@ -48,7 +53,7 @@ internal sealed class GrantedWork(IGateStore store, IReadOnlyCollection<string> 
     {
         var since = time.GetTimestamp();
         string? told = null;
-        while (await _gate.AskAsync(claim, endpoints, GateFacts.None, cancellationToken) is { IsAllowed: false } refusal)
+        while (await _gate.AskAsync(claim, endpoints, Facts, cancellationToken) is { IsAllowed: false } refusal && !IsUnderWay)
         {
             if (refusal.Rule is not (GateRule.GrantHeld or GateRule.Other) || time.GetElapsedTime(since) >= Limit)
             {

@@ -10,7 +10,7 @@ using Cpctl.StaticPods.Validation;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>Applies <c>cpctl restore --patch</c> to a backup's spec, and rejects what a restore can't change. Pure.</summary>
-internal static class RestorePatch
+public static class RestorePatch
 {
     private const string Afterwards = "Remove it from the patch, and change it with kubectl when the cluster runs.";
 

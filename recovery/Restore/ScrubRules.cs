@@ -21,6 +21,7 @@ internal static class ScrubRules
         RegistryKeys.OperatorLeases,
         // These belong to machines that are gone. The bundles at the destination show which backups exist.
         RegistryKeys.EtcdBackups,
+        .. RegistryKeys.HandOver,
     ];
 
     private static readonly string[] Keys =

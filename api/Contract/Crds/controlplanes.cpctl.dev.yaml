@@ -502,6 +502,12 @@ spec:
                     default: 0
                     minimum: 0
                     maximum: 0.02
+                  verifyKubelets:
+                    type: boolean
+                    description: >-
+                      If false, API servers accept any certificate from a kubelet, as those of kubeadm do. Logs
+                      and exec then work on workers without cpctl's agent, whose certificate is self-signed.
+                      True when absent.
                   serviceAccountIssuers:
                     type: array
                     description: >-
@@ -1870,7 +1876,7 @@ spec:
                         description: The node that the operation disrupts.
                       operation:
                         type: string
-                        description: Rollout, Restart, Reboot, MachineTrial, Defragmentation, Removal, Repair or Restore.
+                        description: Rollout, Restart, Reboot, MachineTrial, Defragmentation, Removal, Repair, Restore, Adoption or Ejection.
                       reason:
                         type: string
                         description: What the node is disrupted for.

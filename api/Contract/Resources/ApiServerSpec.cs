@@ -26,6 +26,9 @@ public sealed record ApiServerSpec : ComponentSpec
     /// <summary>The fraction of requests after which an HTTP/2 client gets a GOAWAY and reconnects, 0 to 0.02.</summary>
     public decimal GoawayChance { get; set; }
 
+    /// <summary>Whether a kubelet must present a certificate of the cluster's CA; null means true.</summary>
+    public bool? VerifyKubelets { get; set; }
+
     /// <summary>
     /// Token issuers. New tokens name the first; tokens of the others are still accepted. Empty means the default issuer.
     /// </summary>

@@ -45,4 +45,8 @@ public enum EncryptionProvider
     /// <summary>A KMS plugin holds the keys. Setting <see cref="EncryptionSpec.Kms"/> selects it; the schema does not offer it.</summary>
     [JsonStringEnumMemberName("kms")]
     Kms,
+
+    /// <summary>No encryption, as in an adopted cluster until its first rotation. The schema does not offer it.</summary>
+    [JsonStringEnumMemberName("identity")]
+    Identity,
 }

@@ -13,4 +13,6 @@ public static class Disruptions
     public const string Removal = "Removal";
     public const string Repair = "Repair";
     public const string Restore = "Restore";
+    public const string Adoption = "Adoption";
+    public const string Ejection = "Ejection";
 }

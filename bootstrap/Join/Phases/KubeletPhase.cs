@@ -58,7 +58,8 @@ internal sealed class KubeletPhase(Joining joining, Journal journal) : IPhase
         if (!journal.IsDone(Name, FilesStep))
         {
             progress.Report("manifests and configuration");
-            await kubelet.StopPackagedAsync(cancellationToken);
+            if (!joining.Input.IsAdoption)
+                await kubelet.StopPackagedAsync(cancellationToken);
             var revision = joining.IsWorker ? WorkerRevision(image!) : await RevisionAsync(progress, cancellationToken);
             var files = NodePlaceholders
                 .Fill(revision, joining.Identity, AnySlot)

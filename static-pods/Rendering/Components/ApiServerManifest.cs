@@ -75,7 +75,7 @@ internal static class ApiServerManifest
         var version = ReleaseVersion.Parse(spec.Version);
         var flags = new FlagSet(KubernetesVersionTable.FixedFlags(ComponentNames.ApiServer, version));
         AddServing(flags, spec);
-        AddIdentity(flags);
+        AddIdentity(flags, spec);
         AddEtcd(flags);
         AddPolicy(flags, spec);
         AddServiceAccounts(flags, spec);
@@ -113,11 +113,12 @@ internal static class ApiServerManifest
         flags["endpoint-reconciler-type"] = "none";
     }
 
-    private static void AddIdentity(FlagSet flags)
+    private static void AddIdentity(FlagSet flags, ControlPlaneSpec spec)
     {
         flags["client-ca-file"] = NodeFiles.ClusterAuthority;
         flags["enable-bootstrap-token-auth"] = "true";
-        flags["kubelet-certificate-authority"] = NodeFiles.ClusterAuthority;
+        if (spec.ApiServer.VerifyKubelets != false)
+            flags["kubelet-certificate-authority"] = NodeFiles.ClusterAuthority;
         flags["kubelet-client-certificate"] = NodeFiles.Pki("apiserver-kubelet-client.crt");
         flags["kubelet-client-key"] = NodeFiles.Pki("apiserver-kubelet-client.key");
         flags["kubelet-preferred-address-types"] = "InternalIP,Hostname,ExternalIP";

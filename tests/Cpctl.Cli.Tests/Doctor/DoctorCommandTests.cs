@@ -97,7 +97,7 @@ public sealed class DoctorCommandTests : IDisposable
 
         var run = await RunAsync();
 
-        Assert.Contains("encryption.yaml is not an EncryptionConfiguration", run.Output, StringComparison.Ordinal);
+        Assert.Matches("unchecked +encryption: .*encryption.yaml: .*line", run.Output);
         Assert.DoesNotContain("hunter2", run.Output, StringComparison.Ordinal);
     }
 

@@ -30,6 +30,10 @@ public sealed class ReleasedDataTests
     public void Signers_OfARotationToAKms_OpenWhole() =>
         AssertSignersWhole(ReleaseFixture.PathOf("7a5a774f", "signers-format-3.test-keys-only.json"), format: 3);
 
+    [Fact]
+    public void Signers_OfAnAdoptedClusterWithoutEncryption_OpenWhole() =>
+        AssertSignersWhole(ReleaseFixture.PathOf("", "signers-format-4.test-keys-only.json"), format: 4);
+
     [Theory]
     [MemberData(nameof(ReleaseFixture.Commits), MemberType = typeof(ReleaseFixture))]
     public async Task SealedSigners_OfARelease_AreThoseOnItsDisk(string commit)

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Import;
 
@@ -71,4 +72,38 @@ public sealed class EncryptionFileTests
         Assert.DoesNotContain(Short, problem, StringComparison.Ordinal);
         Assert.DoesNotContain("c2VjcmV0", problem, StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("[{resources: [secrets, configmaps], providers: [A, B, {identity: {}}]}]", "a:configmaps b:configmaps")]
+    [InlineData("[{resources: [secrets], providers: [A]}, {resources: [configmaps], providers: [{identity: {}}, B]}]", "a: b:configmaps")]
+    [InlineData("[{resources: [secrets], providers: [{identity: {}}, A]}]", "none: a:")]
+    [InlineData("[]", "none:")]
+    public void InUse_LocalKeys_TheWritingKeyIsActiveAndEachKeepsItsResources(string resources, string expected) =>
+        Assert.Equal(
+            expected,
+            string.Join(' ', Parse(resources).InUse().All.Select(key => $"{key.Name}:{string.Join(',', key.Resources)}"))
+        );
+
+    [Theory]
+    [InlineData("[{resources: [secrets], providers: [A, {kms: {name: vault}}]}]", "the provider kms")]
+    [InlineData("[{resources: ['*.*'], providers: [A]}]", "the pattern *.*")]
+    [InlineData("[{resources: [secrets], providers: [A]}, {resources: [configmaps], providers: [B]}]", "different keys")]
+    [InlineData("[{resources: [secrets], providers: [A]}, {resources: [configmaps], providers: [{identity: {}}, A]}]", "different keys")]
+    [InlineData("[{resources: [configmaps], providers: [A]}]", "different keys")]
+    public void InUse_WhatOneKeyCannotWrite_IsRefused(string resources, string reason) =>
+        Assert.Contains(reason, Assert.Throws<InvalidDataException>(Parse(resources).InUse).Message, StringComparison.Ordinal);
+
+    /// <param name="resources">A and B stand for providers with the keys a and b.</param>
+    private static EncryptionImport Parse(string resources) =>
+        EncryptionFile.Parse(
+            "f",
+            "kind: EncryptionConfiguration\nresources: "
+                + Regex.Replace(
+                    resources,
+                    "[AB]",
+                    name => $$"""{aescbc: {keys: [{name: {{name.Value.ToLowerInvariant()}}, secret: {{Long}}}]} }""",
+                    RegexOptions.None,
+                    TimeSpan.FromSeconds(1)
+                )
+        );
 }

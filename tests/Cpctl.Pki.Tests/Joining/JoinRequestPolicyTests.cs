@@ -183,6 +183,16 @@ public sealed class JoinRequestPolicyTests
             },
             "NameTaken"
         ),
+        ["a running node, with the token of its adoption"] = (c => Adopt(c, "cp2"), null),
+        ["the token of another node's adoption"] = (c => Adopt(c, "w7"), "TokenForOtherNode"),
+        ["a control-plane node, with a token of its name"] = (
+            c =>
+            {
+                Adopt(c, "cp2");
+                c.ControlPlaneNode = new ControlPlaneNode();
+            },
+            "NameTaken"
+        ),
         ["the name of a worker from before keys were written down"] = (c => c.ControlPlaneNode = JoinCase.Worker(), "NameTaken"),
         ["its own name, with the key it had"] = (
             c =>
@@ -363,5 +373,11 @@ public sealed class JoinRequestPolicyTests
         var der = PemEncoding.Find(pem) is var fields ? Convert.FromBase64String(pem[fields.Base64Data]) : [];
         der[^5] ^= 1;
         return PemEncoding.WriteString("CERTIFICATE REQUEST", der);
+    }
+
+    private static void Adopt(JoinCase join, string node)
+    {
+        join.KubeNode = Ready;
+        join.TokenSecret!.Metadata.Annotations = new Dictionary<string, string> { [ClusterNames.AdoptsAnnotation] = node };
     }
 }

@@ -141,9 +141,32 @@ public sealed class KubeadmSpecTests : IDisposable
     public void Read_RuntimeInTheKubeletsConfiguration_IsFound() =>
         Assert.Equal("/run/containerd/containerd.sock", _node.Read().RuntimeSocket);
 
-    private KubeadmSpec Derive()
+    [Theory]
+    [InlineData("/etc/hooks", "/etc/hooks")]
+    [InlineData("/etc/kubernetes/hooks", "/mnt/hooks")]
+    public void Of_InPlace_FlagKeepsItsFileThroughAVolume(string directory, string mounted)
     {
-        var derived = KubeadmSpec.Of(_node.Read(), new Uri("https://lb.example.org"));
+        _node.Write($"{directory}/audit.conf", "kind: Config");
+        _node.SetFlags(Server, $"--audit-webhook-config-file={directory}/audit.conf");
+        _node.Edit(Server, spec =>
+        {
+            spec["volumes"]!.AsArray().Add(JsonNode.Parse($$"""{"name": "hooks", "hostPath": {"path": "{{directory}}"} }"""));
+            spec["containers"]![0]!["volumeMounts"]!.AsArray().Add(JsonNode.Parse($$"""{"name": "hooks", "mountPath": "{{directory}}"}"""));
+        });
+
+        var derived = Derive(inPlace: true);
+
+        Assert.Empty(derived.LeftOut);
+        Assert.Equal($"{mounted}/audit.conf", $"{derived.Fields["apiServer"]!["extraArgs"]!["audit-webhook-config-file"]}");
+        var volume = Assert.Single(derived.Fields["apiServer"]!["extraVolumes"]!.AsArray(), one => $"{one!["name"]}" == "hooks")!;
+        Assert.Equal((directory, mounted), ($"{volume["hostPath"]}", $"{volume["mountPath"]}"));
+        Assert.False((bool)derived.Fields["apiServer"]!["verifyKubelets"]!);
+        Assert.Contains(Derive().LeftOut, line => line.StartsWith("--audit-webhook-config-file", StringComparison.Ordinal));
+    }
+
+    private KubeadmSpec Derive(bool inPlace = false)
+    {
+        var derived = KubeadmSpec.Of(_node.Read(), new Uri("https://lb.example.org"), inPlace);
         Assert.Empty(ConfigFile.ForeignClusterProblems(derived.Fields));
         return derived;
     }

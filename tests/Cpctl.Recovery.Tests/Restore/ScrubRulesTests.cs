@@ -28,6 +28,9 @@ public sealed class ScrubRulesTests
     [InlineData("/registry/secrets/cpctl-system/signers", true)]
     [InlineData("/registry/secrets/cpctl-system/revision-7", false)]
     [InlineData("/registry/pods/kube-system/etcd-cp1", false)]
+    [InlineData("/registry/configmaps/cpctl-system/adoption", true)]
+    [InlineData("/registry/pods/cpctl-system/cpctl-task-0a1b2c3d", true)]
+    [InlineData("/registry/secrets/cpctl-system/cpctl-task-0a1b2c3d", true)]
     [InlineData("compact_rev_key", false)]
     public void IsDropped_Key_OnlyWhatTheOldMachinesKnew(string key, bool expected) =>
         Assert.Equal(expected, ScrubRules.IsDropped(Encoding.UTF8.GetBytes(key), ["cp1", "cp2"]));

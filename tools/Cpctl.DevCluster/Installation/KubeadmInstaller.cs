@@ -9,6 +9,12 @@ internal sealed class KubeadmInstaller(Toolchain toolchain, string endpoint)
 {
     private const string ConfigurationPath = "/root/kubeadm.yaml";
 
+    /// <summary>The CoreDNS that can be had as a package does not know the cache's option "disable" in kubeadm's Corefile.</summary>
+    private const string OlderCorefile = """
+        export KUBECONFIG=/etc/kubernetes/admin.conf
+        kubectl -n kube-system get configmap coredns -o yaml | sed '/^ *disable /d' | kubectl replace -f -
+        """;
+
     /// <summary>Whether kubeadm installs kube-proxy and CoreDNS.</summary>
     public bool HasAddOns { get; init; }
 
@@ -19,9 +25,10 @@ internal sealed class KubeadmInstaller(Toolchain toolchain, string endpoint)
     public async Task<KubeadmJoin> InitAsync(Node first, CancellationToken cancellationToken)
     {
         var skipped = HasAddOns ? "preflight" : "addon,preflight";
-        return KubeadmJoin.Parse(
-            await RunAsync(first, $"init --config {ConfigurationPath} --skip-phases={skipped} --upload-certs", cancellationToken)
-        );
+        var output = await RunAsync(first, $"init --config {ConfigurationPath} --skip-phases={skipped} --upload-certs", cancellationToken);
+        if (HasAddOns)
+            await first.ShellAsync(OlderCorefile, cancellationToken);
+        return KubeadmJoin.Parse(output);
     }
 
     public Task JoinAsync(Node node, KubeadmJoin join, bool isWorker, CancellationToken cancellationToken) =>

@@ -95,7 +95,7 @@ internal static class OwnedFlags
             ("etcd-servers-overrides", Cpctl),
             ("insecure-bind-address", Cpctl),
             ("insecure-port", Cpctl),
-            ("kubelet-certificate-authority", Cpctl),
+            ("kubelet-certificate-authority", "spec.apiServer.verifyKubelets"),
             ("kubelet-client-certificate", Cpctl),
             ("kubelet-client-key", Cpctl),
             ("permit-port-sharing", Cpctl),

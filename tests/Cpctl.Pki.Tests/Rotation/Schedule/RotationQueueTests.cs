@@ -24,6 +24,27 @@ public sealed class RotationQueueTests
         Assert.Equal((RotationName.Encryption, 0), (rotation.Name, rotation.Generation));
     }
 
+    [Fact]
+    public void Next_AdoptedKeysHaveAnOlderOne_DropsItAndTheRequestStaysOpen()
+    {
+        var time = new FakeTimeProvider();
+        var made = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, time);
+        var signers = new SignerSet
+        {
+            ClusterId = made.ClusterId,
+            Cluster = made.Cluster,
+            Etcd = made.Etcd,
+            FrontProxy = made.FrontProxy,
+            ServiceAccounts = made.ServiceAccounts,
+            Encryption = new EncryptionKeys { Active = EncryptionKey.None, Retired = [made.Encryption.Active] },
+        };
+        var annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [ClusterNames.RotateAnnotation] = "encryption/5" };
+
+        var rotation = new RotationQueue([], [], time.GetUtcNow()).Next(new() { Metadata = new() { Annotations = annotations } }, signers);
+
+        Assert.Equal((RotationName.Encryption, "resumed-0"), (rotation.Name, rotation.Id));
+    }
+
     /// <summary>A KMS plugin is silent, and a node was evicted that may be stolen.</summary>
     [Theory]
     [InlineData(null, RotationName.Cluster, RotationName.Encryption, "5")]

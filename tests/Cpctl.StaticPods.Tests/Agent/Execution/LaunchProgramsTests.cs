@@ -53,10 +53,10 @@ public sealed class LaunchProgramsTests : IDisposable
         var paths = new NodePaths(_root.FullName);
         var source = Path.Combine(_root.FullName, "program");
         File.WriteAllText(source, "one");
-        new LaunchPrograms(paths).Publish(new Dictionary<string, string> { ["lib/libc.so.6"] = source });
+        new LaunchPrograms(paths.BinDirectory).Publish(new Dictionary<string, string> { ["lib/libc.so.6"] = source });
         File.WriteAllText(source, "two");
 
-        new LaunchPrograms(paths).Publish(new Dictionary<string, string> { ["lib/libc.so.6"] = source });
+        new LaunchPrograms(paths.BinDirectory).Publish(new Dictionary<string, string> { ["lib/libc.so.6"] = source });
 
         var published = Path.Combine(paths.BinDirectory, "lib/libc.so.6");
         Assert.Equal("two", File.ReadAllText(published));
@@ -73,7 +73,7 @@ public sealed class LaunchProgramsTests : IDisposable
         var paths = new NodePaths(_root.FullName);
         var (source, published) = (Path.Combine(_root.FullName, "program"), Path.Combine(paths.BinDirectory, "cpctl"));
         var files = new Dictionary<string, string> { ["cpctl"] = source };
-        var programs = new LaunchPrograms(paths);
+        var programs = new LaunchPrograms(paths.BinDirectory);
         File.WriteAllText(source, "one");
         programs.Publish(files);
         var later = File.GetLastWriteTimeUtc(published).AddSeconds(1);

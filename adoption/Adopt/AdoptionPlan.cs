@@ -1,0 +1,43 @@
+using System.Text.Json.Nodes;
+using Cpctl.Adoption.Tasks;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Adoption.Adopt;
+
+/// <summary>What <c>cpctl adopt plan</c> shows; also its JSON and YAML form, which scripts depend on.</summary>
+/// <param name="Nodes">The control-plane nodes, in the order of their adoption.</param>
+/// <param name="Workers">The workers that get an agent.</param>
+/// <param name="ControlPlane">The object that the cluster gets, without defaults; null if none can be derived.</param>
+/// <param name="Flags">The flags of this node's components that change.</param>
+/// <param name="LeftOut">This node's settings that the object lacks.</param>
+/// <param name="Risks">What to know before the start.</param>
+/// <param name="Refusals">Why the cluster can't be adopted now; empty if it can.</param>
+public sealed record AdoptionPlan(
+    IReadOnlyList<string> Nodes,
+    IReadOnlyList<string> Workers,
+    JsonObject? ControlPlane,
+    IReadOnlyList<FlagChange> Flags,
+    IReadOnlyList<string> LeftOut,
+    IReadOnlyList<string> Risks,
+    IReadOnlyList<string> Refusals
+)
+{
+    /// <summary>The record with which the adoption starts; null if it is refused.</summary>
+    internal HandOverRecord? Record { get; init; }
+}
+
+/// <param name="Before">Null if kubeadm's pod does not have the flag.</param>
+/// <param name="After">Null if cpctl's pod does not have it.</param>
+public sealed record FlagChange(string Component, string Flag, string? Before, string? After);
+
+/// <summary>The options of <c>cpctl adopt plan</c> and <c>start</c>.</summary>
+/// <param name="Patch">Changes the derived spec; null for none.</param>
+/// <param name="Image">The image of agent and operator; null to find it.</param>
+public sealed record AdoptionOptions(SpecPatch? Patch, string? Image, bool SkipsWorkers)
+{
+    /// <summary>Whether the adoption goes on although nodes lose settings.</summary>
+    public bool AcceptsLosses { get; init; }
+
+    public bool IsConfirmed { get; init; }
+}

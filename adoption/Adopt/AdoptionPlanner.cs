@@ -1,0 +1,207 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Adoption.Access;
+using Cpctl.Adoption.Doctor;
+using Cpctl.Adoption.Nodes;
+using Cpctl.Adoption.Tasks;
+using Cpctl.Agent.Slots;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Bootstrap.Host;
+using Cpctl.Bootstrap.Install;
+using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.Bootstrap.Nodes;
+using Cpctl.Etcd.Observation;
+using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Room;
+
+namespace Cpctl.Adoption.Adopt;
+
+/// <summary>
+/// <c>cpctl adopt plan</c>: reads this node's files, etcd and the API, and works out what an adoption would do. Changes nothing.
+/// </summary>
+public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions options)
+{
+    /// <summary>The pods that a node gets while all of kubeadm's still run.</summary>
+    private static readonly string[] Additional =
+    [
+        ComponentNames.Agent,
+        ComponentNames.Operator,
+        ComponentNames.Etcd,
+        ComponentNames.ApiServer,
+    ];
+
+    /// <exception cref="CpctlException">
+    /// Bad input (2): no control-plane node of kubeadm, or a bad patch. Refused (3): no usable CA.
+    /// </exception>
+    public async Task<AdoptionPlan> RunAsync(CancellationToken cancellationToken)
+    {
+        var node = KubeadmNode.TryRead(services.Paths, services.Host)
+            ?? throw new CpctlException(
+                ExitCode.BadInput,
+                "there is nothing to adopt here",
+                services.Host.IsRoot ? "this machine is no control-plane node of kubeadm" : "not running as root",
+                "Run the command as root on a control-plane node that kubeadm manages."
+            );
+        if (node.HasExternalEtcd)
+            return Refused(["etcd is external, and cpctl runs a member on each control-plane node"]);
+
+        try
+        {
+            using var cluster = await AdministeredCluster.OpenAsync(services, [], cancellationToken);
+            var view = await cluster.ObserveAsync(cancellationToken);
+            return !view.IsLinearizable
+                ? Refused([$"etcd has no quorum: {view.Problem}. `cpctl doctor` may name the cause"])
+                : await ClusterErrors.ExplainAsync(() => PlanAsync(node, cluster, view, cancellationToken));
+        }
+        catch (Exception e) when (e is IOException or InvalidDataException or CryptographicException)
+        {
+            return Refused([e.Message]);
+        }
+        catch (CpctlException e) when (e.Code == ExitCode.Refused)
+        {
+            return Refused([.. e.Why.Split('\n').Select(line => $"{e.What}: {line}")]);
+        }
+    }
+
+    private static AdoptionPlan Refused(IReadOnlyList<string> refusals) => new([], [], null, [], [], [], refusals);
+
+    private static IEnumerable<string> Changes(ControlPlaneSpec spec, SignerSet signers, IReadOnlyList<ClusterNode> members)
+    {
+        if (members.Count == 1)
+            yield return "requests wait for a few seconds while the only etcd member restarts";
+        if (signers.Encryption.Active == EncryptionKey.None)
+            yield return "Secrets stay unencrypted until you run `cpctl certs rotate encryption`";
+        if (signers.Cluster.Active.Issuers.Count > 0)
+            yield return "the cluster trusts only its own authority afterwards, not the issuers that follow it in ca.crt";
+        if (spec.ApiServer.VerifyKubelets == false)
+            yield return "API servers do not verify kubelets, as now: remove spec.apiServer.verifyKubelets when every worker has an agent";
+        yield return "a kubelet that restarts shows its pods as not ready until their probes have passed again";
+        yield return "`kubeadm join`, `upgrade` and `certs renew` stop working, and anonymous requests may reach only the health paths";
+    }
+
+    private async Task<AdoptionPlan> PlanAsync(
+        KubeadmNode node,
+        AdministeredCluster cluster,
+        ClusterView view,
+        CancellationToken cancellationToken
+    )
+    {
+        var derived = KubeadmSpec.Of(node, node.ReadEndpoint(), inPlace: true);
+        var fields = SpecPatch.Merge(derived.Fields, options.Patch?.Fields ?? []);
+        var spec = await CompleteAsync(node, fields, cancellationToken);
+        var nodes = await cluster.Api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
+        var members = AdoptionRules.ControlPlane(view, nodes, node.Name, spec);
+        var (workers, skipped) = options.SkipsWorkers ? ([], []) : AdoptionRules.Workers(nodes, spec);
+        List<string> refusals = [.. AdoptionRules.Refusals(view, nodes, spec.Rollout.AllowOutage)];
+        if (members is not [var own, ..] || own.Name != node.Name)
+            return Refused([$"this node, {node.Name}, has no etcd member or no Node", .. refusals]);
+
+        // The uid of kube-system is the usual id of a cluster, and an interrupted adoption finds the same again.
+        var id = Guid.Parse((await cluster.Api.GetAsync(ResourceTypes.Namespaces, null, "kube-system", cancellationToken)).Metadata.Uid!);
+        var signers = AdoptionCheck.Signers(node, id, services.Time);
+        var record = new HandOverRecord(
+            HandOverKind.Adoption,
+            JsonSerializer.SerializeToNode(spec, ApiJson.Default.ControlPlaneSpec)!.AsObject(),
+            members
+        )
+        {
+            Origin = new(id, derived.Fields, AdoptionCheck.Fingerprint(signers)),
+        };
+        using var work = new NodeWork(record.TaskFor(own, NodeAction.CheckAdoption), services, _ => { });
+        var check = await new AdoptionCheck(work).RunAsync(pulls: false, cancellationToken);
+        var pods = Pods(
+            spec,
+            new NodeIdentity(own.Name, own.Ip, NodeRole.ControlPlane, id, spec.ControlPlaneEndpoint!) { SecondIp = own.SecondIp }
+        );
+        refusals.AddRange([
+            .. check.Problem?.Split('\n') ?? [],
+            .. await RoomAsync(cluster, [.. members, .. workers], pods, cancellationToken),
+        ]);
+        if (
+            !spec.Encryption.Resources.ToHashSet(StringComparer.Ordinal).SetEquals(signers.Encryption.Active.Resources)
+            || spec.Encryption.Kms is not null
+        )
+        {
+            refusals.Add("spec.encryption must say what the API servers do now: change it after the adoption");
+        }
+
+        var doctor = await new Examination(services, (_, _, _) => Task.FromResult<string?>(null)).RunAsync(
+            [DoctorChecks.Backup, DoctorChecks.Encryption],
+            cancellationToken
+        );
+        return new AdoptionPlan(
+            [.. members.Select(member => member.Name)],
+            [.. workers.Select(worker => worker.Name)],
+            ClusterConfigReader.Document(fields),
+            AdoptionRules.Flags(node.Manifests, pods),
+            [.. check.Losses ?? [], .. AdoptionRules.MovedAddresses(members, nodes)],
+            [
+                .. doctor.Findings.Where(one => one.Severity < Severity.Notice).Select(one => one.Message),
+                .. skipped,
+                .. Changes(spec, signers, members),
+            ],
+            refusals
+        )
+        {
+            Record = refusals.Count == 0 ? record : null,
+        };
+    }
+
+    /// <summary>
+    /// Adds the defaults, the endpoint and cpctl's image. kube-proxy stays the cluster's own unless the patch hands it over.
+    /// </summary>
+    private async Task<ControlPlaneSpec> CompleteAsync(KubeadmNode node, JsonObject fields, CancellationToken cancellationToken)
+    {
+        var given = ConfigFile.ForeignCluster(fields, options.Patch is null ? "the derived spec" : "the derived spec with this patch");
+        given = options.Image is { } image ? ConfigFile.WithImage(given, image) : given;
+        using var cri = new CriClient(services.Paths.WithRuntime(node.RuntimeSocket).RuntimeSocket, services.Time);
+        var completed = await new ConfigCompletion(cri).CompleteAsync(
+            given with
+            {
+                Spec = KubeProxyDefault.OfExistingCluster(given.Spec, isOwn: false),
+            },
+            new NodeNaming(node.Name, node.ApiUrl?.IdnHost ?? $"{services.Host.PrimaryAddress}"),
+            cancellationToken
+        );
+        return completed.Spec;
+    }
+
+    private IReadOnlyList<LiveManifest> Pods(ControlPlaneSpec spec, NodeIdentity node) =>
+        [
+            .. from file in NodePlaceholders.Fill(FirstNodeFiles.Of(spec, node, services.Paths).Revision, node, ApiServerSlots.First)
+            where file.IsManifest
+            select LiveManifest.Of(file.Component, file.Text),
+        ];
+
+    /// <summary>The kubelet would evict other pods to admit cpctl's.</summary>
+    private static async Task<List<string>> RoomAsync(
+        AdministeredCluster cluster,
+        IEnumerable<ClusterNode> nodes,
+        IReadOnlyList<LiveManifest> pods,
+        CancellationToken cancellationToken
+    )
+    {
+        List<string> refusals = [];
+        foreach (var node in nodes)
+        {
+            var needed = pods.Where(pod => node.IsWorker ? pod.FileName == ComponentNames.Agent : Additional.Contains(pod.FileName))
+                .Aggregate(Amounts.OnePod, (sum, pod) => sum.Plus(Amounts.OfManifest(pod.Text)));
+            if (
+                await NodeRoom.ReadAsync(cluster.Api, node.Name, _ => false, cancellationToken) is { } room
+                && needed.Beyond(room.Free) is { } lack
+            )
+            {
+                refusals.Add($"{node.Name} lacks {lack} for cpctl's pods: move pods away from it, or lower their requests");
+            }
+        }
+
+        return refusals;
+    }
+}

@@ -1,0 +1,140 @@
+using System.Net;
+using Cpctl.Adoption.Access;
+using Cpctl.Adoption.Nodes;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Observation;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Revisions.History;
+
+namespace Cpctl.Adoption.Adopt;
+
+/// <summary>Decides from etcd's members and the Nodes whether a cluster can be adopted, and in which order. Pure.</summary>
+internal static class AdoptionRules
+{
+    /// <summary>The launcher's flags, and those that it gives to etcd itself.</summary>
+    private static readonly string[] OfLauncher =
+    [
+        "library-path",
+        "identity",
+        "wait-ports",
+        "name",
+        "initial-advertise-peer-urls",
+        "initial-cluster",
+        "initial-cluster-state",
+    ];
+
+    /// <summary>Lists the nodes of etcd's members, <paramref name="own"/> first: a fault shows where the user is.</summary>
+    public static IReadOnlyList<ClusterNode> ControlPlane(
+        ClusterView view,
+        IReadOnlyList<KubeNode> nodes,
+        string own,
+        ControlPlaneSpec spec
+    ) =>
+        [
+            .. from member in view.Members
+            join node in nodes on member.Info.Name equals node.Metadata.Name
+            orderby member.Info.Name != own, member.Info.Name
+            select NodeAt(node, AdministeredCluster.AddressOf(member.Info) ?? "", isWorker: false, spec),
+        ];
+
+    /// <summary>Lists the workers that can get an agent now, and says why each of the others can't.</summary>
+    public static (IReadOnlyList<ClusterNode> Able, IReadOnlyList<string> Skipped) Workers(
+        IEnumerable<KubeNode> nodes,
+        ControlPlaneSpec spec
+    )
+    {
+        var workers = nodes.Where(node => !NodeLabels.IsControlPlane(node.Metadata.Labels)).ToLookup(Obstacle, StringComparer.Ordinal);
+        return (
+            [.. workers[""].Select(node => NodeAt(node, Addresses(node).First(), isWorker: true, spec))],
+            [
+                .. from same in workers
+                where same.Key.Length > 0
+                select $"no agent goes to {FewNames.Of(same.Select(node => node.Metadata.Name))} now: {same.Key}",
+            ]
+        );
+
+        static string Obstacle(KubeNode node) =>
+            node.Metadata.Labels?.GetValueOrDefault("kubernetes.io/os") is not (null or "linux") ? "cpctl runs only on Linux"
+            : !NodeName.IsLabel(node.Metadata.Name!) ? "a worker's name must have no dots and at most 63 characters"
+            : !(node.IsReady() || node.LacksNetworkPlugin()) || !Addresses(node).Any() ? "the Node is not Ready"
+            : "";
+    }
+
+    public static IEnumerable<string> Refusals(ClusterView view, IReadOnlyList<KubeNode> nodes, bool allowsOutage)
+    {
+        if (!view.IsLinearizable)
+            return [$"etcd has no quorum: {view.Problem}"];
+
+        var named = nodes.ToDictionary(node => node.Metadata.Name!, StringComparer.Ordinal);
+        return
+        [
+            .. view.Members.Select(member => Refusal(member, named.GetValueOrDefault(member.Info.Name))).OfType<string>(),
+            .. from node in nodes
+            where NodeLabels.IsControlPlane(node.Metadata.Labels) && view.Members.All(member => member.Info.Name != node.Metadata.Name)
+            select $"the control-plane Node {node.Metadata.Name} has no etcd member of its name: join it, or delete the Node",
+            .. view
+                .Alarms.Select(alarm => $"etcd has raised the alarm {alarm.Kind}: `cpctl doctor` names the remedy")
+                .Distinct(StringComparer.Ordinal),
+            .. view.Voters.Count() == 2 && !allowsOutage
+                ? ["with two etcd members, writes stop while one restarts: join a third node, or set spec.rollout.allowOutage with --patch"]
+                : Array.Empty<string>(),
+        ];
+    }
+
+    /// <summary>
+    /// Warns of each node whose kubelet reports another address than its etcd member has, because cpctl uses one for both.
+    /// </summary>
+    public static IEnumerable<string> MovedAddresses(IEnumerable<ClusterNode> members, IReadOnlyList<KubeNode> nodes) =>
+        from member in members
+        join node in nodes on member.Name equals node.Metadata.Name
+        where Addresses(node).Any() && !Addresses(node).Contains(member.Ip, StringComparer.Ordinal)
+        select $"the address {Addresses(node).First()} of Node {member.Name}: it becomes {member.Ip}, that of its etcd member";
+
+    /// <summary>Compares the flags of kubeadm's pods with those of cpctl's. Values that look like passwords are hidden.</summary>
+    public static IReadOnlyList<FlagChange> Flags(IReadOnlyList<LiveManifest> before, IReadOnlyList<LiveManifest> after) =>
+        [
+            .. from component in ComponentPod.Components
+            let old = LiveManifest.PodOf(before, component)!.Flags
+            let next = LiveManifest.PodOf(after, component)!.Flags
+            from flag in old.Concat(next).Select(values => values.Key).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)
+            where !old[flag].SequenceEqual(next[flag], StringComparer.Ordinal)
+            where component != ComponentNames.Etcd || !OfLauncher.Contains(flag, StringComparer.Ordinal)
+            select new FlagChange(component, flag, Shown(old, flag), Shown(next, flag)),
+        ];
+
+    private static string? Shown(ILookup<string, string> flags, string flag) =>
+        !flags.Contains(flag) ? null
+        : flags[flag].Any(value => SensitiveValues.Is(flag, value)) ? SensitiveValues.Hidden
+        : string.Join(' ', flags[flag]);
+
+    private static string? Refusal(ObservedMember member, KubeNode? node) =>
+        node is null ? $"etcd member {member.Info.Display} has no Node of its name: remove the member, or start its node"
+        : member.IsLearner ? $"etcd member {member.Info.Name} is a learner: promote it, or remove it"
+        : !member.IsHealthy ? $"etcd member {member.Info.Name} is not healthy: {member.Problem}"
+        : !(node.IsReady() || node.LacksNetworkPlugin()) ? $"Node {member.Info.Name} is not Ready"
+        : !NodeName.IsValid(member.Info.Name) ? $"cpctl can't use the node name {member.Info.Name}"
+        : member.Info.PeerUrls is not [var url]
+        || AdministeredCluster.AddressOf(member.Info) is not { } address
+        || !IPAddress.TryParse(address, out _)
+        || url != EtcdUrls.Peer(address)
+            ? $"etcd member {member.Info.Name} must have one peer URL, https://ADDRESS:{ComponentPorts.EtcdPeers}, with an IP address"
+        : null;
+
+    private static ClusterNode NodeAt(KubeNode node, string ip, bool isWorker, ControlPlaneSpec spec) =>
+        new(
+            node.Metadata.Name!,
+            ip,
+            isWorker,
+            Subnets.IsDualStack(spec.Networking) ? Addresses(node).FirstOrDefault(other => IsV6(other) != IsV6(ip)) : null
+        );
+
+    private static bool IsV6(string address) => address.Contains(':', StringComparison.Ordinal);
+
+    private static IEnumerable<string> Addresses(KubeNode node) =>
+        (node.Status?.Addresses ?? []).Where(address => address.Type == "InternalIP").Select(address => address.Address);
+}

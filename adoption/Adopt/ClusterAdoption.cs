@@ -1,0 +1,301 @@
+using System.Text.Json.Nodes;
+using Cpctl.Adoption.Access;
+using Cpctl.Adoption.Nodes;
+using Cpctl.Adoption.Tasks;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Host;
+using Cpctl.Bootstrap.Join;
+using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.Bootstrap.Sequence;
+using Cpctl.Pki.Joining;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Restore;
+
+namespace Cpctl.Adoption.Adopt;
+
+/// <summary>
+/// <c>cpctl adopt start</c>: takes a running cluster of kubeadm over, one node at a time. In a cluster of cpctl it gives agents to the
+/// workers that have none.
+/// </summary>
+/// <param name="planText">Formats the plan that the user confirms.</param>
+public sealed class ClusterAdoption(BackupAccess access, AdoptionOptions options, IUserDialog dialog, Func<AdoptionPlan, string> planText)
+{
+    private const string Refusal = "the cluster can't be adopted";
+
+    private static readonly TimeSpan TokenLife = TimeSpan.FromMinutes(30);
+
+    private readonly NodeServices _services = access.Services;
+    private HandOverRecord _record = null!;
+    private JsonObject? _workerSpec;
+    private string? _bundle;
+
+    /// <returns>The closing message.</returns>
+    /// <exception cref="CpctlException">Refused (3), with nothing changed; or failed (1) on a node, which is kubeadm's again.</exception>
+    public Task<string> RunAsync(CancellationToken cancellationToken) => ClusterErrors.ExplainAsync(() => AdoptAsync(cancellationToken));
+
+    private async Task<string> AdoptAsync(CancellationToken cancellationToken)
+    {
+        // The plan explains a cluster that can't even be asked for its record.
+        var isUntouched = KubeadmNode.TryRead(_services.Paths, _services.Host) is not null;
+        var plan = isUntouched ? await new AdoptionPlanner(_services, options).RunAsync(cancellationToken) : null;
+        if (plan is { ControlPlane: null })
+            throw Refused(plan.Refusals);
+
+        using var cluster = await AdministeredCluster.OpenAsync(_services, [], cancellationToken);
+        var stored = await HandOverRecord.TryReadAsync(cluster, cancellationToken);
+        _record =
+            stored is not null ? Resumed(stored)
+            : plan is not null ? plan.Record ?? throw Refused(plan.Refusals)
+            : await OfOwnClusterAsync(cluster, cancellationToken);
+        var isNew = stored is null && plan is not null;
+        if (isNew && !options.IsConfirmed)
+            dialog.Confirm(planText(plan!));
+
+        var tasks = new NodeTasks(_services, cluster);
+        var (workers, skipped) = await WorkersAsync(cluster, cancellationToken);
+        ClusterNode[] members = [.. _record.ControlPlane.Where(node => _record.Origin is not null && !_record.Adopted.Contains(node.Name))];
+        if (members.Length + workers.Count > 0)
+        {
+            await Step.RunAllAsync(
+                dialog,
+                [
+                    new("check", (progress, token) => CheckAsync(tasks, [.. members, .. workers], isNew ? plan : null, progress, token)),
+                    .. members.Length > 0 && _record.Changed.Count == 0
+                        ? [new Step("backup", (progress, token) => BeginAsync(cluster, progress, token))]
+                        : Array.Empty<Step>(),
+                    .. members.Select(node => new Step($"node {node.Name}", (progress, token) =>
+                        NodeAsync(cluster, tasks, node, progress.Report, token)
+                    )),
+                    .. workers.Count > 0
+                        ? [new Step("workers", (progress, token) => AllWorkersAsync(cluster, tasks, workers, progress, token))]
+                        : Array.Empty<Step>(),
+                ],
+                cancellationToken
+            );
+        }
+
+        foreach (var line in skipped)
+            dialog.Warn($"{line}. Run `cpctl adopt start` again later.");
+        return Closing(members.Length + workers.Count);
+    }
+
+    private static CpctlException Refused(IEnumerable<string> reasons, string remedy = "Correct this, then run the same command again.") =>
+        new(ExitCode.Refused, Refusal, string.Join('\n', reasons), $"{remedy} Nothing was changed.");
+
+    private HandOverRecord Resumed(HandOverRecord stored)
+    {
+        if (stored.Kind != HandOverKind.Adoption)
+        {
+            throw Refused(
+                ["it is being returned to kubeadm"],
+                $"Finish that with `cpctl {(stored.Kind == HandOverKind.Abort ? "adopt abort" : "eject")}`."
+            );
+        }
+
+        var asked = SpecPatch.Merge(stored.Spec, options.Patch?.Fields ?? []);
+        if (options.Image is { } image)
+            asked["images"]!["cpctl"] = image;
+        return RestorePatch.Differences(stored.Spec, asked).ToList() is { Count: > 0 } differences
+            ? throw Refused(
+                differences.Prepend("its adoption has begun with other settings"),
+                "Leave --patch and --image out, or run `cpctl adopt abort` first."
+            )
+            : stored;
+    }
+
+    private static async Task<HandOverRecord> OfOwnClusterAsync(AdministeredCluster cluster, CancellationToken cancellationToken) =>
+        new(HandOverKind.Adoption, await cluster.LiveSpecAsync(cancellationToken), []);
+
+    /// <summary>Finds the workers without a finished agent. Those that cpctl has joined are not in the record.</summary>
+    private async Task<(IReadOnlyList<ClusterNode> Able, IReadOnlyList<string> Skipped)> WorkersAsync(
+        AdministeredCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        if (options.SkipsWorkers)
+            return ([], []);
+
+        var managed = await cluster.ManagedNodesAsync(cancellationToken);
+        var unfinished = _record.Changed.Select(node => node.Name).Except(_record.Adopted, StringComparer.Ordinal);
+        var finished = managed
+            .Select(node => node.Metadata.Name!)
+            .Except(unfinished, StringComparer.Ordinal)
+            .Concat(_record.ControlPlane.Select(node => node.Name))
+            .ToHashSet(StringComparer.Ordinal);
+        var nodes = await cluster.Api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
+
+        // A worker that comes later gets the settings and the image that the cluster has then.
+        if (_record.Adopted.Count > 0 && _record.ControlPlane.All(node => _record.Adopted.Contains(node.Name)))
+            _workerSpec = await cluster.LiveSpecAsync(cancellationToken);
+        return AdoptionRules.Workers(nodes.Where(node => !finished.Contains(node.Metadata.Name!)), _record.ReadSpec());
+    }
+
+    private NodeTask TaskFor(ClusterNode node, NodeAction action) =>
+        (_record with { Spec = _workerSpec ?? _record.Spec }).TaskFor(node, action);
+
+    /// <param name="plan">Null if the adoption has begun.</param>
+    private async Task CheckAsync(
+        NodeTasks tasks,
+        ClusterNode[] nodes,
+        AdoptionPlan? plan,
+        IPhaseProgress progress,
+        CancellationToken cancellationToken
+    )
+    {
+        var isNewNamespace = await tasks.EnsureNamespaceAsync(cancellationToken);
+        try
+        {
+            // A node that is under way has passed its check, and may be restarting.
+            var checks = nodes
+                .Where(node => !_record.Changed.Any(other => other.Name == node.Name))
+                .Select(node => TaskFor(node, NodeAction.CheckAdoption));
+            var results = await tasks.CheckAsync(checks, Refusal, progress, cancellationToken);
+            string[] losses =
+            [
+                .. from result in results
+                from loss in result.Value.Losses ?? []
+                group result.Key by loss into same
+                select $"{FewNames.Of(same)}: {same.Key}",
+                .. plan?.LeftOut.Except(results.Values.SelectMany(result => result.Losses ?? []), StringComparer.Ordinal) ?? [],
+            ];
+            if (losses.Length > 0 && !options.AcceptsLosses)
+            {
+                throw Refused(
+                    losses.Prepend("nodes would lose settings, or get those of the first node"),
+                    "Make the nodes agree, or add --accept-losses."
+                );
+            }
+
+            foreach (var loss in losses)
+                progress.Warn(loss);
+        }
+        catch (Exception) when (isNewNamespace && !cancellationToken.IsCancellationRequested)
+        {
+            await tasks.DeleteNamespaceAsync(progress, cancellationToken);
+            throw;
+        }
+    }
+
+    private async Task BeginAsync(AdministeredCluster cluster, IPhaseProgress progress, CancellationToken cancellationToken)
+    {
+        // An interrupted run has made its bundle before the record, when the cluster had no objects of cpctl.
+        if (await HandOverRecord.TryReadAsync(cluster, cancellationToken) is null)
+        {
+            _bundle = await SafetyBundle.MakeAsync(access, "adoption", progress, cancellationToken);
+            await _record.SaveAsync(cluster, cancellationToken);
+        }
+
+        progress.Report("creating cpctl's objects");
+        await new AdoptionObjects(_services, cluster).EnsureAsync(_record, cancellationToken);
+    }
+
+    private async Task AllWorkersAsync(
+        AdministeredCluster cluster,
+        NodeTasks tasks,
+        IReadOnlyList<ClusterNode> workers,
+        IPhaseProgress progress,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var worker in workers)
+            await NodeAsync(cluster, tasks, worker, line => progress.Report($"{worker.Name}: {line}"), cancellationToken);
+    }
+
+    private async Task NodeAsync(
+        AdministeredCluster cluster,
+        NodeTasks tasks,
+        ClusterNode node,
+        Action<string> say,
+        CancellationToken cancellationToken
+    )
+    {
+        _record = _record.Without(node);
+        _record = await (_record with { Changed = [.. _record.Changed, node] }).SaveAsync(cluster, cancellationToken);
+        var task = TaskFor(node, NodeAction.Adopt);
+        var problem = node.IsWorker
+            ? await JoinAsync(cluster, tasks, task, say, cancellationToken)
+            : (await tasks.RunAsync(task, say, cancellationToken)).Problem
+                ?? await UnreachableAsync(cluster, tasks, node, say, cancellationToken);
+        if (problem is not null)
+        {
+            throw new CpctlException(
+                ExitCode.Failed,
+                $"{node.Name} was not adopted",
+                problem,
+                "Correct this and run the same command again, or return all nodes to kubeadm with `cpctl adopt abort`."
+            );
+        }
+
+        _record = await (_record with { Adopted = [.. _record.Adopted, node.Name] }).SaveAsync(cluster, cancellationToken);
+    }
+
+    /// <summary>
+    /// Asks the node's API server from here, and returns the node if that fails: only others see a firewall before its slot.
+    /// </summary>
+    private async Task<string?> UnreachableAsync(
+        AdministeredCluster cluster,
+        NodeTasks tasks,
+        ClusterNode node,
+        Action<string> say,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await new Polling(_services.Time).UntilAsync(
+                $"its API server to answer {tasks.Own}",
+                TimeSpan.FromSeconds(30),
+                token => cluster.ServerFaultAsync(node.Ip, token),
+                say,
+                "",
+                cancellationToken
+            );
+            return null;
+        }
+        catch (CpctlException e)
+        {
+            var back = await tasks.RunAsync(TaskFor(node, NodeAction.Abort), say, cancellationToken);
+            return $"{e.Message}\nA firewall must let ports 6444 and 6445 in, as it does 6443.\n"
+                + (back.Problem ?? "The node runs kubeadm's files again.");
+        }
+    }
+
+    /// <returns>Why the worker has no agent; null if it has one.</returns>
+    private async Task<string?> JoinAsync(
+        AdministeredCluster cluster,
+        NodeTasks tasks,
+        NodeTask task,
+        Action<string> say,
+        CancellationToken cancellationToken
+    )
+    {
+        var (node, tokens) = (task.Node, new BootstrapTokens(cluster.Api, _services.Time) { Adopts = task.Node.Name });
+        var token = await cluster.RetryAsync(
+            () => tokens.CreateAsync(NodeRole.Worker, TokenLife, $"adoption of {node.Name}", cancellationToken),
+            cancellationToken
+        );
+        var pin = SignerSet.TryLoad(_services.Paths)!.Cluster.Active.Pin;
+        var join = new JoinArguments(task.Spec.ControlPlaneEndpoint!, token.Value, pin.Value, node.Name, node.Ip, IsWorker: true);
+        var result = await tasks.RunAsync(task with { Join = join }, say, cancellationToken);
+        await cluster.RetryAsync(() => tokens.DeleteAsync(token.Value, cancellationToken), cancellationToken);
+
+        // Without its object, the worker is one of kubeadm again and not one whose agent is silent.
+        if (result.Problem is not null)
+            await cluster.Api.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, node.Name, cancellationToken);
+        return result.Problem;
+    }
+
+    private string Closing(int adopted) =>
+        adopted == 0
+            ? "There is no node to adopt. Nothing to do.\n"
+            : $"cpctl manages {FewNames.Of(_record.Adopted)}.\n"
+                + (_bundle is null ? "" : $"The cluster as it was before is in {_bundle}.\n")
+                + "Next: `cpctl status`. Change settings with `kubectl edit controlplane cluster`, or go back with `cpctl eject`.\n";
+}

@@ -1,0 +1,219 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Adoption.Access;
+using Cpctl.Adoption.Nodes;
+using Cpctl.Adoption.Tasks;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Bootstrap.Host;
+using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.Bootstrap.Sequence;
+using Cpctl.Cluster.KubeProxy;
+using Cpctl.Etcd.Observation;
+using Cpctl.Pki.Joining;
+using Cpctl.Pki.Rotation;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Destinations;
+
+namespace Cpctl.Adoption.Eject;
+
+/// <summary><c>cpctl eject</c>: hands a cluster of cpctl to kubeadm with its present settings and keys, one node at a time.</summary>
+public sealed class ClusterEjection(BackupAccess access, IUserDialog dialog)
+{
+    private const string Refusal = "the cluster can't be ejected";
+
+    private readonly NodeServices _services = access.Services;
+    private string? _bundle;
+
+    /// <returns>The closing message, or the plan of a dry run.</returns>
+    /// <exception cref="CpctlException">Refused (3), with nothing changed; or failed (1) on a node.</exception>
+    public Task<string> RunAsync(bool isConfirmed, bool dryRun, CancellationToken cancellationToken) =>
+        ClusterErrors.ExplainAsync(async () =>
+        {
+            using var cluster = await AdministeredCluster.OpenAsync(_services, [], cancellationToken);
+            var stored = await HandOverRecord.TryReadAsync(cluster, cancellationToken);
+            var isResumed = stored?.Kind == HandOverKind.Ejection;
+            if (!isResumed && await cluster.Api.DefinedAtAsync(ResourceTypes.ControlPlanes, cancellationToken) is null)
+                return "cpctl does not manage this cluster. Nothing to do.\n";
+
+            var record = isResumed ? stored! : await PlanAsync(cluster, stored, cancellationToken);
+            if (dryRun)
+                return $"{Text(record)}\n{Yaml.Write(record.Kubeadm!.Cluster)}";
+            if (!isResumed && !isConfirmed)
+                dialog.Confirm(Text(record));
+
+            var tasks = new NodeTasks(_services, cluster);
+            var back = new ClusterReturn(cluster, tasks, record);
+            await Step.RunAllAsync(
+                dialog,
+                [
+                    .. isResumed
+                        ? []
+                        : new Step[] { new("prepare", (progress, token) => PrepareAsync(cluster, tasks, record, progress, token)) },
+                    .. back.NodeSteps,
+                    new("kubeadm-config", (_, token) => KubeadmObjects.UploadAsync(_services, record, token)),
+                    back.LastStep,
+                ],
+                cancellationToken
+            );
+            return "The cluster is kubeadm's.\n" + (_bundle is null ? "" : $"The cluster as it was before is in {_bundle}.\n");
+        });
+
+    /// <summary>Lists why the nodes' present files can't be handed to kubeadm. Pure.</summary>
+    internal static IEnumerable<string> Refusals(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> nodes, ClusterView view)
+    {
+        var (spec, status) = (controlPlane.Spec, controlPlane.Status);
+        if (EarlierOperator.Manages(controlPlane))
+            yield return "the cluster runs an earlier cpctl: upgrade it to this one first";
+        if (spec.VirtualIP is not null)
+            yield return "cpctl's agents hold the virtual address: move the endpoint to a load balancer, and remove spec.virtualIP";
+        if (spec.ApiServer.ServiceAccountSigningEndpoint is not null)
+            yield return "kubeadm's API servers always sign tokens themselves: remove spec.apiServer.serviceAccountSigningEndpoint";
+        if (RotationPreconditions.Progress(controlPlane) is { } rotation)
+            yield return rotation;
+        if (!view.IsLinearizable || !view.EveryVoterIsHealthy || view.Learners.Any())
+            yield return "not every etcd member is a healthy voter: `cpctl status` names the cause";
+        if (view.Voters.Count() == 2 && !spec.Rollout.AllowOutage)
+            yield return "with two etcd members, writes stop while one restarts: join a third node, or set spec.rollout.allowOutage";
+        if (status?.ObservedGeneration != controlPlane.Metadata.Generation)
+            yield return "the operator has not seen the last change of the spec yet";
+
+        var behind = nodes
+            .Where(node => node.Spec.Role == NodeRoles.ControlPlane && node.Status?.CurrentRevision != status?.LatestRevision)
+            .Select(node => node.Metadata.Name);
+        if (behind.Any())
+            yield return $"revision {status?.LatestRevision} does not run on {FewNames.Of(behind)}: see `cpctl rollout status`";
+    }
+
+    private static string Text(HandOverRecord record) =>
+        "These end, because kubeadm can't express them or does not do them:\n"
+        + string.Concat(record.Kubeadm!.LeftOut.Select(line => $"  {line}\n"))
+        + $"{FewNames.Of(record.Changed.Select(node => node.Name))} get kubeadm's files, one node at a time. cpctl's objects are deleted, "
+        + $"with NodePools and everything in namespace {ClusterNames.SystemNamespace}.\n";
+
+    private async Task<HandOverRecord> PlanAsync(AdministeredCluster cluster, HandOverRecord? stored, CancellationToken cancellationToken)
+    {
+        var (api, paths) = (cluster.Api, _services.Paths);
+        var controlPlane = await api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+        var managed = await cluster.ManagedNodesAsync(cancellationToken);
+        var down = (await api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken)).Where(node =>
+            !node.IsReady() && !node.LacksNetworkPlugin()
+        );
+        string[] refusals =
+            stored is { Origin: not null } && stored.ControlPlane.Any(node => !stored.Adopted.Contains(node.Name))
+                ? ["its adoption is unfinished: run `cpctl adopt start` or `cpctl adopt abort`"]
+                :
+                [
+                    .. Refusals(controlPlane, managed, await cluster.ObserveAsync(cancellationToken)),
+                    .. from node in down
+                    join own in managed on node.Metadata.Name equals own.Metadata.Name
+                    select $"{node.Metadata.Name} is not Ready: start it, or remove it with `cpctl node remove`",
+                ];
+        if (refusals.Length > 0)
+            throw Refused(refusals);
+
+        var fields = await cluster.LiveSpecAsync(cancellationToken);
+        var earlier = await api.TryGetAsync(ResourceTypes.ConfigMaps, "kube-system", "kubeadm-config", cancellationToken);
+        var keys = SignerSet.TryLoad(paths)?.Encryption
+            ?? throw new CpctlException(
+                ExitCode.BadInput,
+                Refusal,
+                "this node has no signers",
+                "Run the command on a control-plane node of cpctl."
+            );
+        var translation = new KubeadmConfiguration(
+            fields.Deserialize(ApiJson.Default.ControlPlaneSpec)!,
+            LiveManifest.ReadAll(paths),
+            keys.All.Any(key => key.Provider != EncryptionProvider.Identity)
+        );
+        ClusterNode[] nodes =
+        [
+            .. managed.Select(node => new ClusterNode(node.Metadata.Name!, node.Spec.Ip, node.Spec.Role == NodeRoles.Worker)),
+        ];
+        return new(HandOverKind.Ejection, fields, [.. nodes.Where(node => !node.IsWorker)])
+        {
+            Changed = nodes,
+            Kubeadm = translation.Translate(
+                earlier?.Data?.GetValueOrDefault("ClusterConfiguration") is { } text ? KubectlText.FirstDocument(text) as JsonObject : null
+            ),
+        };
+    }
+
+    /// <summary>Everything that needs cpctl at work. The record is stored last: until then the cluster can simply stay cpctl's.</summary>
+    private async Task PrepareAsync(
+        AdministeredCluster cluster,
+        NodeTasks tasks,
+        HandOverRecord record,
+        IPhaseProgress progress,
+        CancellationToken cancellationToken
+    )
+    {
+        await tasks.EnsureNamespaceAsync(cancellationToken);
+        var checks = record.Changed.Select(node => record.TaskFor(node, NodeAction.CheckEjection));
+        var results = await tasks.CheckAsync(checks, Refusal, progress, cancellationToken);
+        _bundle = await SafetyBundle.MakeAsync(access, "ejection", progress, cancellationToken);
+
+        var before = await cluster.Api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+        try
+        {
+            await PatchAsync(KubeadmObjects.Annotation(ClusterNames.EjectingAnnotation, "true"));
+            await new Polling(_services.Time, TimeSpan.FromSeconds(1)).UntilAsync(
+                "kube-proxy to use the cluster's endpoint",
+                TimeSpan.FromMinutes(30),
+                token => cluster.RetryAsync(() => KubeProxyAsync(cluster, record, token), token),
+                progress.Report,
+                "`cpctl rollout status` shows what it waits for. Then run the same command again.",
+                cancellationToken
+            );
+
+            // No revision may start on a node whose files are being translated.
+            await PatchAsync(PauseAnnotation.OfRollout(before, paused: true));
+            if ((await PlanAsync(cluster, null, cancellationToken)).ToJson() != record.ToJson())
+                throw Refused(["its settings or its nodes have changed since the plan was made"]);
+
+            await KubeadmObjects.PrepareAsync(cluster, results, cancellationToken);
+        }
+        catch
+        {
+            await PatchAsync(KubeadmObjects.Annotation(ClusterNames.EjectingAnnotation, null));
+            await PatchAsync(PauseAnnotation.OfRollout(before, PauseAnnotation.IsRolloutPaused(before)));
+            throw;
+        }
+
+        await record.SaveAsync(cluster, cancellationToken);
+
+        Task PatchAsync(JsonObject patch) =>
+            cluster.Api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, CancellationToken.None);
+    }
+
+    private static CpctlException Refused(IEnumerable<string> reasons) =>
+        new(ExitCode.Refused, Refusal, string.Join('\n', reasons), "Correct this, then run the same command again. Nothing was changed.");
+
+    /// <returns>Null unless cpctl's kube-proxy still reaches the API through the agents on some node.</returns>
+    private static async Task<string?> KubeProxyAsync(
+        AdministeredCluster cluster,
+        HandOverRecord record,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!(await RunningKubeProxy.ReadAsync(cluster.Api, cancellationToken)).IsOwn)
+            return null;
+
+        // Each pod has its configuration in its annotations.
+        var local = $"127.0.0.1:{ComponentPorts.LocalEndpoint}";
+        var pods = await cluster.Api.ListAllAsync(ResourceTypes.Pods, "kube-system", "k8s-app=kube-proxy", cancellationToken);
+        var old = pods.Count(pod => pod.Metadata.Annotations?.Values.Any(value => value.Contains(local, StringComparison.Ordinal)) == true);
+        var proxy = await cluster.Api.GetObjectAsync(ResourceTypes.DaemonSets.Path("kube-system", "kube-proxy"), cancellationToken);
+        var files = await cluster.Api.TryGetAsync(ResourceTypes.ConfigMaps, "kube-system", "kube-proxy", cancellationToken);
+        var isSettled =
+            !proxy.ToJsonString().Contains(local, StringComparison.Ordinal)
+            && files?.Data?.Values.Any(text => text.Contains(local, StringComparison.Ordinal)) != true;
+        return old == 0 && isSettled
+            ? null
+            : $"kube-proxy changes to the endpoint {record.Spec["controlPlaneEndpoint"]}; {old} of {pods.Count} pods remain";
+    }
+}

@@ -1,0 +1,77 @@
+using System.Text.Json.Nodes;
+using Cpctl.Adoption.Access;
+using Cpctl.Adoption.Nodes;
+using Cpctl.Adoption.Tasks;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Host;
+using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Adoption.Eject;
+
+/// <summary>Creates the objects that kubeadm expects in a cluster of its own. Safe to repeat.</summary>
+internal static class KubeadmObjects
+{
+    /// <summary>From 1.29, kubeadm's admin.conf and its API servers' calls to kubelets have their rights from this binding.</summary>
+    private const string Administrators = """
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: ClusterRoleBinding
+        metadata: {name: "kubeadm:cluster-admins"}
+        roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+        subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: "kubeadm:cluster-admins"}]
+        """;
+
+    public static JsonObject Annotation(string name, string? value) =>
+        new() { ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { [name] = value } } };
+
+    /// <summary>Creates what must exist before the first node has kubeadm's files.</summary>
+    /// <param name="checks">The result of each node's check.</param>
+    public static async Task PrepareAsync(
+        AdministeredCluster cluster,
+        IReadOnlyDictionary<string, NodeResult> checks,
+        CancellationToken cancellationToken
+    )
+    {
+        var binding = Yaml.Read(Administrators)!.AsObject();
+        var type = ResourceTypes.Any("rbac.authorization.k8s.io", "v1", "clusterrolebindings", false);
+        if (await cluster.Api.TryGetAsync(type, null, $"{binding["metadata"]!["name"]}", cancellationToken) is null)
+            await cluster.ApplyAsync(binding, cancellationToken);
+
+        foreach (var (node, check) in checks.Where(one => one.Value.RuntimeSocket is not null))
+        {
+            var patch = Annotation("kubeadm.alpha.kubernetes.io/cri-socket", check.RuntimeSocket);
+            await cluster.Api.MergePatchAsync(ResourceTypes.Nodes, null, node, patch, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Lets kubeadm store its configuration, and create the roles of its upgrades and joins. It does that only on a node with its own
+    /// files.
+    /// </summary>
+    public static async Task UploadAsync(NodeServices services, HandOverRecord record, CancellationToken cancellationToken)
+    {
+        var (spec, node) = (record.ReadSpec(), KubeadmNode.Read(services.Paths, services.Host));
+        var kubelet = RevisionRenderer
+            .RenderWorker(spec, new ClusterFacts(Guid.Empty, spec.ControlPlaneEndpoint!, spec.Images.Cpctl!))
+            .Files.First(file => file.Path == new NodePaths().KubeletConfigFile);
+        var own = EjectedFiles.Documents(
+            record.Kubeadm!.Cluster,
+            record.ControlPlane.First(member => member.Name == node.Name),
+            $"unix://{node.RuntimeSocket ?? new NodePaths().RuntimeSocket}"
+        );
+        var file = Path.Combine(services.Paths.RunDirectory, "kubeadm.yaml");
+        AtomicFile.Write(file, $"{own}---\n{EjectedFiles.KubeletConfiguration(kubelet.Text)}", FileModes.Secret);
+        try
+        {
+            await KubeadmProgram.RunAsync("init phase upload-config all", file, [], cancellationToken);
+            await KubeadmProgram.RunAsync("init phase bootstrap-token", file, ["--skip-token-print"], cancellationToken);
+        }
+        finally
+        {
+            File.Delete(file);
+        }
+    }
+}

@@ -1,0 +1,239 @@
+using System.Text;
+using Cpctl.Adoption.Access;
+using Cpctl.Agent.LocalApi;
+using Cpctl.Agent.Slots;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Host;
+using Cpctl.Bootstrap.Join;
+using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.Bootstrap.Nodes;
+using Cpctl.Cluster.Status;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Launch;
+using Cpctl.Pki.Credentials;
+using Cpctl.Pki.Joining;
+using Cpctl.Pki.Sealing;
+using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rendering.Components;
+using Cpctl.StaticPods.RevisionStorage;
+
+namespace Cpctl.Adoption.Nodes;
+
+/// <summary>
+/// Gives a running node of kubeadm its agent. The agent then replaces kubeadm's pods as it replaces those of an old revision. A node that
+/// does not become healthy returns to kubeadm's files. Safe to repeat from any point.
+/// </summary>
+internal sealed class NodeAdoption(NodeWork work)
+{
+    private const int FirstEpoch = 1;
+
+    /// <summary>The number of restarts after which a pod of cpctl is not awaited any longer.</summary>
+    private const int CrashLoop = 4;
+
+    private static readonly TimeSpan LeaseLife = TimeSpan.FromSeconds(30);
+
+    private readonly NodePaths _paths = work.Paths;
+    private readonly KubeadmTree _originals = new(work.Paths);
+    private long? _leasedAt;
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        // The first check may be minutes old, and somebody may have run kubeadm since.
+        if (!work.Task.IsBegun && (await new AdoptionCheck(work).RunAsync(pulls: true, cancellationToken)).Problem is { } problem)
+            throw new InvalidDataException(problem);
+
+        if (work.Node.IsWorker)
+        {
+            await TryAsync(cluster: null, () => JoinAsync(cancellationToken), cancellationToken);
+            return;
+        }
+
+        using var cluster = await AdministeredCluster.OpenAsync(work.Services, work.Task.Servers, cancellationToken);
+        await work.GrantedAsync(
+            cluster,
+            () => TryAsync(cluster, () => TakeOverAsync(cluster, cancellationToken), cancellationToken),
+            cancellationToken
+        );
+    }
+
+    private async Task TryAsync(AdministeredCluster? cluster, Func<Task> adopt, CancellationToken cancellationToken)
+    {
+        if (work.Task.Failure is null)
+        {
+            if (!_originals.Exists)
+                await _originals.KeepOriginalsAsync(cancellationToken);
+            work.Save(work.Task with { IsBegun = true });
+            try
+            {
+                await adopt();
+                _originals.Disarm();
+                return;
+            }
+            catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+            {
+                work.Save(work.Task with { Failure = e.Message });
+            }
+        }
+
+        if (_originals.Exists)
+            await new NodeReturn(work).ChangeAsync(cluster, cancellationToken);
+    }
+
+    private async Task JoinAsync(CancellationToken cancellationToken)
+    {
+        if (JoinJournal.Finished(_paths) is null)
+        {
+            var node = new NodeNaming(work.Node.Name, work.Node.Ip) { SecondIp = work.Node.SecondIp };
+            var input = JoinInput.Parse(work.Task.Join!, node) with { IsAdoption = true };
+            using var joining = new Joining(input, _paths, work.Services.Host, work.Cri, work.Time);
+            await new JoinSequence(joining).RunAsync(work, cancellationToken);
+        }
+
+        await work.WaitAsync("the agent", [ComponentNames.Agent], MissingAsync, cancellationToken);
+    }
+
+    private async Task TakeOverAsync(AdministeredCluster cluster, CancellationToken cancellationToken)
+    {
+        // The kubelet's environment file is the last that is written, and from then on the files are the agent's.
+        if (!File.Exists(_paths.KubeletEnvironmentFile))
+            await WriteFilesAsync(cluster, cancellationToken);
+
+        work.Report("restarting the kubelet");
+        await work.Kubelet.EnsureRunningAsync(cancellationToken);
+        await work.WaitAsync(
+            "the node to become healthy",
+            [.. StaticPod.All.Select(pod => pod.Component)],
+            async token =>
+            {
+                await KeepInServiceAsync(cluster, token);
+
+                // kubeadm's etcd would wait seconds for its watches to end, and fail requests meanwhile.
+                if (!File.Exists(_paths.Manifest(ComponentNames.Etcd)))
+                    await work.StopAsync([ComponentNames.Etcd], TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds), token);
+                return await MissingAsync(token);
+            },
+            cancellationToken
+        );
+    }
+
+    private async Task WriteFilesAsync(AdministeredCluster cluster, CancellationToken cancellationToken)
+    {
+        var (node, spec, api) = (work.Node, work.Task.Spec, cluster.Api);
+        work.Report("signers and certificates");
+        var signers = SignerSet.TryLoad(_paths)
+            ?? AdoptionCheck.Signers(KubeadmNode.Read(_paths, work.Services.Host), work.Task.Origin!.ClusterId, work.Time);
+        signers.Save(_paths);
+        using (var key = SealingKey.LoadOrCreate(_paths))
+        {
+            await work.WaitAsync(
+                "the signers to be sealed",
+                [],
+                async token =>
+                    await cluster.RetryAsync(() => new SealedSigners(api).PutAsync(signers, node.Name, key.PublicKey, token), token)
+                        ? null
+                        : "the cluster's keys are changing",
+                cancellationToken
+            );
+        }
+
+        var revision = await cluster.RetryAsync(
+            async () =>
+            {
+                var own = await api.GetAsync(ResourceTypes.ControlPlaneNodes, null, node.Name, cancellationToken);
+                var name = RevisionSecret.NameOf(own.Spec.TargetRevision);
+                return RevisionSecret.ReadVerified(
+                    await api.GetAsync(ResourceTypes.Secrets, RevisionSecret.Namespace, name, cancellationToken),
+                    signers
+                );
+            },
+            cancellationToken
+        );
+        await ClaimMemberAsync(cluster, cancellationToken);
+
+        var endpoint = spec.ControlPlaneEndpoint!;
+        var identity = new NodeIdentity(
+            node.Name,
+            node.Ip,
+            NodeRole.ControlPlane,
+            signers.ClusterId,
+            endpoint,
+            _paths.OnNode(_paths.RuntimeSocket)
+        )
+        {
+            SecondIp = node.SecondIp,
+            ResolverFile = HostResolver.KubeletFile(_paths),
+        };
+        identity.Save(_paths);
+        NodeCredentials.EnsureControlPlane(signers, PkiSettings.From(spec, endpoint), identity, _paths, work.Time);
+        FirstRevision.Assign(revision, ApiServerSlots.First, identity, _paths);
+        RevisionFileWriter.Write(
+            [
+                .. NodePlaceholders
+                    .Fill(revision, identity, ApiServerSlots.First)
+                    .Where(file => file.Component is ComponentNames.Settings or ComponentNames.Kubelet or ComponentNames.Agent),
+            ],
+            _paths
+        );
+    }
+
+    /// <summary>Records the running etcd member as this node's, so that cpctl's etcd starts with its data and its id.</summary>
+    private async Task ClaimMemberAsync(AdministeredCluster cluster, CancellationToken cancellationToken)
+    {
+        var view = await cluster.ObserveAsync(cancellationToken);
+        var members = new MemberList(view.ClusterId, [.. view.Members.Select(member => member.Info)]);
+        var member = MemberIdentity.Joining(members, work.Node.Name, EtcdUrls.Peer(work.Node.Ip), FirstEpoch)
+            ?? throw new InvalidDataException($"etcd lists no member at {work.Node.Ip}: {view.Problem}");
+        new DataDirectory(_paths.EtcdDataDirectory).Stamp(member);
+        member.Save(_paths.MembershipFile);
+    }
+
+    /// <summary>
+    /// kubeadm's API servers publish the Service default/kubernetes from their leases in etcd, and the last one that stops empties it. A
+    /// second lease for this node's address keeps the Service usable until the operator publishes it.
+    /// </summary>
+    private async Task KeepInServiceAsync(AdministeredCluster cluster, CancellationToken cancellationToken)
+    {
+        if (_leasedAt is { } at && work.Time.GetElapsedTime(at) < LeaseLife / 3)
+            return;
+
+        var key = $"{EtcdPrefix.Of(work.Task.Spec)}/masterleases/cpctl-{work.Node.Name}";
+        var lease = $$"""{"apiVersion":"v1","kind":"Endpoints","subsets":[{"addresses":[{"ip":"{{work.Node.Ip}}"}]}]}""";
+        try
+        {
+            var member = cluster.Etcd.At(EtcdUrls.Client(cluster.Servers.FirstOrDefault(server => server != work.Node.Ip, work.Node.Ip)));
+            await member.PutExpiringAsync(key, Encoding.UTF8.GetBytes(lease), LeaseLife, cancellationToken);
+            _leasedAt = work.Time.GetTimestamp();
+        }
+        catch (EtcdException)
+        {
+            // The member restarts, and the lease outlasts that.
+        }
+    }
+
+    private async Task<string?> MissingAsync(CancellationToken cancellationToken)
+    {
+        NodeReport report;
+        try
+        {
+            using var agent = new AgentSocketClient(_paths);
+            report = await agent.StatusAsync(cancellationToken);
+        }
+        catch (CpctlException)
+        {
+            return "the agent has not started yet";
+        }
+
+        if (RevisionProgress.Missing(report.Node) is not { } missing)
+            return null;
+
+        return report.Node.Status?.Components.FirstOrDefault(one => one is { Ready: false, Restarts: >= CrashLoop }) is { } failing
+            ? throw new CpctlException(ExitCode.Failed, $"{failing.Name} keeps failing", failing.Message ?? missing, "")
+            : report.Waiting ?? "the agent replaces kubeadm's pods";
+    }
+}

@@ -1,0 +1,80 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Join;
+using Cpctl.Bootstrap.Sequence;
+
+namespace Cpctl.Adoption.Nodes;
+
+/// <summary>What an adoption or an ejection asks of one node. The program that carries it out is always the one that received it.</summary>
+/// <param name="Fields">The cluster's spec, with its defaults.</param>
+/// <param name="Servers">The addresses of the control-plane nodes.</param>
+internal sealed record NodeTask(string Id, NodeAction Action, ClusterNode Node, JsonObject Fields, IReadOnlyList<string> Servers)
+{
+    [JsonIgnore]
+    internal ControlPlaneSpec Spec { get; } = Fields.Deserialize(ApiJson.Default.ControlPlaneSpec)!;
+
+    /// <summary>What the first control-plane node was like; null if cpctl has made the control plane.</summary>
+    public KubeadmOrigin? Origin { get; init; }
+
+    /// <summary>With which a worker joins.</summary>
+    public JoinArguments? Join { get; init; }
+
+    /// <summary>What an ejection gives to kubeadm.</summary>
+    public EjectedConfiguration? Kubeadm { get; init; }
+
+    /// <summary>Whether the node has been changed, so that the task must go on after a boot, also without the gate.</summary>
+    public bool IsBegun { get; init; }
+
+    /// <summary>Why the adoption failed; the node is then on its way back to kubeadm's files.</summary>
+    public string? Failure { get; init; }
+
+    /// <summary>Whether the task changes nothing, apart from pulling images.</summary>
+    [JsonIgnore]
+    public bool IsCheck => Action is NodeAction.CheckAdoption or NodeAction.CheckAbort or NodeAction.CheckEjection;
+
+    /// <exception cref="CpctlException">Refused (3): the file is damaged.</exception>
+    public static NodeTask? TryRead(string file) => RecordFile.TryRead(file, json => json.Deserialize(NodeTaskJson.Default.NodeTask)!);
+}
+
+[JsonConverter(typeof(JsonStringEnumConverter<NodeAction>))]
+internal enum NodeAction
+{
+    CheckAdoption,
+    Adopt,
+    CheckAbort,
+
+    /// <summary>Returns to the files from before the adoption.</summary>
+    Abort,
+    CheckEjection,
+
+    /// <summary>Changes to files that kubeadm generates.</summary>
+    Eject,
+}
+
+/// <param name="Ip">Of a control-plane node, the address of its etcd member.</param>
+/// <param name="SecondIp">The address of the other family; null in a single-stack cluster.</param>
+internal sealed record ClusterNode(string Name, string Ip, bool IsWorker, string? SecondIp = null);
+
+/// <summary>What every control-plane node of an adopted cluster must have in common with the first.</summary>
+/// <param name="Derived">The spec that its files imply.</param>
+/// <param name="Keys">The SHA-256 of its signers. No key leaves a node, because each builds the same signers from its own files.</param>
+internal sealed record KubeadmOrigin(Guid ClusterId, JsonObject Derived, string Keys);
+
+/// <summary>A cluster's settings in kubeadm's words.</summary>
+/// <param name="Cluster">The ClusterConfiguration.</param>
+/// <param name="Copies">Maps each directory with files of a component to its place outside cpctl's directories.</param>
+/// <param name="LeftOut">One sentence for each thing that kubeadm can't express or does not do.</param>
+internal sealed record EjectedConfiguration(JsonObject Cluster, IReadOnlyDictionary<string, string> Copies, IReadOnlyList<string> LeftOut);
+
+/// <summary>How a task ended.</summary>
+/// <param name="Problem">Why the task failed, or why a check refuses the node; null otherwise.</param>
+internal sealed record NodeResult(string Id, string? Problem)
+{
+    /// <summary>The settings of this node that the spec does not have.</summary>
+    public IReadOnlyList<string>? Losses { get; init; }
+
+    public string? RuntimeSocket { get; init; }
+}

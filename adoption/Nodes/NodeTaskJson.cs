@@ -1,0 +1,12 @@
+using System.Text.Json.Serialization;
+
+namespace Cpctl.Adoption.Nodes;
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    GenerationMode = JsonSourceGenerationMode.Metadata
+)]
+[JsonSerializable(typeof(NodeTask))]
+[JsonSerializable(typeof(NodeResult))]
+internal sealed partial class NodeTaskJson : JsonSerializerContext;

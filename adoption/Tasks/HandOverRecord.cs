@@ -1,0 +1,118 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using Cpctl.Adoption.Access;
+using Cpctl.Adoption.Nodes;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Pki.Joining;
+
+namespace Cpctl.Adoption.Tasks;
+
+/// <summary>
+/// How far an adoption or an ejection has come. It is stored in the cluster, so that the command continues on any control-plane node.
+/// </summary>
+/// <param name="Spec">The cluster's spec at the start, with its defaults.</param>
+/// <param name="ControlPlane">The control-plane nodes.</param>
+internal sealed record HandOverRecord(HandOverKind Kind, JsonObject Spec, IReadOnlyList<ClusterNode> ControlPlane)
+{
+    private const int CurrentFormat = 1;
+    private const string Name = "adoption";
+    private const string Key = "record.json";
+
+    private static readonly string[] OfControlPlane = ["apiServer", "controllerManager", "scheduler", "etcd", "backup"];
+
+    public int Format { get; set; } = CurrentFormat;
+
+    /// <summary>Null if cpctl has made the control plane.</summary>
+    public KubeadmOrigin? Origin { get; set; }
+
+    /// <summary>The nodes that may have files of cpctl. A node enters before it is changed, and leaves when it has returned.</summary>
+    public IReadOnlyList<ClusterNode> Changed { get; set; } = [];
+
+    /// <summary>The names of the nodes whose adoption has finished.</summary>
+    public IReadOnlyList<string> Adopted { get; set; } = [];
+
+    /// <summary>Null unless the cluster is being ejected.</summary>
+    public EjectedConfiguration? Kubeadm { get; set; }
+
+    /// <exception cref="CpctlException">Refused (3): the record can't be read.</exception>
+    public static async Task<HandOverRecord?> TryReadAsync(AdministeredCluster cluster, CancellationToken cancellationToken) =>
+        await cluster.Api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterNames.SystemNamespace, Name, cancellationToken) is { } map
+            ? Parse(map.Data?.GetValueOrDefault(Key) ?? "")
+            : null;
+
+    internal static HandOverRecord Parse(string text)
+    {
+        try
+        {
+            return
+                JsonSerializer.Deserialize(text, HandOverJson.Default.HandOverRecord)
+                    is { Format: CurrentFormat, Spec: not null, ControlPlane: not null } record
+                ? record
+                : throw new JsonException($"it does not have format {CurrentFormat}");
+        }
+        catch (JsonException e)
+        {
+            throw new CpctlException(
+                ExitCode.Refused,
+                $"ConfigMap {ClusterNames.SystemNamespace}/{Name} can't be read",
+                e.Message,
+                "Use the release of cpctl that wrote it. If it is damaged, delete it: `cpctl eject` works without it.",
+                e
+            );
+        }
+    }
+
+    public string ToJson() => JsonSerializer.Serialize(this, HandOverJson.Default.HandOverRecord);
+
+    public ControlPlaneSpec ReadSpec() => Spec.Deserialize(ApiJson.Default.ControlPlaneSpec)!;
+
+    /// <summary>A worker does not get the settings of the control plane's components, which may have passwords.</summary>
+    public NodeTask TaskFor(ClusterNode node, NodeAction action)
+    {
+        var spec = node.IsWorker ? Only(Spec, name => !OfControlPlane.Contains(name, StringComparer.Ordinal)) : Spec;
+        return new(RandomNumberGenerator.GetHexString(8, lowercase: true), action, node, spec, [.. ControlPlane.Select(one => one.Ip)])
+        {
+            Origin = node.IsWorker ? null : Origin,
+            Kubeadm =
+                node.IsWorker && Kubeadm is not null
+                    ? Kubeadm with
+                    {
+                        Cluster = Only(Kubeadm.Cluster, name => name == "apiVersion"),
+                    }
+                    : Kubeadm,
+        };
+
+        static JsonObject Only(JsonObject fields, Func<string, bool> isKept) =>
+            new(from field in fields where isKept(field.Key) select KeyValuePair.Create(field.Key, field.Value?.DeepClone()));
+    }
+
+    public HandOverRecord Without(ClusterNode node) =>
+        this with
+        {
+            Changed = [.. Changed.Where(other => other.Name != node.Name)],
+            Adopted = [.. Adopted.Where(name => name != node.Name)],
+        };
+
+    /// <returns>This record.</returns>
+    public async Task<HandOverRecord> SaveAsync(AdministeredCluster cluster, CancellationToken cancellationToken)
+    {
+        var map = new ConfigMap
+        {
+            Metadata = new ObjectMeta { Namespace = ClusterNames.SystemNamespace, Name = Name },
+            Data = new Dictionary<string, string>(StringComparer.Ordinal) { [Key] = ToJson() },
+        };
+        await cluster.ApplyAsync(JsonSerializer.SerializeToNode(map, ResourceTypes.ConfigMaps.Json)!.AsObject(), cancellationToken);
+        return this;
+    }
+}
+
+[JsonConverter(typeof(JsonStringEnumConverter<HandOverKind>))]
+internal enum HandOverKind
+{
+    Adoption,
+    Abort,
+    Ejection,
+}

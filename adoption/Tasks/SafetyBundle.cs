@@ -1,0 +1,34 @@
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Sequence;
+using Cpctl.Recovery.Creation;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Drills;
+
+namespace Cpctl.Adoption.Tasks;
+
+/// <summary>
+/// The backup before a cluster changes hands. It goes to the node's archive unencrypted, because whoever reads that can read the keys and
+/// etcd's data too.
+/// </summary>
+internal static class SafetyBundle
+{
+    /// <param name="occasion">Ends the file's name.</param>
+    /// <returns>The bundle's file, which a drill has restored.</returns>
+    public static async Task<string> MakeAsync(
+        BackupAccess access,
+        string occasion,
+        IPhaseProgress progress,
+        CancellationToken cancellationToken
+    )
+    {
+        var (paths, time) = (access.Services.Paths, access.Services.Time);
+        NodeDirectory.Ensure(paths.ArchiveDirectory, FileModes.SecretDirectory);
+        var file = Path.Combine(paths.ArchiveDirectory, $"{CompactTime.Seconds(time.GetUtcNow())}-before-{occasion}.tar");
+        progress.Report($"writing {file}");
+        await new RequestedBackup(access.Services, TextWriter.Null).RunAsync(file, [], plaintext: true, dryRun: false, cancellationToken);
+        progress.Report("restoring it on trial");
+        await new RequestedDrill(access, TextWriter.Null, TextWriter.Null).RunAsync(file, [], cancellationToken);
+        return file;
+    }
+}

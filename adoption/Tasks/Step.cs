@@ -1,0 +1,34 @@
+using Cpctl.Bootstrap.Sequence;
+
+namespace Cpctl.Adoption.Tasks;
+
+/// <summary>One phase of an adoption or an ejection. The cluster's record is their journal.</summary>
+internal sealed record Step(string Name, Func<IPhaseProgress, CancellationToken, Task> RunAsync)
+{
+    /// <summary>Runs the steps in order, and shows their progress.</summary>
+    public static Task RunAllAsync(IUserDialog dialog, IReadOnlyList<Step> steps, CancellationToken cancellationToken) =>
+        dialog.ShowAsync(
+            [.. steps.Select(step => step.Name)],
+            async progress =>
+            {
+                foreach (var step in steps)
+                {
+                    progress.Begin(step.Name);
+                    try
+                    {
+                        await step.RunAsync(progress, cancellationToken);
+                    }
+                    catch
+                    {
+                        progress.Fail(step.Name);
+                        throw;
+                    }
+
+                    progress.End(step.Name);
+                }
+
+                return "";
+            },
+            cancellationToken
+        );
+}

@@ -1,0 +1,163 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Adoption.Access;
+using Cpctl.Adoption.Nodes;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Http;
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Pki.Joining;
+
+namespace Cpctl.Adoption.Tasks;
+
+/// <summary>The pod that takes a task to another node, where <see cref="TaskPodProgram"/> runs it, and the wait for its result.</summary>
+internal sealed class TaskPod(AdministeredCluster cluster, NodeTask task, TimeProvider time)
+{
+    private const string Namespace = ClusterNames.SystemNamespace;
+    private const string NodeLabel = "cpctl.dev/task";
+
+    /// <summary>Longer than the wait for the gate, an adoption that times out, and the way back.</summary>
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(30);
+
+    private static readonly TimeSpan CheckLimit = TimeSpan.FromMinutes(10);
+
+    /// <summary>A kubelet that restarts, or whose certificate is replaced, may leave a request for the log unanswered.</summary>
+    private static readonly TimeSpan LogLimit = TimeSpan.FromSeconds(1);
+
+    private readonly string _name = $"cpctl-task-{task.Id}";
+    private readonly KubernetesClient _api = cluster.Api;
+    private string _progress = "waiting for the kubelet to start the task's pod";
+
+    /// <exception cref="CpctlException">Failed (1): the node gives no result in time.</exception>
+    public async Task<NodeResult> RunAsync(Action<string> say, CancellationToken cancellationToken)
+    {
+        // The pod of an interrupted command would take the result away.
+        await RemoveAsync(cancellationToken);
+        var secret = new Secret
+        {
+            Metadata = Metadata(),
+            Data = new Dictionary<string, byte[]>(StringComparer.Ordinal)
+            {
+                [TaskPodProgram.TaskName] = JsonSerializer.SerializeToUtf8Bytes(task, NodeTaskJson.Default.NodeTask),
+            },
+        };
+        await cluster.RetryAsync(() => _api.TryCreateAsync(ResourceTypes.Secrets, secret, cancellationToken), cancellationToken);
+        await cluster.ApplyAsync(Manifest(), cancellationToken);
+
+        NodeResult? result = null;
+        string? said = null;
+        await new Polling(time, TimeSpan.FromMilliseconds(500)).UntilAsync(
+            $"the task on {task.Node.Name}",
+            task.IsCheck ? CheckLimit : Limit,
+            async token => (result = await ResultAsync(token)) is null ? _progress : null,
+            line =>
+            {
+                if (line != said)
+                    say(said = line);
+            },
+            "Read `journalctl -u cpctl-task` on the node, or delete its Node if it is lost. Then run the same command again.",
+            cancellationToken
+        );
+        await RemoveAsync(cancellationToken);
+        return result!;
+    }
+
+    private ObjectMeta Metadata() =>
+        new()
+        {
+            Namespace = Namespace,
+            Name = _name,
+            Labels = new Dictionary<string, string>(StringComparer.Ordinal) { [NodeLabel] = task.Node.Name },
+        };
+
+    /// <summary>The pod requests nothing and has no priority, so it evicts no other. It runs again after a boot.</summary>
+    private JsonObject Manifest()
+    {
+        var pod = Yaml.Read(
+                    $$"""
+                    apiVersion: v1
+                    kind: Pod
+                    spec:
+                      hostNetwork: true
+                      hostPID: true
+                      restartPolicy: OnFailure
+                      terminationGracePeriodSeconds: 1
+                      automountServiceAccountToken: false
+                      tolerations: [{operator: Exists}]
+                      containers:
+                      - name: task
+                        imagePullPolicy: IfNotPresent
+                        command: [{{ComponentNames.CpctlPath}}, machine, task-pod]
+                        securityContext: {privileged: true, runAsUser: 0}
+                        terminationMessagePolicy: FallbackToLogsOnError
+                        volumeMounts: [{name: task, mountPath: {{TaskPodProgram.TaskDirectory}}, readOnly: true}]
+                      volumes: [{name: task, secret: {secretName: {{_name}} } }]
+                    """
+                )!
+            .AsObject();
+        pod["metadata"] = JsonSerializer.SerializeToNode(Metadata(), ApiJson.Default.ObjectMeta);
+        pod["spec"]!["nodeName"] = task.Node.Name;
+        pod["spec"]!["containers"]![0]!["image"] = task.Spec.Images.Cpctl;
+        return pod;
+    }
+
+    /// <returns>Null while the task runs, and while the API does not answer.</returns>
+    private async Task<NodeResult?> ResultAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (await _api.TryGetAsync(ResourceTypes.Pods, Namespace, _name, cancellationToken) is not { } pod)
+                return new(task.Id, $"pod {Namespace}/{_name} was deleted");
+
+            var container = pod.Status?.ContainerStatuses is [var only, ..] ? only : null;
+            switch (container?.State)
+            {
+                case { Terminated: { ExitCode: 0, Message: ['{', ..] message } }:
+                    return JsonSerializer.Deserialize(message, NodeTaskJson.Default.NodeResult);
+                case { Terminated: { ExitCode: not 0 } ended } when container.RestartCount >= 2:
+                    return new(task.Id, $"the task's pod fails: {ended.Message ?? ended.Reason}");
+                case { Waiting: { Reason: "ErrImagePull" or "ImagePullBackOff" or "InvalidImageName" } waiting }:
+                    return new(task.Id, $"{task.Spec.Images.Cpctl} can't be pulled ({waiting.Message}): load it with `cpctl images load`");
+                case null when pod.Status is { Phase: "Failed" } failed:
+                    return new(task.Id, $"the kubelet refuses the task's pod: {failed.Message}");
+                case { Waiting: null, Terminated: null } when !task.IsCheck:
+                    using (var limit = new TimeoutToken(LogLimit, time, cancellationToken))
+                    {
+                        var log = await _api.GetRawAsync($"{ResourceTypes.Pods.Path(Namespace, _name, "log")}?tailLines=1", limit.Token);
+                        _progress = log.Trim() is { Length: > 0 } line ? line : _progress;
+                    }
+
+                    break;
+            }
+        }
+        catch (Exception e)
+            when (e is KubernetesApiException or KubernetesTransportException or OperationCanceledException
+                && !cancellationToken.IsCancellationRequested
+            )
+        {
+            // The next poll asks again.
+        }
+
+        return null;
+    }
+
+    private async Task RemoveAsync(CancellationToken cancellationToken)
+    {
+        await RemoveAsync(ResourceTypes.Pods);
+        await RemoveAsync(ResourceTypes.Secrets);
+
+        Task RemoveAsync<T>(ResourceType<T> type)
+            where T : class, IKubeObject =>
+            cluster.RetryAsync(
+                async () =>
+                {
+                    foreach (var one in await _api.ListAllAsync(type, Namespace, $"{NodeLabel}={task.Node.Name}", cancellationToken))
+                        await _api.DeleteAsync(type, Namespace, one.Metadata.Name!, cancellationToken);
+                    return true;
+                },
+                cancellationToken
+            );
+    }
+}

@@ -1,0 +1,49 @@
+using System.Text;
+using Cpctl.Adoption.Adopt;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.Revisions.History;
+
+namespace Cpctl.Cli.Adopt;
+
+/// <summary>Formats the plan of an adoption for people. What needs a decision comes last, where a terminal shows it.</summary>
+internal static class AdoptionText
+{
+    public static string Of(AdoptionPlan plan)
+    {
+        var text = new StringBuilder();
+        Section(
+            "The cluster gets this object",
+            SensitiveValues
+                .Hide(Yaml.Write(plan.ControlPlane))
+                .Split('\n', StringSplitOptions.RemoveEmptyEntries)
+                .Where(_ => plan.ControlPlane is not null)
+        );
+        foreach (var component in plan.Flags.GroupBy(change => change.Component, StringComparer.Ordinal))
+            Section($"Flags of {component.Key}", component.SelectMany(Lines));
+        Section("Left out", plan.LeftOut);
+        Section("Risks", plan.Risks);
+        Section("Refused", plan.Refusals);
+        if (plan.Refusals.Count == 0)
+        {
+            var workers = plan.Workers.Count == 0 ? "" : $", then the workers {FewNames.Of(plan.Workers)}";
+            text.Append(TerminalLine.Of($"The adoption takes {string.Join(", ", plan.Nodes)}{workers}, one node at a time.")).Append('\n');
+        }
+
+        return text.ToString();
+
+        void Section(string title, IEnumerable<string> lines)
+        {
+            if (lines.Any())
+                text.Append(title).Append(":\n").AppendJoin("", lines.Select(line => $"  {TerminalLine.Of($"{line}")}\n")).Append('\n');
+        }
+    }
+
+    private static IEnumerable<string> Lines(FlagChange change)
+    {
+        if (change.Before is not null)
+            yield return $"- --{change.Flag}={change.Before}";
+        if (change.After is not null)
+            yield return $"+ --{change.Flag}={change.After}";
+    }
+}

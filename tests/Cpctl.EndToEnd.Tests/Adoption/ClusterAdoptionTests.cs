@@ -1,0 +1,119 @@
+using System.Text.Json.Nodes;
+using Cpctl.DevCluster;
+using Cpctl.DevCluster.Images;
+using Cpctl.DevCluster.Installation;
+using Cpctl.DevCluster.Load;
+using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Releases;
+using Cpctl.EndToEnd.Tests.Certificates;
+using Cpctl.EndToEnd.Tests.Rollouts;
+using static Cpctl.EndToEnd.Tests.Adoption.KubeadmNodes;
+
+namespace Cpctl.EndToEnd.Tests.Adoption;
+
+/// <summary>The whole life of a cluster of kubeadm under cpctl, on three control-plane nodes and two workers.</summary>
+[Collection(FreshNodes.Collection)]
+[Trait("Category", "Soak")]
+public sealed class ClusterAdoptionTests(FreshNodes nodes)
+{
+    private static readonly LoadOptions Load = new()
+    {
+        EtcdWritesPerSecond = 20,
+        EtcdWriters = 2,
+        ApiRequestsPerSecond = 3,
+        RequestTimeout = TimeSpan.FromSeconds(20),
+    };
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Cluster_UnderLoad_IsAdoptedChangedRotatedEjectedAndUpgradedByKubeadm()
+    {
+        var next = nodes.Toolchain.Kubernetes;
+        await nodes.WithKubernetesAsync(await next.OlderAsync(Log.Progress, Cancellation), () =>
+            nodes.WithNodesAsync(["life1", "life2", "life3", "life4", "life5"], async all =>
+            {
+                var (members, first) = (all[..3], all[0]);
+                await nodes.AddLoadBalancerAsync();
+                await InstallAsync(nodes.Toolchain, nodes.Endpoint, members, all[3..]);
+                var (ids, shop) = (await MembersAsync(first), await ContainersAsync(first, "app=shop"));
+
+                await AdoptAsync(members);
+                await ChangeAsync(first);
+                await UnderLoadAsync(members, "eject", "--yes");
+
+                await IsKubeadmsAsync(members);
+                await UpgradeAsync(all, next);
+                await IsKubeadmsAsync(members);
+                Assert.Equal(ids, await MembersAsync(first));
+                Assert.Equal(shop, await ContainersAsync(first, "app=shop"));
+                foreach (var member in members)
+                    await member.BashAsync("grep -q -- --quota-backend-bytes=3221225472 /etc/kubernetes/manifests/etcd.yaml");
+            })
+        );
+    }
+
+    private async Task AdoptAsync(Node[] members)
+    {
+        var first = members[0];
+        var (before, containers) = (await ObjectsAsync(first), await ContainersAsync(first));
+
+        await UnderLoadAsync(members, "adopt", "start", "--yes");
+
+        await IsHealthyAsync(first);
+        Assert.Equal(containers, await ContainersAsync(first));
+        var after = await ObjectsAsync(first);
+        Log.Progress.Say($"{before.Length} objects before; new or changed: {string.Join(", ", after.Except(before).Select(Name))}");
+        Assert.Empty(before.Except(after).Select(Name).Except(["ConfigMap kube-public/cluster-info"]));
+
+        static string Name(string line) => string.Join(' ', line.Split(' ')[..2]);
+    }
+
+    /// <summary>kubeadm's add-ons read the CA only when they start, so cpctl gets them before the rotation.</summary>
+    private static async Task ChangeAsync(Node first)
+    {
+        var edit = new ControlPlaneEdit(first);
+        var change =
+            $$"""{"etcd": {"quotaBackendBytes": 3221225472}, "kubeProxy": {"enabled": true, "config": {"conntrack": {"maxPerCore": 0} } }, "dns": {}, "images": {"coreDNS": "{{ImageNames.CoreDns}}"} }""";
+        await edit.PatchAsync(JsonNode.Parse(change)!.AsObject(), Cancellation);
+        await edit.WaitForRolloutAsync(1, RolloutSteps.WaitLimit, Cancellation);
+        var old = await first.FingerprintsAsync($"{RotationSteps.PkiFolder}/ca.crt");
+        await RunAsync(first, "certs", "rotate", "cluster", "--no-wait");
+        await RotationSteps.IsCompleteAsync(first, TimeSpan.FromMinutes(25));
+        Assert.NotEqual(old, await first.FingerprintsAsync($"{RotationSteps.PkiFolder}/ca.crt"));
+        await IsHealthyAsync(first);
+        Assert.Equal(3, (await first.CpctlAsync("adopt", "abort", "--yes")).ExitCode);
+    }
+
+    private async Task UnderLoadAsync(Node[] members, params string[] command)
+    {
+        await using var load = await ClusterLoad.StartAsync(members, nodes.Endpoint.Split(':')[0], Load, Cancellation);
+        await RunAsync(members[0], command);
+        var report = await load.StopAsync(TimeSpan.Zero, Cancellation);
+        Log.Progress.Say(
+            $"{report.Api.Sum(route => route.Requests)} requests, {report.Faults().Count} faults, {report.Acknowledged} writes"
+        );
+        EtcdInstants.AreAllThatFailed(report, restarts: members.Length);
+    }
+
+    /// <summary>As kubeadm's guide has it. Its preflight would pull images with crictl, and wants a CoreDNS that it knows.</summary>
+    private async Task UpgradeAsync(Node[] all, KubernetesRelease next)
+    {
+        await nodes.ImportAsync([.. await Toolchain.KubernetesImagesAsync(next, Log.Progress, Cancellation)]);
+        foreach (var node in all)
+        {
+            await node.CopyInAsync(next.Binary("kubeadm"), "/usr/bin/kubeadm", Cancellation);
+            var command = node == all[0] ? $"apply {next.Version} --yes" : "node";
+            await node.BashAsync($"kubeadm upgrade {command} --ignore-preflight-errors=all --skip-phases=addon/coredns");
+        }
+
+        foreach (var member in all[..3])
+        {
+            Assert.Contains(
+                next.Version,
+                await member.KubectlAsync($"-s https://{member.Address}:6443 get --raw /version"),
+                StringComparison.Ordinal
+            );
+        }
+    }
+}

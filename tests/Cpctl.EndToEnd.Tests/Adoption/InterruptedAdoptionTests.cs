@@ -1,0 +1,137 @@
+using Cpctl.DevCluster.Nodes;
+using Cpctl.EndToEnd.Tests.Rollouts;
+using static Cpctl.EndToEnd.Tests.Adoption.KubeadmNodes;
+
+namespace Cpctl.EndToEnd.Tests.Adoption;
+
+/// <summary>An adoption meets unsound clusters, is killed and aborted at each of its steps, and loses a node's power in between.</summary>
+[Collection(FreshNodes.Collection)]
+[Trait("Category", "Soak")]
+public sealed class InterruptedAdoptionTests(FreshNodes nodes)
+{
+    private const string Manifests = "/etc/kubernetes/manifests";
+
+    /// <summary>Shell conditions on a node, each of which begins to hold at one step of its adoption.</summary>
+    private static readonly string[] Steps =
+    [
+        "test -d /var/lib/cpctl/kubeadm",
+        $"ls {Manifests}/cpctl-agent-r*",
+        $"ls {Manifests}/etcd-r*",
+        $"test ! -e {Manifests}/etcd.yaml",
+        $"ls {Manifests}/kube-apiserver-r*",
+        $"test ! -e {Manifests}/kube-apiserver.yaml",
+        $"grep -q cpctl {Manifests}/kube-scheduler.yaml",
+    ];
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public Task Adoption_AbortedAtEveryStep_LeavesTheNodeAsItWas() => nodes.WithNodesAsync(["aborted1"], async added =>
+        {
+            var node = added[0];
+            await InstallAsync(nodes.Toolchain, $"{node.Address}:6443", added, []);
+            var (files, objects, containers) = (await FilesAsync(added), await ObjectsAsync(node), await ContainersAsync(node));
+            foreach (
+                var step in Steps
+                    .Prepend("grep -q 'backup: writing' /root/adopt.log")
+                    .Prepend("grep -q \"cpctl's objects\" /root/adopt.log")
+            )
+            {
+                await KillAtAsync(node, node, step);
+                await RunAsync(node, "adopt", "abort", "--yes");
+
+                Assert.Equal(files, await FilesAsync(added));
+                await IsKubeadmsAsync(added);
+            }
+
+            Assert.Equal(objects, await ObjectsAsync(node));
+            Assert.Equal(containers, await ContainersAsync(node));
+        });
+
+    [Fact]
+    public Task Adoption_OfAnUnsoundClusterAndWithPowerCuts_IsRefusedAndThenFinished() =>
+        nodes.WithNodesAsync(["cut1", "cut2", "cut3", "cut4"], async all =>
+        {
+            var (members, first) = (all[..3], all[0]);
+            await nodes.AddLoadBalancerAsync();
+            await InstallAsync(nodes.Toolchain, nodes.Endpoint, members, all[3..]);
+            await first.KubectlAsync("label namespaces default kube-public kube-node-lease pod-security.kubernetes.io/enforce=restricted");
+            var (files, ids) = (await FilesAsync(all), await MembersAsync(first));
+            await RefusesAsync(members);
+            Assert.Equal(files, await FilesAsync(all));
+
+            // The node's own task goes on while the command is dead, so each step also finds a command that has just started.
+            await KillAtAsync(first, first, Steps[2]);
+            foreach (var step in Steps)
+            {
+                await KillAtAsync(first, members[1], step, cutsPower: true);
+                await members[1].StartAsync(Cancellation);
+            }
+
+            await RunAsync(members[2], "adopt", "start", "--yes");
+            await ControlPlaneHealth.IsWholeAsync(members);
+            await IsHealthyAsync(first);
+
+            await RunAsync(members[1], "adopt", "abort", "--yes");
+            await IsKubeadmsAsync(members);
+            Assert.Equal(files, await FilesAsync(all));
+            Assert.Equal(ids, await MembersAsync(first));
+        });
+
+    private static async Task RefusesAsync(Node[] members)
+    {
+        const string Edit = $"sed -i 's/^    - kube-scheduler$/&\\n    - --v=3/' {Manifests}/kube-scheduler.yaml";
+        const string Webhook = """
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingWebhookConfiguration
+            metadata: {name: down}
+            webhooks:
+            - {name: down.example.org, admissionReviewVersions: [v1], sideEffects: None, clientConfig: {url: "https://127.0.0.1:1"},
+               rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}
+            """;
+        var (first, other) = (members[0], members[2]);
+        await IsRefusedAsync(other, Edit, "extraArgs", $"sed -i '/--v=3/d' {Manifests}/kube-scheduler.yaml");
+        await IsRefusedAsync(other, "mv /etc/kubernetes/pki/etcd/ca.key /root", "etcd/ca", "mv /root/ca.key /etc/kubernetes/pki/etcd");
+        await IsRefusedAsync(
+            other,
+            "cp /bin/sleep /root/kubeadm; setsid /root/kubeadm 600 &> /dev/null & echo $! > /root/pid",
+            "kubeadm is running",
+            "kill $(cat /root/pid)"
+        );
+
+        await first.ApplyAsync(Webhook);
+        Assert.Contains("down.example.org", (await first.CpctlAsync("adopt", "start", "--yes")).Error, StringComparison.Ordinal);
+        await first.KubectlAsync("delete validatingwebhookconfiguration down");
+
+        await other.KillAsync(Cancellation);
+        await IsRefusedAsync(first, "true", $"etcd member {other.Name} is not healthy", "true");
+        await other.StartAsync(Cancellation);
+        await Eventually.HoldsAsync("a sound cluster", RolloutSteps.WaitLimit, async () =>
+            await first.CpctlAsync("adopt", "plan") is { ExitCode: not 0 } plan ? plan.Output + plan.Error : null
+        );
+
+        async Task IsRefusedAsync(Node node, string plant, string reason, string undo)
+        {
+            await node.BashAsync(plant);
+            var refused = await first.CpctlAsync("adopt", "start", "--yes");
+            Assert.True(refused.ExitCode == 3 && refused.Error.Contains(reason, StringComparison.Ordinal), refused.Error);
+            await node.BashAsync(undo);
+        }
+    }
+
+    /// <summary>Starts the adoption, and kills the command as soon as a condition holds on a node.</summary>
+    /// <param name="cutsPower">Whether that node loses its power at the same time.</param>
+    private static async Task KillAtAsync(Node commander, Node watched, string condition, bool cutsPower = false)
+    {
+        Log.Progress.Say($"{watched.Name}: until {condition}");
+        await commander.BashAsync("setsid cpctl adopt start --yes &> /root/adopt.log & echo $! > /root/pid");
+        var seen = await watched.ExecAsync(
+            ["timeout", "300", "bash", "-c", $"until {condition} &> /dev/null; do sleep 0.05; done"],
+            cancellationToken: Cancellation
+        );
+        if (cutsPower)
+            await watched.KillAsync(Cancellation);
+        var log = await commander.BashAsync("kill -9 $(cat /root/pid); cat /root/adopt.log");
+        Assert.True(seen.ExitCode == 0, log);
+    }
+}

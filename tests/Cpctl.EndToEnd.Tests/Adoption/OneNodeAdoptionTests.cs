@@ -1,0 +1,150 @@
+using System.Text.Json.Nodes;
+using Cpctl.DevCluster.Installation;
+using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Releases;
+using Cpctl.EndToEnd.Tests.Rollouts;
+using static Cpctl.EndToEnd.Tests.Adoption.KubeadmNodes;
+
+namespace Cpctl.EndToEnd.Tests.Adoption;
+
+/// <summary>One node of kubeadm is adopted, and goes back to kubeadm in each way.</summary>
+[Collection(FreshNodes.Collection)]
+public sealed class OneNodeAdoptionTests(FreshNodes nodes)
+{
+    /// <summary>An intermediate authority, encrypted ConfigMaps, an audit log in a volume, and a patch that adds a flag.</summary>
+    private const string Customized = """
+        mkdir -p /etc/kubernetes/pki /etc/kubernetes/keys /var/log/audit; cd /etc/kubernetes/pki; umask 077
+        openssl req -x509 -newkey rsa:2048 -nodes -keyout /root/root.key -out /root/root.crt -subj /CN=root -days 3650 2> /dev/null
+        openssl req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.crt -subj /CN=kubernetes -days 3000 -CA /root/root.crt -CAkey /root/root.key \
+          -addext keyUsage=critical,keyCertSign,digitalSignature 2> /dev/null
+        echo '{"apiVersion": "audit.k8s.io/v1", "kind": "Policy", "rules": [{"level": "Metadata", "verbs": ["create"]}]}' > ../keys/audit.yaml
+        echo '{"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration", "resources": [{"resources": ["secrets", "configmaps"],
+          "providers": [{"aescbc": {"keys": [{"name": "key1", "secret": "'$(head -c 32 /dev/urandom | base64)'"}]}}, {"identity": {}}]}]}' > ../keys/keys.yaml
+        """;
+
+    [Fact]
+    [Trait("Category", "Nodes")]
+    public Task Node_WithItsOwnSettings_IsAdoptedAndEjectedWithThem() => nodes.WithNodesAsync(["adopted1"], async added =>
+        {
+            var node = added[0];
+            await InstallAsync(nodes.Toolchain, $"{node.Address}:6443", added, [], Customized, Customize);
+            var (containers, members) = (await ContainersAsync(node), await MembersAsync(node));
+
+            await RunAsync(node, "adopt", "start", "--yes");
+
+            await ControlPlaneHealth.IsWholeAsync(added);
+            await KeepsItsSettingsAsync(node, "adopted");
+
+            await RunAsync(node, "eject", "--yes");
+
+            await IsKubeadmsAsync(added);
+            await KeepsItsSettingsAsync(node, "ejected");
+            await node.BashAsync("kubeadm certs renew all");
+            Assert.Equal(containers, await ContainersAsync(node));
+            Assert.Equal(members, await MembersAsync(node));
+        });
+
+    [Fact]
+    [Trait("Category", "Full")]
+    public async Task Node_OfTheOldestRelease_IsAdoptedAbortedAndEjected() =>
+        await nodes.WithKubernetesAsync(await KubernetesRelease.OldestAsync(Log.Progress, TestContext.Current.CancellationToken), () =>
+            nodes.WithNodesAsync(["adopted2"], async added =>
+            {
+                var node = added[0];
+                await InstallAsync(nodes.Toolchain, $"{node.Address}:6443", added, []);
+                var (files, containers) = (await FilesAsync(added), await ContainersAsync(node));
+
+                await RunAsync(node, "adopt", "start", "--yes");
+                await RunAsync(node, "adopt", "abort", "--yes");
+
+                await IsKubeadmsAsync(added);
+                Assert.Equal(files, await FilesAsync(added));
+
+                await RunAsync(node, "adopt", "start", "--yes");
+                await IsHealthyAsync(node);
+                await RunAsync(node, "eject", "--yes");
+
+                await IsKubeadmsAsync(added);
+                Assert.Equal(containers, await ContainersAsync(node));
+            })
+        );
+
+    [Fact]
+    [Trait("Category", "Full")]
+    public Task Node_WhoseNewApiServerFails_ReturnsToItsFiles() => nodes.WithNodesAsync(["adopted3"], async added =>
+        {
+            var node = added[0];
+            await InstallAsync(nodes.Toolchain, $"{node.Address}:6443", added, []);
+            var (files, objects) = (await FilesAsync(added), await ObjectsAsync(node));
+            await node.BashAsync(
+                "echo 'spec: {rollout: {verifyTimeout: 40s}, apiServer: {extraArgs: {tls-min-version: none}}}' > /root/patch.yaml"
+            );
+
+            var failed = await node.CpctlAsync("adopt", "start", "--yes", "--patch", "/root/patch.yaml");
+
+            Assert.Equal(1, failed.ExitCode);
+            Assert.Contains("unknown tls version", failed.Error, StringComparison.Ordinal);
+            Assert.Contains("The node runs kubeadm's files again.", failed.Error, StringComparison.Ordinal);
+            Assert.Equal(files, await FilesAsync(added));
+            await RunAsync(node, "adopt", "abort", "--yes");
+            await IsKubeadmsAsync(added);
+            Assert.Equal(objects, await ObjectsAsync(node));
+        });
+
+    [Fact]
+    [Trait("Category", "Full")]
+    public Task Cluster_ThatCpctlMade_IsEjectedAndJoinedByKubeadm() => nodes.WithNodesAsync(["ejected1", "ejected2"], async added =>
+        {
+            var (node, joining) = (added[0], added[1]);
+            await nodes.Installer.BootstrapAsync(node, cancellationToken: TestContext.Current.CancellationToken);
+            await node.KubectlAsync("create secret generic password --from-literal=value=hunter2");
+            await IsHealthyAsync(node);
+
+            await RunAsync(node, "eject", "--yes");
+
+            await IsKubeadmsAsync([node]);
+            Assert.Equal("hunter2", await node.KubectlAsync("get secret password -o jsonpath='{.data.value}' | base64 -d"));
+            await joining.BashAsync(
+                $"{(await node.BashAsync("kubeadm token create --print-join-command")).Trim()} --skip-phases=preflight"
+            );
+            await node.KubectlAsync("-n kube-system rollout status daemonset/kube-proxy --request-timeout=0 --timeout=3m");
+            await InstalledNodes.WaitReadyAsync(node, 2, RolloutSteps.WaitLimit, TestContext.Current.CancellationToken);
+        });
+
+    private static void Customize(JsonObject configuration) =>
+        configuration["apiServer"] = JsonNode.Parse(
+            """
+            {
+              "certSANs": ["api.example.org"],
+              "extraArgs": {
+                "encryption-provider-config": "/etc/kubernetes/keys/keys.yaml",
+                "audit-policy-file": "/etc/kubernetes/keys/audit.yaml",
+                "audit-log-path": "/var/log/audit/kube.log",
+                "service-account-issuer": "https://tokens.example.org",
+                "api-audiences": "https://tokens.example.org,shop"
+              },
+              "extraVolumes": [
+                {"name": "keys", "hostPath": "/etc/kubernetes/keys", "mountPath": "/etc/kubernetes/keys", "readOnly": true},
+                {"name": "log", "hostPath": "/var/log/audit", "mountPath": "/var/log/audit"}
+              ]
+            }
+            """
+        );
+
+    /// <param name="name">Of a ConfigMap that the check creates.</param>
+    private static async Task KeepsItsSettingsAsync(Node node, string name)
+    {
+        await node.KubectlAsync($"--tls-server-name api.example.org create configmap {name}");
+        Assert.Equal("hunter2", await node.KubectlAsync("get secret password -o jsonpath='{.data.value}' | base64 -d"));
+        Assert.Equal(
+            "k8s:enc:aescbc:v1:key1:",
+            await node.EtcdctlAsync($"get /registry/configmaps/default/{name} --print-value-only | head -c 23")
+        );
+        await node.BashAsync($"grep -q '\"name\":\"{name}\"' /var/log/audit/kube.log");
+        Assert.Contains(
+            """{"aud":["https://tokens.example.org","shop"]""",
+            await node.KubectlAsync("create token default | cut -d. -f2 | basenc -d --base64url 2> /dev/null; true"),
+            StringComparison.Ordinal
+        );
+    }
+}
