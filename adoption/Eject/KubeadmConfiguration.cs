@@ -184,6 +184,8 @@ internal sealed class KubeadmConfiguration(ControlPlaneSpec spec, IReadOnlyList<
             (_, "controllers") => false,
             (_, "authentication-config") => spec.ApiServer is not { Oidc: null, AuthenticationConfiguration: null },
             (_, "encryption-provider-config") => isEncrypted,
+            // kubeadm's scheduler reads its CAs from the API.
+            (ComponentNames.Scheduler, "client-ca-file" or "requestheader-client-ca-file") => false,
             (ComponentNames.Scheduler, "config") => spec.Scheduler.Configuration is not null,
             _ => !OfCpctl.Contains(flag.Key) && !StandardFlags.Has(component, flag.Key, flag.First()),
         };

@@ -75,8 +75,15 @@ internal sealed class EjectedFiles(NodeWork work)
         {
             if (problems.Count == 0)
             {
-                var images = LiveManifest.ReadAll(await BuildAsync(cancellationToken)).Select(manifest => manifest.Pod!.Image);
-                problems.AddRange(await work.PullAsync(images, cancellationToken));
+                ComponentPod[] pods = [.. LiveManifest.ReadAll(await BuildAsync(cancellationToken)).Select(manifest => manifest.Pod!)];
+                problems.AddRange(
+                    from pod in pods
+                    from flag in pod.Flags
+                    from file in flag
+                    where file.Split('/') is ["", "etc", "kubernetes", ..] or ["", "var", "lib", "cpctl", ..] && pod.MountOf(file) is null
+                    select $"kubeadm's {pod.Component} would not have {file}, which --{flag.Key} names: give it the file in an extra volume"
+                );
+                problems.AddRange(await work.PullAsync(pods.Select(pod => pod.Image), cancellationToken));
             }
         }
         finally

@@ -1,5 +1,7 @@
+using System.Globalization;
 using Cpctl.Adoption.Access;
 using Cpctl.Agent.Failover;
+using Cpctl.Agent.Observing;
 using Cpctl.Agent.Planning;
 using Cpctl.Agent.Slots;
 using Cpctl.Api.Contract.Configuration;
@@ -64,18 +66,15 @@ internal sealed class NodeReturn(NodeWork work)
         {
             // The agent may have restored a manifest before it stopped.
             await RemoveAsync([ComponentNames.Operator, ComponentNames.Agent], Grace, cancellationToken);
-            work.Report("restarting the kubelet");
             _tree.PlaceFiles();
+            if (cluster is not null)
+                await EtcdAsync(cluster, cancellationToken);
+
+            work.Report("restarting the kubelet");
             await work.Kubelet.SystemctlAsync(["restart", "kubelet.service"], cancellationToken);
-            await work.WaitAsync(
-                "the kubelet",
-                [],
-                token => ListensAsync(ComponentPorts.Kubelet, "the kubelet", work.Node.Ip, token),
-                cancellationToken
-            );
+            await work.WaitAsync("the kubelet", [], KubeletMissingAsync, cancellationToken);
             if (cluster is not null)
             {
-                await EtcdAsync(cluster, cancellationToken);
                 await ApiServerAsync(cluster, cancellationToken);
                 await InPlaceAsync(cancellationToken);
             }
@@ -86,31 +85,21 @@ internal sealed class NodeReturn(NodeWork work)
     }
 
     /// <summary>
-    /// kubeadm's etcd can't wait for its predecessor: it exits while the ports are taken. Its pod is created first all the same, because
-    /// the
-    /// kubelet calls the API before it starts a pod, and that call hangs while the node has no etcd.
+    /// Runs before the kubelet restarts. A kubelet calls the API before it starts or removes a static pod, and those calls hang while a
+    /// node's only etcd member is down. With the agent's endpoint gone, they fail at once.
     /// </summary>
     private async Task EtcdAsync(AdministeredCluster cluster, CancellationToken cancellationToken)
     {
         using var failover = new EtcdFailover(_paths, work.Time, NullLogger.Instance);
         await failover.CloseAsync(cancellationToken);
         var pods = new StaticPodState(work.Cri, _paths, work.Node.Name);
-        if (!_tree.IsPlaced(ComponentNames.Etcd))
-        {
-            // If the agent had just removed this manifest, its pod must be gone before the same one can start.
-            await work.StopAsync([ComponentNames.Etcd], TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds), cancellationToken);
+        if (!_tree.IsPlaced(ComponentNames.Etcd) || !await pods.IsRunningAsync(ComponentNames.Etcd, cancellationToken))
             await LeaveMemberAsync(cluster, failover, cancellationToken);
-            _tree.PlaceManifest(ComponentNames.Etcd);
-            await work.WaitAsync("kubeadm's etcd pod", [], SandboxMissingAsync, cancellationToken);
-        }
-        else if (!await pods.IsRunningAsync(ComponentNames.Etcd, cancellationToken))
-        {
-            await LeaveMemberAsync(cluster, failover, cancellationToken);
-        }
 
         work.Report("replacing etcd");
-        await RemoveAsync([ComponentNames.Etcd], TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds), cancellationToken);
-        await new ExitedContainers(work.Cri, work.Node.Name).ForgetAsync(ComponentNames.Etcd, cancellationToken);
+        var grace = TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds);
+        await RemoveAsync([ComponentNames.Etcd], grace, cancellationToken);
+        await StartAsync(ComponentNames.Etcd, grace, cancellationToken);
         await work.WaitAsync(
             "kubeadm's etcd",
             [ComponentNames.Etcd],
@@ -122,13 +111,6 @@ internal sealed class NodeReturn(NodeWork work)
 
         // Relayed requests that are in flight end within this time.
         await Task.Delay(TimeSpan.FromSeconds(1), work.Time, cancellationToken);
-
-        async Task<string?> SandboxMissingAsync(CancellationToken token) =>
-            (await work.Cri.ListSandboxesAsync(null, token)).Any(pod =>
-                pod.IsReady && pod.Name == $"{ComponentNames.Etcd}-{work.Node.Name}"
-            )
-                ? null
-                : "the kubelet has not created kubeadm's etcd pod yet";
     }
 
     /// <summary>
@@ -164,7 +146,7 @@ internal sealed class NodeReturn(NodeWork work)
         work.Report("replacing the API server");
         var slots = new ApiServerSlots(_paths, work.Time);
         await slots.SpareLoopbackAsync(cancellationToken);
-        await StartAsync(ComponentNames.ApiServer, cancellationToken);
+        await StartAsync(ComponentNames.ApiServer, Grace, cancellationToken);
         await work.WaitAsync(
             "kubeadm's API server",
             [ComponentNames.ApiServer],
@@ -190,27 +172,46 @@ internal sealed class NodeReturn(NodeWork work)
             (ComponentNames.ControllerManager, ComponentPorts.ControllerManager),
             (ComponentNames.Scheduler, ComponentPorts.Scheduler),
         ];
-        await Task.WhenAll(components.Select(component => StartAsync(component.Name, cancellationToken)));
+        await Task.WhenAll(components.Select(component => StartAsync(component.Name, Grace, cancellationToken)));
+        using var health = new HealthEndpoints();
         foreach (var (name, port) in components)
-            await work.WaitAsync($"kubeadm's {name}", [name], token => ListensAsync(port, name, "127.0.0.1", token), cancellationToken);
+        {
+            var pod = LiveManifest.PodOf(LiveManifest.ReadAll(_paths), name)!;
+            var host = pod.Flag("bind-address") is { } address and not ("0.0.0.0" or "::") ? address : "127.0.0.1";
+            var url = new UriBuilder(
+                "https",
+                host,
+                int.Parse(pod.Flag("secure-port") ?? $"{port}", CultureInfo.InvariantCulture),
+                "healthz"
+            );
+            await work.WaitAsync(
+                $"kubeadm's {name}",
+                [name],
+                async token => await health.FaultAsync($"{url}", token) is null ? null : $"kubeadm's {name} is not ready yet",
+                cancellationToken
+            );
+        }
     }
 
     /// <summary>Writes kubeadm's manifest of a component, after any other pod of that name has stopped.</summary>
-    private async Task StartAsync(string component, CancellationToken cancellationToken)
+    private async Task StartAsync(string component, TimeSpan grace, CancellationToken cancellationToken)
     {
-        if (_tree.IsPlaced(component))
-            return;
+        var isPlaced = _tree.IsPlaced(component);
+        if (!isPlaced)
+        {
+            File.Delete(_paths.Manifest(component));
+            await work.StopAsync([component], grace, cancellationToken);
+        }
 
-        File.Delete(_paths.Manifest(component));
-        await work.StopAsync([component], Grace, cancellationToken);
         await new ExitedContainers(work.Cri, work.Node.Name).ForgetAsync(component, cancellationToken);
-        _tree.PlaceManifest(component);
+        if (!isPlaced)
+            _tree.PlaceManifest(component);
     }
 
-    private async Task<string?> ListensAsync(int port, string what, string address, CancellationToken cancellationToken) =>
-        await work.Services.Host.ReachAsync(address, port, cancellationToken) == Reachability.Answers
+    private async Task<string?> KubeletMissingAsync(CancellationToken cancellationToken) =>
+        await work.Services.Host.ReachAsync(work.Node.Ip, ComponentPorts.Kubelet, cancellationToken) == Reachability.Answers
             ? null
-            : $"{what} has not started yet";
+            : "the kubelet has not started yet";
 
     /// <summary>Removes cpctl's manifests of these components, and stops its pods of them, also those that are already stopping.</summary>
     private async Task RemoveAsync(string[] components, TimeSpan grace, CancellationToken cancellationToken)
