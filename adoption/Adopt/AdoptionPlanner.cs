@@ -9,6 +9,7 @@ using Cpctl.Agent.Slots;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
@@ -54,6 +55,9 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
 
         try
         {
+            if (Expired() is [_, ..] expired)
+                return Refused([$"{FewNames.Of(expired)} have expired: run `kubeadm certs renew all`, then follow `cpctl doctor`"]);
+
             using var cluster = await AdministeredCluster.OpenAsync(services, [], cancellationToken);
             var view = await cluster.ObserveAsync(cancellationToken);
             return !view.IsLinearizable
@@ -71,6 +75,14 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
     }
 
     private static AdoptionPlan Refused(IReadOnlyList<string> refusals) => new([], [], null, [], [], [], refusals);
+
+    /// <summary>A node that fails must be able to return to its certificates.</summary>
+    private string[] Expired() =>
+        [
+            .. from file in ExaminedNode.Read(services).InspectCertificates(services.Time.GetUtcNow())
+            where file.Inspection.Certificates.Any(one => !one.IsAuthority && one.Certificate.NotAfter < services.Time.GetUtcNow())
+            select Path.GetFileName(file.File.Path),
+        ];
 
     private static IEnumerable<string> Changes(ControlPlaneSpec spec, SignerSet signers, IReadOnlyList<ClusterNode> members)
     {

@@ -33,13 +33,17 @@ internal sealed class NodeAdoption(NodeWork work)
 {
     private const int FirstEpoch = 1;
 
-    /// <summary>The number of restarts after which a pod of cpctl is not awaited any longer.</summary>
+    /// <summary>The number of restarts after which a pod of cpctl is not awaited any longer. Those of earlier boots do not count.</summary>
     private const int CrashLoop = 4;
 
     private static readonly TimeSpan LeaseLife = TimeSpan.FromSeconds(30);
 
     private readonly NodePaths _paths = work.Paths;
     private readonly KubeadmTree _originals = new(work.Paths);
+    private readonly Dictionary<string, int> _fewestRestarts = new(StringComparer.Ordinal);
+
+    /// <summary>The pods whose logs an error quotes: the first component that is not ready, and the agent.</summary>
+    private readonly List<string> _suspects = [ComponentNames.Agent];
     private long? _leasedAt;
 
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -108,7 +112,7 @@ internal sealed class NodeAdoption(NodeWork work)
         await work.Kubelet.EnsureRunningAsync(cancellationToken);
         await work.WaitAsync(
             "the node to become healthy",
-            [.. StaticPod.All.Select(pod => pod.Component)],
+            _suspects,
             async token =>
             {
                 await KeepInServiceAsync(cluster, token);
@@ -232,8 +236,27 @@ internal sealed class NodeAdoption(NodeWork work)
         if (RevisionProgress.Missing(report.Node) is not { } missing)
             return null;
 
-        return report.Node.Status?.Components.FirstOrDefault(one => one is { Ready: false, Restarts: >= CrashLoop }) is { } failing
+        var components = report.Node.Status?.Components ?? [];
+        var failing = components.FirstOrDefault(KeepsFailing);
+        _suspects.RemoveRange(0, _suspects.Count - 1);
+        if ((failing ?? components.FirstOrDefault(one => !one.Ready)) is { Name: not ComponentNames.Agent } suspect)
+            _suspects.Insert(0, suspect.Name);
+        return failing is not null
             ? throw new CpctlException(ExitCode.Failed, $"{failing.Name} keeps failing", failing.Message ?? missing, "")
             : report.Waiting ?? "the agent replaces kubeadm's pods";
+    }
+
+    /// <summary>
+    /// After a boot, kubeadm's scheduler can't read the certificate that cpctl's kubeconfig names. It is about to be replaced.
+    /// </summary>
+    private bool KeepsFailing(ComponentStatus component)
+    {
+        var fewest = _fewestRestarts[component.Name] = Math.Min(
+            component.Restarts,
+            _fewestRestarts.GetValueOrDefault(component.Name, int.MaxValue)
+        );
+        var isKubeadms =
+            component.Name is ComponentNames.Scheduler or ComponentNames.ControllerManager && _originals.IsPlaced(component.Name);
+        return !component.Ready && !isKubeadms && component.Restarts - fewest >= CrashLoop;
     }
 }

@@ -51,7 +51,7 @@ internal sealed class NodeWork : IPhaseProgress, IDisposable
     /// <param name="missing">Returns what is still missing; null when the wait is over.</param>
     public Task WaitAsync(
         string what,
-        string[] pods,
+        IReadOnlyList<string> pods,
         Func<CancellationToken, Task<string?>> missing,
         CancellationToken cancellationToken
     ) =>

@@ -43,7 +43,7 @@ public sealed class ClusterAdoptionTests(FreshNodes nodes)
                 await UnderLoadAsync(members, "eject", "--yes");
 
                 await IsKubeadmsAsync(members);
-                await UpgradeAsync(all, next);
+                await UpgradeAsync(nodes, next, first, all[1..]);
                 await IsKubeadmsAsync(members);
                 Assert.Equal(ids, await MembersAsync(first));
                 Assert.Equal(shop, await ContainersAsync(first, "app=shop"));
@@ -94,26 +94,5 @@ public sealed class ClusterAdoptionTests(FreshNodes nodes)
             $"{report.Api.Sum(route => route.Requests)} requests, {report.Faults().Count} faults, {report.Acknowledged} writes"
         );
         EtcdInstants.AreAllThatFailed(report, restarts: members.Length);
-    }
-
-    /// <summary>As kubeadm's guide has it. Its preflight would pull images with crictl, and wants a CoreDNS that it knows.</summary>
-    private async Task UpgradeAsync(Node[] all, KubernetesRelease next)
-    {
-        await nodes.ImportAsync([.. await Toolchain.KubernetesImagesAsync(next, Log.Progress, Cancellation)]);
-        foreach (var node in all)
-        {
-            await node.CopyInAsync(next.Binary("kubeadm"), "/usr/bin/kubeadm", Cancellation);
-            var command = node == all[0] ? $"apply {next.Version} --yes" : "node";
-            await node.BashAsync($"kubeadm upgrade {command} --ignore-preflight-errors=all --skip-phases=addon/coredns");
-        }
-
-        foreach (var member in all[..3])
-        {
-            Assert.Contains(
-                next.Version,
-                await member.KubectlAsync($"-s https://{member.Address}:6443 get --raw /version"),
-                StringComparison.Ordinal
-            );
-        }
     }
 }

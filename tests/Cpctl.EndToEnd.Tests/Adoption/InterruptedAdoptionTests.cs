@@ -78,6 +78,28 @@ public sealed class InterruptedAdoptionTests(FreshNodes nodes)
             Assert.Equal(ids, await MembersAsync(first));
         });
 
+    [Fact]
+    public async Task Adoption_OvertakenByAnUpgradeOfKubeadm_IsRefusedAndAborted()
+    {
+        var next = nodes.Toolchain.Kubernetes;
+        await nodes.WithKubernetesAsync(await next.OlderAsync(Log.Progress, Cancellation), () =>
+            nodes.WithNodesAsync(["overtaken1", "overtaken2", "overtaken3"], async members =>
+            {
+                await nodes.AddLoadBalancerAsync();
+                await InstallAsync(nodes.Toolchain, nodes.Endpoint, members, []);
+                await KillAtAsync(members[0], members[0], Steps[^1]);
+                await UpgradeAsync(nodes, next, members[1], []);
+
+                var refused = await members[0].CpctlAsync("adopt", "start", "--yes");
+
+                Assert.Contains($"overtaken2: the node runs Kubernetes {next.Version}", refused.Error, StringComparison.Ordinal);
+                await RunAsync(members[0], "adopt", "abort", "--yes");
+                await UpgradeAsync(nodes, next, first: null, [members[0], members[2]]);
+                await IsKubeadmsAsync(members);
+            })
+        );
+    }
+
     private static async Task RefusesAsync(Node[] members)
     {
         const string Edit = $"sed -i 's/^    - kube-scheduler$/&\\n    - --v=3/' {Manifests}/kube-scheduler.yaml";

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Releases;
 using Cpctl.EndToEnd.Tests.Rollouts;
 
 namespace Cpctl.EndToEnd.Tests.Adoption;
@@ -61,6 +62,22 @@ internal static class KubeadmNodes
         await first.KubectlAsync("create secret generic password --from-literal=value=hunter2");
         foreach (var workload in new[] { "daemonset/shop", "-n kube-system daemonset/kube-proxy", "-n kube-system deployment/coredns" })
             await first.KubectlAsync($"rollout status {workload} --request-timeout=0 --timeout=5m");
+    }
+
+    /// <summary>As kubeadm's guide has it. Its preflight would pull images with crictl, and wants a CoreDNS that it knows.</summary>
+    /// <param name="first">The node that begins the upgrade; null if one has.</param>
+    public static async Task UpgradeAsync(FreshNodes nodes, KubernetesRelease next, Node? first, Node[] others)
+    {
+        await nodes.ImportAsync([.. await Toolchain.KubernetesImagesAsync(next, Log.Progress, Cancellation)]);
+        foreach (var node in others.Prepend(first).OfType<Node>())
+        {
+            await node.CopyInAsync(next.Binary("kubeadm"), "/usr/bin/kubeadm", Cancellation);
+            var command = node == first ? $"apply {next.Version} --yes" : "node";
+            await node.BashAsync($"kubeadm upgrade {command} --ignore-preflight-errors=all --skip-phases=addon/coredns");
+            var own =
+                $"test ! -e /etc/kubernetes/admin.conf || kubectl --kubeconfig /etc/kubernetes/admin.conf -s https://{node.Address}:6443";
+            await node.BashAsync($"{own} get --raw /version | grep -q {next.Version}");
+        }
     }
 
     public static async Task<string[]> FilesAsync(IEnumerable<Node> nodes) =>

@@ -11,7 +11,7 @@ namespace Cpctl.EndToEnd.Tests.Adoption;
 [Collection(FreshNodes.Collection)]
 public sealed class OneNodeAdoptionTests(FreshNodes nodes)
 {
-    /// <summary>An intermediate authority, encrypted ConfigMaps, an audit log in a volume, and a patch that adds a flag.</summary>
+    /// <summary>An intermediate authority, encrypted ConfigMaps, and an audit log in a volume.</summary>
     private const string Customized = """
         mkdir -p /etc/kubernetes/pki /etc/kubernetes/keys /var/log/audit; cd /etc/kubernetes/pki; umask 077
         openssl req -x509 -newkey rsa:2048 -nodes -keyout /root/root.key -out /root/root.crt -subj /CN=root -days 3650 2> /dev/null
@@ -109,6 +109,44 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
             );
             await node.KubectlAsync("-n kube-system rollout status daemonset/kube-proxy --request-timeout=0 --timeout=3m");
             await InstalledNodes.WaitReadyAsync(node, 2, RolloutSteps.WaitLimit, TestContext.Current.CancellationToken);
+        });
+
+    [Fact]
+    [Trait("Category", "Full")]
+    public Task Node_WithAPatchAndShortCertificates_IsAdoptedUnlessTheyHaveExpired() => nodes.WithNodesAsync(["adopted4"], async added =>
+        {
+            var node = added[0];
+            await InstallAsync(nodes.Toolchain, $"{node.Address}:6443", added, []);
+            await node.BashAsync(
+                """
+                cd /root; mkdir patches
+                kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get cm kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' > kubeadm.yaml
+                echo '[{"op": "add", "path": "/spec/containers/0/command/-", "value": "--v=3"}]' > patches/kube-scheduler+json.json
+                kubeadm init phase control-plane scheduler --config kubeadm.yaml --patches patches
+                """
+            );
+            await RenewAsync("1s");
+            await Eventually.HoldsAsync("a refusal", RolloutSteps.WaitLimit, async () =>
+                await node.CpctlAsync("adopt", "start", "--dry-run") is var plan
+                && plan.ExitCode == 3
+                && plan.Output.Contains("kubeadm certs renew", StringComparison.Ordinal)
+                    ? null
+                    : plan.Output + plan.Error
+            );
+            await RenewAsync("24h");
+            await Eventually.HoldsAsync("a plan", RolloutSteps.WaitLimit, async () =>
+                await node.CpctlAsync("adopt", "plan") is { ExitCode: not 0 } plan ? plan.Output + plan.Error : null
+            );
+
+            await RunAsync(node, "adopt", "start", "--yes");
+
+            await IsHealthyAsync(node);
+            await node.BashAsync("openssl x509 -checkend 2592000 -in /etc/kubernetes/pki/apiserver.crt; pgrep -f 'kube-scheduler .*--v=3'");
+
+            Task RenewAsync(string validity) =>
+                node.BashAsync(
+                    $"cd /root; sed -i 's/^certificateValidityPeriod:.*/certificateValidityPeriod: {validity}/' kubeadm.yaml; kubeadm certs renew all --config kubeadm.yaml"
+                );
         });
 
     private static void Customize(JsonObject configuration) =>

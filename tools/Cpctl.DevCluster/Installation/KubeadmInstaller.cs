@@ -9,10 +9,15 @@ internal sealed class KubeadmInstaller(Toolchain toolchain, string endpoint)
 {
     private const string ConfigurationPath = "/root/kubeadm.yaml";
 
-    /// <summary>The CoreDNS that can be had as a package does not know the cache's option "disable" in kubeadm's Corefile.</summary>
+    /// <summary>
+    /// The CoreDNS that can be had as a package does not know the cache's option "disable" in the Corefile of a new kubeadm, and reads
+    /// EndpointSlices, which the role of an old one does not allow.
+    /// </summary>
     private const string OlderCorefile = """
         export KUBECONFIG=/etc/kubernetes/admin.conf
         kubectl -n kube-system get configmap coredns -o yaml | sed '/^ *disable /d' | kubectl replace -f -
+        kubectl patch clusterrole system:coredns --type json -p '[{"op": "add", "path": "/rules/-",
+          "value": {"apiGroups": ["discovery.k8s.io"], "resources": ["endpointslices"], "verbs": ["list", "watch"]}}]'
         """;
 
     /// <summary>Whether kubeadm installs kube-proxy and CoreDNS.</summary>
