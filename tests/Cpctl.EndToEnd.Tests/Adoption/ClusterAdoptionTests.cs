@@ -16,13 +16,28 @@ namespace Cpctl.EndToEnd.Tests.Adoption;
 [Trait("Category", "Soak")]
 public sealed class ClusterAdoptionTests(FreshNodes nodes)
 {
+    private const string Widgets = """
+        apiVersion: apiextensions.k8s.io/v1
+        kind: CustomResourceDefinition
+        metadata: {name: widgets.example.org}
+        spec:
+          group: example.org
+          scope: Cluster
+          names: {kind: Widget, plural: widgets}
+          versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+        """;
+
     private static readonly LoadOptions Load = new()
     {
         EtcdWritesPerSecond = 20,
         EtcdWriters = 2,
         ApiRequestsPerSecond = 3,
         RequestTimeout = TimeSpan.FromSeconds(20),
+        CustomResourcePath = "/apis/example.org/v1/widgets/one",
     };
+
+    /// <summary>Checks that do not keep the later stages from running.</summary>
+    private readonly List<Action> _checks = [];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -36,6 +51,9 @@ public sealed class ClusterAdoptionTests(FreshNodes nodes)
                 var (members, first) = (all[..3], all[0]);
                 await nodes.AddLoadBalancerAsync();
                 await InstallAsync(nodes.Toolchain, nodes.Endpoint, members, all[3..]);
+                await first.ApplyAsync(Widgets);
+                await first.KubectlAsync("wait --for condition=established crd/widgets.example.org");
+                await first.ApplyAsync("apiVersion: example.org/v1\nkind: Widget\nmetadata: {name: one}");
                 var (ids, shop) = (await MembersAsync(first), await ContainersAsync(first, "app=shop"));
 
                 await AdoptAsync(members);
@@ -49,6 +67,7 @@ public sealed class ClusterAdoptionTests(FreshNodes nodes)
                 Assert.Equal(shop, await ContainersAsync(first, "app=shop"));
                 foreach (var member in members)
                     await member.BashAsync("grep -q -- --quota-backend-bytes=3221225472 /etc/kubernetes/manifests/etcd.yaml");
+                Assert.Multiple([.. _checks]);
             })
         );
     }
@@ -61,10 +80,10 @@ public sealed class ClusterAdoptionTests(FreshNodes nodes)
         await UnderLoadAsync(members, "adopt", "start", "--yes");
 
         await IsHealthyAsync(first);
-        Assert.Equal(containers, await ContainersAsync(first));
-        var after = await ObjectsAsync(first);
+        var (after, running) = (await ObjectsAsync(first), await ContainersAsync(first));
+        _checks.Add(() => Assert.Equal(containers, running));
         Log.Progress.Say($"{before.Length} objects before; new or changed: {string.Join(", ", after.Except(before).Select(Name))}");
-        Assert.Empty(before.Except(after).Select(Name).Except(["ConfigMap kube-public/cluster-info"]));
+        _checks.Add(() => Assert.Empty(before.Except(after).Select(Name).Except(["ConfigMap kube-public/cluster-info"])));
 
         static string Name(string line) => string.Join(' ', line.Split(' ')[..2]);
     }
@@ -93,6 +112,8 @@ public sealed class ClusterAdoptionTests(FreshNodes nodes)
         Log.Progress.Say(
             $"{report.Api.Sum(route => route.Requests)} requests, {report.Faults().Count} faults, {report.Acknowledged} writes"
         );
-        EtcdInstants.AreAllThatFailed(report, restarts: members.Length);
+        foreach (var fault in report.Faults())
+            Log.Progress.Say(fault);
+        _checks.Add(() => EtcdInstants.AreAllThatFailed(report, restarts: members.Length));
     }
 }

@@ -18,6 +18,8 @@ public sealed class ApiProber(ApiRoute route, HttpClient http, WriteLedger ledge
     /// <summary>The prefix of object names. It is unique for each run, because a killed run leaves its objects behind.</summary>
     private readonly string _prefix = $"{route.Name.Replace(' ', '-').ToLowerInvariant()}-{Guid.NewGuid():N}";
 
+    public string CustomResourcePath { get; init; } = LoadNamespace.CustomResourcePath;
+
     public RouteLog Log { get; } = new(route.Name);
 
     public Task RunAsync(double perSecond, CancellationToken cancellationToken) =>
@@ -27,7 +29,7 @@ public sealed class ApiProber(ApiRoute route, HttpClient http, WriteLedger ledge
         (number % 4) switch
         {
             1 => SendAsync(HttpMethod.Get, LoadNamespace.SeedPath, null, null),
-            3 => SendAsync(HttpMethod.Get, LoadNamespace.CustomResourcePath, null, null),
+            3 => SendAsync(HttpMethod.Get, CustomResourcePath, null, null),
             _ => CreateAsync($"{_prefix}-{number}"),
         };
 

@@ -197,7 +197,10 @@ public sealed class ClusterLoad : IAsyncDisposable
                 Own(_access.User.Connect(route.KeepsConnection, _options.RequestTimeout)),
                 _objects,
                 Clock
-            ))
+            )
+            {
+                CustomResourcePath = _options.CustomResourcePath,
+            })
         );
         _watches.AddRange(
             fronts.Select(way => new WatchFollower(

@@ -36,7 +36,7 @@ internal static class LoadNamespace
         rules:
         - {apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, create]}
         - {apiGroups: [""], resources: [endpoints], resourceNames: [kubernetes], verbs: [get]}
-        - {apiGroups: [cpctl.dev], resources: [controlplanes], verbs: [get]}
+        - {apiGroups: [cpctl.dev, example.org], resources: [controlplanes, widgets], verbs: [get]}
         ---
         apiVersion: rbac.authorization.k8s.io/v1
         kind: ClusterRoleBinding

@@ -15,6 +15,9 @@ public sealed record LoadOptions
     /// <summary>The request rate on each route to the API, with one request in flight.</summary>
     public int ApiRequestsPerSecond { get; init; } = 10;
 
+    /// <summary>The custom resource that clients read: cpctl's ControlPlane, or a widget of example.org.</summary>
+    public string CustomResourcePath { get; init; } = LoadNamespace.CustomResourcePath;
+
     /// <summary>A client that waits longer counts its request as failed.</summary>
     public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(10);
 }
