@@ -243,7 +243,7 @@ internal sealed class NodeAdoption(NodeWork work)
             _suspects.Insert(0, suspect.Name);
         return failing is not null
             ? throw new CpctlException(ExitCode.Failed, $"{failing.Name} keeps failing", failing.Message ?? missing, "")
-            : report.Waiting ?? "the agent replaces kubeadm's pods";
+            : report.Waiting ?? "the agent applies its first revision";
     }
 
     /// <summary>

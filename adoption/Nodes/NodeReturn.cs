@@ -73,6 +73,9 @@ internal sealed class NodeReturn(NodeWork work)
             work.Report("restarting the kubelet");
             await work.Kubelet.SystemctlAsync(["restart", "kubelet.service"], cancellationToken);
             await work.WaitAsync("the kubelet", [], KubeletMissingAsync, cancellationToken);
+
+            // The old kubelet may have started one of these after its manifest had gone. Such an agent waits for this lock.
+            await RemoveAsync([ComponentNames.Operator, ComponentNames.Agent, ComponentNames.Etcd], Grace, cancellationToken);
             if (cluster is not null)
             {
                 await ApiServerAsync(cluster, cancellationToken);

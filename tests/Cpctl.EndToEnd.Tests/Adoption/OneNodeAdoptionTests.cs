@@ -122,7 +122,8 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
                 cd /root; mkdir patches
                 kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get cm kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' > kubeadm.yaml
                 echo '[{"op": "add", "path": "/spec/containers/0/command/-", "value": "--v=3"}]' > patches/kube-scheduler+json.json
-                kubeadm init phase control-plane scheduler --config kubeadm.yaml --patches patches
+                printf -- '---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\npatches: {directory: /root/patches}\n' >> kubeadm.yaml
+                kubeadm init phase control-plane scheduler --config kubeadm.yaml
                 """
             );
             await RenewAsync("1s");
