@@ -20,7 +20,7 @@ public sealed class InterruptedAdoptionTests(FreshNodes nodes)
         $"test ! -e {Manifests}/etcd.yaml",
         $"ls {Manifests}/kube-apiserver-r*",
         $"test ! -e {Manifests}/kube-apiserver.yaml",
-        $"grep -q cpctl {Manifests}/kube-scheduler.yaml",
+        $"grep -q cpctl.dev/ {Manifests}/kube-scheduler.yaml",
     ];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
