@@ -1,8 +1,10 @@
+using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Resilience;
 
 namespace Cpctl.Api.Kubernetes.Http;
 
@@ -79,7 +81,25 @@ internal sealed class ApiCalls
         return request;
     }
 
+    /// <summary>An API server fills a kind's watch cache at the first request for it, and rejects lists and watches meanwhile.</summary>
+    private static bool IsCacheFilling(Exception failure) =>
+        failure is KubernetesApiException { Status: HttpStatusCode.TooManyRequests }
+        && failure.Message.Contains("storage is (re)initializing", StringComparison.Ordinal);
+
     private async Task<HttpResponseMessage> OkAsync(Func<Uri, HttpRequestMessage> build, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await OnceAsync(build, cancellationToken);
+        }
+        catch (KubernetesApiException e) when (IsCacheFilling(e))
+        {
+            // Building a pipeline takes longer than most requests, so the first attempt does without.
+            return await RetryPipeline.CacheFills.RunAsync(token => OnceAsync(build, token), IsCacheFilling, _time, cancellationToken);
+        }
+    }
+
+    private async Task<HttpResponseMessage> OnceAsync(Func<Uri, HttpRequestMessage> build, CancellationToken cancellationToken)
     {
         var response = await _connection.SendAsync(build, cancellationToken);
         if (response.IsSuccessStatusCode)

@@ -17,6 +17,10 @@ public sealed record RetryPipeline
     public static RetryPipeline ApiServerStarts { get; } =
         new("api-server-starts") { Delay = TimeSpan.FromMilliseconds(100), Limit = TimeSpan.FromSeconds(60) };
 
+    /// <summary>Retries a request while the API server fills the watch cache of its kind, which mostly takes under a second.</summary>
+    public static RetryPipeline CacheFills { get; } =
+        new("cache-fills") { Delay = TimeSpan.FromMilliseconds(200), Limit = TimeSpan.FromSeconds(3) };
+
     /// <summary>
     /// Retries fetching the cluster's CA during a join: a load balancer may not have a backend yet. A longer limit would delay the error
     /// for a wrong address.
@@ -55,7 +59,7 @@ public sealed record RetryPipeline
     public static RetryPipeline ReleaseTransfer { get; } = new("release-transfer") { Delay = TimeSpan.FromMilliseconds(500), Attempts = 3 };
 
     public static IReadOnlyList<RetryPipeline> All { get; } =
-    [ApiServerStarts, JoinTrust, JoinIdentity, SignersChange, SpecChange, ContentComparison, LocalApiListens, ReleaseTransfer];
+    [ApiServerStarts, CacheFills, JoinTrust, JoinIdentity, SignersChange, SpecChange, ContentComparison, LocalApiListens, ReleaseTransfer];
 
     /// <summary>The retry policy's label in metrics.</summary>
     public string Name { get; }

@@ -159,6 +159,22 @@ public sealed class KubernetesClientTests
         Assert.Equal(TimeSpan.FromSeconds(3), error.RetryAfter);
     }
 
+    [Theory]
+    [InlineData("storage is (re)initializing", 3)]
+    [InlineData("Too many requests, please try again later.", 1)]
+    public async Task Request_RejectedTwiceWith429_IsRepeatedOnlyWhileTheCacheFills(string message, int expected)
+    {
+        var requests = 0;
+        await using var server = new FakeHttpServer(exchange =>
+            Interlocked.Increment(ref requests) < 3 ? exchange.FailAsync(429, "TooManyRequests", message) : exchange.RespondAsync(200, "ok")
+        );
+        using var sut = CreateSut(server.Address);
+
+        var failure = await Record.ExceptionAsync(() => sut.GetRawAsync("/apis/cpctl.dev/v1beta1/controlplanes", Eventually.Within));
+
+        Assert.Equal((expected, expected == 3), (requests, failure is null));
+    }
+
     [Fact]
     public async Task Errors_WithoutAStatusBody_StillSayWhatTheServerSaid()
     {
