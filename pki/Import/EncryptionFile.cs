@@ -31,7 +31,7 @@ public static class EncryptionFile
         }
         catch (YamlFormatException e)
         {
-            return new EncryptionImport([], [$"{file}: {e.Message}"]);
+            return new EncryptionImport([], [$"{file}: line {e.Position.Line}: {e.Message}"]);
         }
         catch (InvalidOperationException)
         {

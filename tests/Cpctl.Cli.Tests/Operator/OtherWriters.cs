@@ -52,6 +52,13 @@ internal static class OtherWriters
                 },
                 new(
                     ["ConfigMap"],
+                    "cpctl-system/adoption",
+                    [],
+                    "how far `cpctl adopt` or `cpctl eject` has come ([adoption](adopt.md#start)). No restore rolls it back, and one on a "
+                        + "bare machine drops it"
+                ),
+                new(
+                    ["ConfigMap"],
                     "cpctl-system/issued-kubeconfigs",
                     [],
                     "user, groups and expiry of each certificate that `cpctl kubeconfig user` gave [a "

@@ -114,11 +114,7 @@ internal static class SpecFieldCases
                 [ComponentNames.ApiServer],
                 "--disable-admission-plugins=LimitRanger"
             ),
-            ["apiServer.verifyKubelets"] = new(
-                s => s.ApiServer.VerifyKubelets = false,
-                [ComponentNames.ApiServer],
-                "--kubelet-client-key="
-            ),
+            ["apiServer.verifyKubelets"] = new(s => s.ApiServer.VerifyKubelets = false, [ComponentNames.ApiServer], null),
             ["apiServer.eventTTL"] = new(s => s.ApiServer.EventTTL = "2h", [ComponentNames.ApiServer], "--event-ttl=2h"),
             ["apiServer.shutdownDelayDuration"] = new(
                 s => s.ApiServer.ShutdownDelayDuration = "12s",

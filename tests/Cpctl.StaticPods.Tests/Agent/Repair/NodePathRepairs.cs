@@ -53,7 +53,7 @@ internal static class NodePathRepairs
             ["exists only while some work is under way"] =
                 "BootstrapEtcdEndpointFile BootstrapEtcdDataDirectory BackupDirectory DrillDirectory RecoveryDirectory BootstrapLock "
                 + "BackupLock DrillLock FirstMachineFile KubeletProvedDirectory KubeletRestartFile KubeletTrialFile KubeletPutBackFile "
-                + "LeftMarker",
+                + "LeftMarker KubeadmFilesDirectory NodeTaskDirectory",
             ["written anew by each run of its writer"] = "AgentSocket KubeletStartedFile MachineReportFile MachineRunFile RepairReportFile",
             ["the node does not depend on it"] = "ArchiveDirectory EtcdArchiveDirectory",
             ["belongs to another program"] = "KubeletShutdownFile RuntimeSocket PodLogsDirectory",
