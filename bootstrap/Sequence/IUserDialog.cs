@@ -12,6 +12,9 @@ public interface IUserDialog
     /// <summary>Shows a warning that does not stop the command.</summary>
     void Warn(string text);
 
+    /// <summary>Shows something that the user should know, such as how an argument was understood.</summary>
+    void Note(string text);
+
     /// <param name="plan">What is about to be done.</param>
     /// <param name="answer">What the user has to type.</param>
     /// <exception cref="CpctlException">Bad input (2): there is no terminal to prompt on, or the user did not confirm.</exception>

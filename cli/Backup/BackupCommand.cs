@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
@@ -78,7 +79,7 @@ internal static class BackupCommand
 
     private static DetailedCommand CreateInspect(CliServices services)
     {
-        var (file, identity) = (File(), Identity());
+        var (file, identity) = (File(), MomentOptions.Identity());
         var output = CommonOptions.Output();
         var command = new DetailedCommand(
             "inspect",
@@ -113,7 +114,7 @@ internal static class BackupCommand
 
     private static DetailedCommand CreateVerify(CliServices services)
     {
-        var (file, identity) = (File(), Identity());
+        var (file, identity) = (File(), MomentOptions.Identity());
         var drill = new Option<bool>("--drill")
         {
             Description = "Also restore the backup beside the running cluster and compare the result. Run as root on a control-plane node.",
@@ -180,13 +181,5 @@ internal static class BackupCommand
         {
             Description =
                 "Bundle, or etcd snapshot (also compressed with gzip or zstd); - reads standard input. For a bundle also s3://BUCKET/NAME.",
-        };
-
-    private static Option<string[]> Identity() =>
-        new("--identity", "-i")
-        {
-            Description = "File with a key that opens the backup. Repeatable.",
-            HelpName = "KEYFILE",
-            DefaultValueFactory = _ => [],
         };
 }

@@ -28,5 +28,7 @@ internal sealed class ConsoleDialog(CliServices services, string command) : IUse
 
     public void Warn(string text) => services.Console.Error.WriteLine($"warning: {new IndentedText(text, 2)}");
 
+    public void Note(string text) => services.Console.Error.WriteLine(text);
+
     public void Confirm(string plan, string answer = "yes") => Confirmation.Ask(services.Console, command, plan, answer);
 }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Cpctl.Cli.Backup;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
@@ -14,15 +15,11 @@ internal static class RestoreCommand
     {
         var file = new Argument<string>("file")
         {
-            Description = "Bundle from `cpctl backup create`; also s3://BUCKET/NAME. With --pki: an etcd snapshot.",
+            Description =
+                "Bundle from `cpctl backup create`; also s3://BUCKET/NAME. With --at: a directory or a bucket. With --pki: an etcd snapshot.",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var identity = new Option<string[]>("--identity", "-i")
-        {
-            Description = "File with a key that opens the bundle. Repeatable.",
-            HelpName = "KEYFILE",
-            DefaultValueFactory = _ => [],
-        };
+        var (identity, at) = (MomentOptions.Identity(), MomentOptions.At());
         var (name, ip) = (CommonOptions.NodeName(), CommonOptions.NodeIp());
         var socket = CommonOptions.CriSocket();
         var yes = CommonOptions.Yes();
@@ -80,6 +77,9 @@ internal static class RestoreCommand
             at the time of the backup, and archives the current etcd data. Nodes, certificates, keys and versions stay as they
             are. The other nodes join again by themselves.
 
+            With --at, the command restores a moment of a continuous backup: it takes the newest bundle before that moment from
+            the directory or the bucket, and folds the segments into it. A time without an offset is in this machine's time zone.
+
             Bundles are signed by the cluster CA. A restore in place verifies the signature. A new machine does not know the CA:
             compare the pin that --dry-run shows with the --ca-cert-hash of your join commands, or pass it as --authority-pin.
 
@@ -100,6 +100,8 @@ internal static class RestoreCommand
               cpctl restore yesterday.tar.age --identity recovery.key --in-place --dry-run
               cpctl restore yesterday.tar.age --identity recovery.key --in-place --yes
               cpctl restore --in-place --abort
+              cpctl restore s3://backups/blue --at latest --identity recovery.key --yes
+              cpctl restore /srv/backups --at "10m ago" --identity recovery.key --in-place
               cpctl restore s3://backups/blue/cpctl-20261123T070000Z-cp2.tar.age --identity recovery.key --yes
               cpctl restore snapshot.db --pki ./pki --config cluster.yaml --dry-run
               cpctl restore snapshot.db --pki ./pki --config cluster.yaml --encryption-config encryption.yaml --yes
@@ -108,6 +110,7 @@ internal static class RestoreCommand
         {
             file,
             identity,
+            at,
             name,
             ip,
             socket,
@@ -144,6 +147,10 @@ internal static class RestoreCommand
             else if (parsed.GetValue(takeOver) && plain.AreGiven(parsed))
             {
                 parsed.AddError("--take-over works only with a bundle: nodes without cpctl cannot yield.");
+            }
+            else if (parsed.GetValue(at) is not null && plain.AreGiven(parsed))
+            {
+                parsed.AddError("--at works only with bundles and their segments: an etcd snapshot has one moment.");
             }
             else if (parsed.GetValue(pin) is { } text && !AuthorityPin.TryParse(text, out _))
             {
@@ -185,6 +192,7 @@ internal static class RestoreCommand
                         )
                         {
                             AuthorityPin = Pin(parsed.GetValue(pin)),
+                            At = parsed.GetValue(at),
                             AllowUnsigned = parsed.GetValue(unsigned),
                         },
                         cancellationToken
@@ -200,6 +208,7 @@ internal static class RestoreCommand
                             plain.Read(parsed)
                         )
                         {
+                            At = parsed.GetValue(at),
                             Patch = parsed.GetValue(patch),
                             TakeOver = parsed.GetValue(takeOver),
                             AuthorityPin = Pin(parsed.GetValue(pin)),

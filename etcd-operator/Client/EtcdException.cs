@@ -5,6 +5,8 @@ namespace Cpctl.Etcd.Client;
 /// <summary>A call to one etcd member failed. The message names the member and repeats what etcd said.</summary>
 public sealed class EtcdException : Exception
 {
+    internal const string Compacted = "etcdserver: mvcc: required revision has been compacted";
+
     /// <summary>
     /// The errors that etcd returns to clients without a user when authentication is enabled (rpctypes/error.go, 3.4 to 3.6).
     /// </summary>
@@ -34,6 +36,9 @@ public sealed class EtcdException : Exception
 
     /// <summary>The database has reached its quota: reads work, writes are refused. ErrGRPCNoSpace of rpctypes/error.go.</summary>
     public bool IsNoSpace => Reason.EndsWith("database space exceeded", StringComparison.Ordinal);
+
+    /// <summary>The member no longer has the history that a read or a watch asked for.</summary>
+    public bool IsCompacted => Reason == Compacted;
 
     internal static EtcdException From(Uri endpoint, RpcException error)
     {

@@ -3,10 +3,13 @@ using System.Buffers;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>Writes protobuf fields in call order. Zero values are written too, because etcd's messages have required fields.</summary>
-internal sealed class ProtoWriter
+public sealed class ProtoWriter
 {
     private const int LengthDelimited = 2;
     private readonly ArrayBufferWriter<byte> _message = new();
+
+    /// <summary>The message so far; valid until the next field is written.</summary>
+    public ReadOnlySpan<byte> Written => _message.WrittenSpan;
 
     public ProtoWriter Number(int field, ulong value)
     {

@@ -27,7 +27,8 @@ internal readonly record struct StoredKey(long Main, long Sub, bool IsDeletion)
 
     public byte[] ToBytes()
     {
-        var bytes = new byte[Size];
+        var bytes = new byte[IsDeletion ? Size + 1 : Size];
+        bytes[^1] = (byte)'t';
         BinaryPrimitives.WriteInt64BigEndian(bytes, Main);
         bytes[8] = (byte)'_';
         BinaryPrimitives.WriteInt64BigEndian(bytes.AsSpan(9), Sub);

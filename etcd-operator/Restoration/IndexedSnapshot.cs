@@ -7,9 +7,12 @@ namespace Cpctl.Etcd.Restoration;
 /// thread-safe.
 /// </summary>
 /// <param name="snapshot">The snapshot, which must not change.</param>
-public sealed class IndexedSnapshot(IByteSource snapshot) : IByteSource
+/// <param name="later">Changes that every reader of keys sees after the snapshot's own. The bytes are those of the snapshot alone.</param>
+public sealed class IndexedSnapshot(IByteSource snapshot, LaterChanges? later = null) : IByteSource
 {
     public long Length => snapshot.Length;
+
+    public LaterChanges? Later => later;
 
     /// <summary>The cached index of live keys; null until a whole pass over the snapshot has found no damage.</summary>
     internal PresentKeys? Present { get; set; }

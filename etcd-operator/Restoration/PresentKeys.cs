@@ -60,7 +60,7 @@ internal sealed class PresentKeys : IBoltVisitor
     }
 
     // Not a UInt128, whose alignment would make each entry a fifth larger.
-    private static (ulong, ulong) Digest(ReadOnlySpan<byte> key)
+    public static (ulong, ulong) Digest(ReadOnlySpan<byte> key)
     {
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
         SHA256.HashData(key, hash);

@@ -10,22 +10,30 @@ internal static class StrictBoltWalk
     public static void Run(IByteSource source, BoltMeta meta, IBoltVisitor visitor, CancellationToken cancellationToken)
     {
         var damage = new DamageList(meta.PageSize);
-        var buckets = new BucketRecorder(visitor);
+        var buckets = new BucketRecorder(visitor, () => (source as IndexedSnapshot)?.Later?.Replay(visitor, cancellationToken));
         new BoltWalk(source, meta, buckets, damage).Run(cancellationToken);
+        buckets.EndBucket();
         foreach (var missing in RequiredBuckets.Missing(buckets.Names))
             damage.Add(missing);
         if (damage.Count > 0)
             throw new InvalidDataException($"the database is damaged: {damage.First[0].What}");
     }
 
-    private sealed class BucketRecorder(IBoltVisitor visitor) : IBoltVisitor
+    private sealed class BucketRecorder(IBoltVisitor visitor, Action afterKeys) : IBoltVisitor
     {
         public List<string> Names { get; } = [];
 
         public void Bucket(ReadOnlySpan<byte> name)
         {
+            EndBucket();
             Names.Add(Encoding.UTF8.GetString(name));
             visitor.Bucket(name);
+        }
+
+        public void EndBucket()
+        {
+            if (Names is [.., DatabaseInspection.KeyBucket])
+                afterKeys();
         }
 
         public void Entry(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value) => visitor.Entry(key, value);

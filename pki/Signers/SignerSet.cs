@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 
 namespace Cpctl.Pki.Signers;
@@ -80,6 +81,17 @@ public sealed class SignerSet
             cluster: kind == AuthorityKind.Cluster ? ring : null,
             etcd: kind == AuthorityKind.Etcd ? ring : null,
             frontProxy: kind == AuthorityKind.FrontProxy ? ring : null
+        );
+
+    /// <summary>The next generation of this set, which also decrypts with earlier keys of encryption at rest.</summary>
+    public SignerSet WithRetired(IEnumerable<EncryptionKey> keys) =>
+        With(
+            new EncryptionKeys
+            {
+                Active = Encryption.Active,
+                Next = Encryption.Next,
+                Retired = [.. Encryption.Retired, .. keys],
+            }
         );
 
     /// <summary>The next generation of this set, with other keys of service-account tokens.</summary>

@@ -1,6 +1,11 @@
+using System.Globalization;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Etcd.Database;
+using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
+using Cpctl.Recovery.Moments;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Bundles;
 
@@ -8,26 +13,26 @@ namespace Cpctl.Recovery.Bundles;
 internal sealed class OpenedBundle : IDisposable
 {
     private readonly IReadOnlyDictionary<string, byte[]> _files;
-    private readonly IReadOnlyList<IDisposable> _held;
+    private readonly List<IDisposable> _held;
 
     private OpenedBundle(
         BundleReport report,
         SignerSet signers,
         IReadOnlyDictionary<string, byte[]> files,
         IByteSource snapshot,
-        IReadOnlyList<IDisposable> held
+        List<IDisposable> held
     )
     {
         Report = report;
         Signers = signers;
         _files = files;
-        Snapshot = snapshot;
+        Snapshot = new IndexedSnapshot(snapshot);
         _held = held;
     }
 
     public BundleReport Report { get; }
 
-    public SignerSet Signers { get; }
+    public SignerSet Signers { get; private set; }
 
     public bool IsOfKubeadm => Report.Manifest.Kubeadm is not null;
 
@@ -35,7 +40,27 @@ internal sealed class OpenedBundle : IDisposable
     public BundleOrigin Origin => Report.Origin!;
 
     /// <summary>The etcd snapshot in the bundle. Not thread-safe.</summary>
-    public IByteSource Snapshot { get; }
+    public IndexedSnapshot Snapshot { get; private set; }
+
+    /// <summary>The later moment that the snapshot and the signers were advanced to; null if they are the bundle's own.</summary>
+    public ReachedMoment? Moment { get; private set; }
+
+    public long Revision => Moment?.Revision ?? Report.Manifest.Snapshot.Revision;
+
+    public DateTimeOffset Time => Moment?.Time ?? Report.Manifest.CreatedAt;
+
+    /// <summary>The most that a restored database takes.</summary>
+    public long DataBytes => Snapshot.Length + (Snapshot.Later?.Bytes ?? 0);
+
+    /// <summary>A description that identifies the content. That of a moment is the same whichever bundle led to it.</summary>
+    public string Display =>
+        Report.Manifest is var made && Moment is null
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"the backup of cluster {made.Cluster.Id} made {Rfc3339.Seconds(made.CreatedAt)} on {made.Cluster.Node}, "
+                    + $"revision {made.Snapshot.Revision}, hash {made.Snapshot.Hash}"
+            )
+            : string.Create(CultureInfo.InvariantCulture, $"revision {Revision} of cluster {made.Cluster.Id}, epoch {made.Cluster.Epoch}");
 
     /// <param name="identities">The keys to try on an encrypted bundle.</param>
     /// <exception cref="BundleException">The file is not a bundle, has a newer format, or fails verification.</exception>
@@ -89,6 +114,17 @@ internal sealed class OpenedBundle : IDisposable
     /// <summary>The content of the bundle's revision, ControlPlane or EncryptionConfiguration; null if it has none.</summary>
     public byte[]? File(string path) => _files.GetValueOrDefault(path);
 
+    /// <summary>Disposes of something that the content depends on when the bundle is disposed.</summary>
+    public T Own<T>(T part)
+        where T : IDisposable
+    {
+        _held.Insert(0, part);
+        return part;
+    }
+
+    public void Advance(IndexedSnapshot snapshot, SignerSet signers, ReachedMoment moment) =>
+        (Snapshot, Signers, Moment) = (snapshot, signers, moment);
+
     public void Dispose() => Close(_held);
 
     private static void Close(IReadOnlyList<IDisposable> held)
@@ -97,3 +133,8 @@ internal sealed class OpenedBundle : IDisposable
             one.Dispose();
     }
 }
+
+/// <summary>A moment after a bundle that segments led to.</summary>
+/// <param name="Time">When its last change was recorded.</param>
+/// <param name="Derivation">Says for the user what was asked for, and how it was reached.</param>
+internal sealed record ReachedMoment(long Revision, DateTimeOffset Time, string Derivation);

@@ -21,11 +21,11 @@ internal sealed class SignedJson
     /// <param name="json">An object without signatures.</param>
     /// <param name="purpose">The prefix of the signed content.</param>
     /// <param name="signers">Their cluster authority signs.</param>
-    public static byte[] Sign(byte[] json, string purpose, SignerSet signers)
+    public static byte[] Sign(byte[] json, string purpose, SignerSet signers, bool indented = true)
     {
         using var document = JsonDocument.Parse(json);
         using var signed = new MemoryStream();
-        using (var writer = new Utf8JsonWriter(signed, new JsonWriterOptions { Indented = true }))
+        using (var writer = new Utf8JsonWriter(signed, new JsonWriterOptions { Indented = indented }))
         {
             writer.WriteStartObject();
             foreach (var property in document.RootElement.EnumerateObject())

@@ -18,6 +18,9 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
 
     public void Dispose() => destination.Dispose();
 
+    /// <inheritdoc cref="IBackupDestination.Folder"/>
+    internal IBackupDestination Folder(string name) => destination.Folder(name);
+
     /// <exception cref="IOException">The destination can't be read.</exception>
     public Task<bool> HasAsync(string name, CancellationToken cancellationToken) => destination.HasAsync(name, cancellationToken);
 

@@ -3,7 +3,7 @@ using Cpctl.Api.Node;
 namespace Cpctl.Recovery.Destinations;
 
 /// <summary>A backup destination that is a local directory, created with mode 0700 on the first write.</summary>
-internal sealed class DirectoryDestination(string directory) : IBackupDestination
+internal sealed class DirectoryDestination(string directory, bool mayBeMissing = false) : IBackupDestination
 {
     public string Location { get; } = Path.GetFullPath(directory);
 
@@ -11,13 +11,18 @@ internal sealed class DirectoryDestination(string directory) : IBackupDestinatio
 
     public Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken) =>
         Explained<IReadOnlyList<StoredFile>>(() =>
-            [
-                .. new DirectoryInfo(Location)
-                    .EnumerateFiles()
-                    .Where(file => file.Name[0] != '.')
-                    .Select(file => new StoredFile(file.Name, file.Length)),
-            ]
+            mayBeMissing && !Path.Exists(Location)
+                ? []
+                :
+                [
+                    .. new DirectoryInfo(Location)
+                        .EnumerateFiles()
+                        .Where(file => file.Name[0] != '.')
+                        .Select(file => new StoredFile(file.Name, file.Length)),
+                ]
         );
+
+    public IBackupDestination Folder(string name) => new DirectoryDestination(At(name), mayBeMissing: true);
 
     public Task<bool> HasAsync(string name, CancellationToken cancellationToken) => Task.FromResult(Path.Exists(At(name)));
 

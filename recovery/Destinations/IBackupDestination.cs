@@ -1,6 +1,6 @@
 namespace Cpctl.Recovery.Destinations;
 
-/// <summary>A flat store of named files that holds backup bundles and their metadata files.</summary>
+/// <summary>A store of named files: backup bundles, their metadata files, and folders with segments.</summary>
 public interface IBackupDestination : IDisposable
 {
     /// <summary>The destination's directory path or s3:// URL, for messages.</summary>
@@ -11,6 +11,9 @@ public interface IBackupDestination : IDisposable
 
     /// <exception cref="IOException">The destination is missing or inaccessible. The other methods fail the same way.</exception>
     Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken);
+
+    /// <summary>Returns a folder of the destination, which is empty if it does not exist. It is disposed with the destination.</summary>
+    IBackupDestination Folder(string name);
 
     /// <summary>Whether the destination has a file of that name.</summary>
     Task<bool> HasAsync(string name, CancellationToken cancellationToken);

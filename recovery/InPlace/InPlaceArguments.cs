@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Quorum;
 
@@ -10,6 +11,9 @@ public sealed record InPlaceArguments(string? File, IReadOnlyList<string> Identi
 {
     /// <summary>The pin (fingerprint) of another CA whose backups are accepted: one that the cluster used before a rotation.</summary>
     public AuthorityPin? AuthorityPin { get; init; }
+
+    /// <summary>The moment of a continuous backup, as the user wrote it; null for the bundle as it is.</summary>
+    public string? At { get; init; }
 
     /// <summary>Whether the user accepts an unsigned backup of an earlier release.</summary>
     public bool AllowUnsigned { get; init; }

@@ -10,16 +10,16 @@ internal static class InPlacePlanText
 {
     public static string Of(OpenedBackup backup, string node, InPlaceSituation situation, InPlacePlan plan, DateTimeOffset now)
     {
-        var made = situation.Manifest;
+        var made = backup.Bundle;
         return TerminalLine.Of(
             $"""
             restore --in-place would return this cluster to
-            {backup.Display}:
+            {backup.Display}:{RestorePlanText.MomentOf(made)}
               authority   {OriginText.Of(backup.Bundle.Origin)}
               lost        whatever was created, changed or deleted in the {Age(
-                now - made.CreatedAt
-            )} since: revision {situation.Revision} now, {made.Snapshot.Revision} in the backup
-              etcd        epoch {plan.Epoch}; the revision goes up to {Math.Max(situation.Revision, made.Snapshot.Revision)
+                now - made.Time
+            )} since: revision {situation.Revision} now, {made.Revision} in the backup
+              etcd        epoch {plan.Epoch}; the revision goes up to {Math.Max(situation.Revision, made.Revision)
                 + RestoredDirectory.Bump}, and earlier revisions count as compacted: clients that watch list again
               stays       nodes, certificates and keys, revisions of the control plane, join tokens, EtcdBackups, Kubernetes {situation.Version}{(
                 plan.OtherVersion is { } other ? $" (the backup has {other})" : ""

@@ -102,7 +102,7 @@ internal sealed class InPlaceReader(NodeServices services, NodeEtcdAccess etcd, 
             BackupVersion = backup.Facts.ControlPlane.Spec.Version,
             Content = content,
             MissingKms = await KmsAvailability.MissingAsync(Signers().Encryption, services.Time, cancellationToken),
-            Needed = (backup.Bundle.Snapshot.Length * 11 / 10) + Reserve,
+            Needed = (backup.Bundle.DataBytes * 11 / 10) + Reserve,
             Free = services.Host.FreeBytes(services.Paths.EtcdDataDirectory),
             StateFree = services.Host.FreeBytes(services.Paths.StateDirectory),
         };

@@ -7,6 +7,7 @@ using Cpctl.Bootstrap.Members;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Launch;
 using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Moments;
 using Cpctl.Recovery.Quorum;
 using Cpctl.Recovery.Reading;
 using Cpctl.Recovery.Restore;
@@ -48,8 +49,8 @@ public sealed class InPlaceRestore(BackupAccess access, IUserDialog dialog)
         {
             throw givenUp;
         }
-        using var local = await LocalBundle.OpenAsync(access, arguments.File!, cancellationToken);
-        using var backup = await OpenedBackup.OpenAsync(local.Path, arguments.Identities, cancellationToken);
+        var at = arguments.At is null ? null : MomentReader.Resumed(arguments.At, record?.Backup);
+        using var backup = await OpenedBackup.OpenAsync(access, new(arguments.File!, at, arguments.Identities), cancellationToken);
         if (record is not null && record.Backup != backup.Display)
             throw record.UnfinishedError();
         if (record is not null && arguments.DryRun)
@@ -71,6 +72,8 @@ public sealed class InPlaceRestore(BackupAccess access, IUserDialog dialog)
                 return $"{text}\n{Unchanged}\n";
             if (!arguments.Yes)
                 dialog.Confirm(text);
+            else if (backup.Bundle.Moment is { } moment)
+                dialog.Note(moment.Derivation);
             record = new InPlaceRecord(
                 backup.Display,
                 InitialClusterToken.Create(),

@@ -4,9 +4,47 @@ using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Recovery.Reading;
 
-/// <summary>Distinguishes a cpctl backup bundle from a plain etcd snapshot, and reports what is missing to read the file.</summary>
+/// <summary>Opens a bundle that a user has named, and reports what is missing to read it or that it is a plain etcd snapshot.</summary>
 internal static class ReadableBackup
 {
+    /// <param name="bundle">A path, "-" (standard input), or s3://BUCKET/NAME.</param>
+    /// <exception cref="CpctlException">Bad input (2): it is unreadable or no key was given. Failed (1): it is damaged.</exception>
+    public static async Task<OpenedBundle> OpenAsync(
+        BackupAccess access,
+        string bundle,
+        IReadOnlyList<string> identities,
+        CancellationToken cancellationToken
+    )
+    {
+        // A copy is deleted at once, and lasts as long as it is open.
+        using var local = await LocalBundle.OpenAsync(access, bundle, cancellationToken);
+        return await OpenAsync(local.Path, identities, cancellationToken, bundle);
+    }
+
+    /// <summary>Opens and verifies a bundle of any cluster.</summary>
+    /// <exception cref="CpctlException">Bad input (2): it is unreadable or no key was given. Failed (1): it is damaged.</exception>
+    public static async Task<OpenedBundle> OpenAsync(
+        string path,
+        IReadOnlyList<string> identities,
+        CancellationToken cancellationToken,
+        string? name = null
+    )
+    {
+        if (!await IsBundleAsync(path, identities))
+        {
+            throw new CpctlException(
+                ExitCode.BadInput,
+                $"{name ?? path} is a plain etcd snapshot",
+                "it does not contain the private keys of the CAs or the keys that decrypt the Secrets",
+                "Use a bundle from `cpctl backup create`. "
+                    + "For a cluster that cpctl did not create, specify its PKI directory with --pki and its settings with --config."
+            );
+        }
+
+        var keys = IdentityFiles.Read(identities);
+        return await BackupErrors.ExplainAsync(name ?? path, () => OpenedBundle.OpenAsync(path, keys, cancellationToken));
+    }
+
     /// <exception cref="CpctlException">Bad input (2): the file is unreadable or armored, or it needs a key.</exception>
     public static Task<bool> IsBundleAsync(string path, IReadOnlyList<string> identities) =>
         BackupErrors.ExplainAsync(path, () => Task.FromResult(

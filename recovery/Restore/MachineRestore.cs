@@ -5,8 +5,10 @@ using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Sequence;
+using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Moments;
 using Cpctl.Recovery.Reading;
 using Cpctl.Recovery.Restore.Foreign;
 using Cpctl.Recovery.Restore.TakeOver;
@@ -36,20 +38,22 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
     {
         // First, because the bundle may take minutes to download.
         var patch = arguments.Patch is { } file ? await ConfigFile.ReadPatchAsync(file, cancellationToken) : null;
-        using var local = await LocalBundle.OpenAsync(access, arguments.File, cancellationToken);
         using var cri = new CriClient(_services.Paths.RuntimeSocket, _services.Time);
         using var only = _services.Host.IsRoot ? NodeWorkLock.Take(_services.Paths) : null;
         if (arguments.Plain is { } given)
-            return await RunPlainAsync(arguments, given, local.Path, cri, cancellationToken);
-        using var bundle = await OpenedBackup.OpenBundleAsync(local.Path, arguments.Identities, cancellationToken);
+            return await RunPlainAsync(arguments, given, cri, cancellationToken);
+        var at = arguments.At is null
+            ? null
+            : MomentReader.Resumed(arguments.At, BootstrapRecord.TryLoad(_services.Paths)?.Restored?.Backup);
+        using var bundle = await OpenedBackup.OpenBundleAsync(access, new(arguments.File, at, arguments.Identities), cancellationToken);
         if (OriginRule.Objection(bundle.Origin, arguments.AuthorityPin) is { } objection)
             throw objection;
         if (arguments is { Yes: true, AuthorityPin: null, DryRun: false })
             dialog.Warn(Unverified(bundle.Origin));
-        if (await BackupErrors.ExplainAsync(local.Path, () => Task.FromResult(KubeadmBundle.TryRead(bundle, patch))) is { } kubeadm)
+        if (await BackupErrors.ExplainAsync(arguments.File, () => Task.FromResult(KubeadmBundle.TryRead(bundle, patch))) is { } kubeadm)
         {
             RefuseTakeOver(arguments);
-            var snapshot = await ForeignSnapshot.OfBundleAsync(local.Path, bundle, kubeadm, cancellationToken);
+            var snapshot = await ForeignSnapshot.OfBundleAsync(arguments.File, bundle, kubeadm, cancellationToken);
 
             // Without a plan to confirm, nothing else would show what the restored cluster lacks.
             foreach (var note in arguments is { Yes: true, DryRun: false } ? snapshot.Notes : [])
@@ -57,7 +61,10 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
             return await RunForeignAsync(arguments, kubeadm.ControlPlane, snapshot, cri, cancellationToken);
         }
 
-        var backup = await OpenedBackup.ReadAsync(local.Path, bundle, cancellationToken);
+        if (bundle.Moment is { } moment && arguments is { Yes: true, DryRun: false })
+            dialog.Note(moment.Derivation);
+
+        var backup = await OpenedBackup.ReadAsync(arguments.File, bundle, cancellationToken);
         var old =
             arguments.TakeOver && BootstrapRecord.TryLoad(_services.Paths) is null
                 ? await OldCluster.ReadAsync(backup, _services.Time, cancellationToken)
@@ -82,7 +89,6 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
     private async Task<string> RunPlainAsync(
         RestoreArguments arguments,
         ForeignArguments given,
-        string path,
         CriClient cri,
         CancellationToken cancellationToken
     )
@@ -91,7 +97,8 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
         if (BootstrapRecord.TryLoad(_services.Paths) is null)
             RestoreRequest.RefuseMember(_services.Paths, isBundle: false);
         var config = await ConfigFile.ReadForeignClusterAsync(given.Config, cancellationToken);
-        using var snapshot = await ForeignSnapshot.OpenAsync(path, given, config.Spec, _services.Time, cancellationToken);
+        using var local = await LocalBundle.OpenAsync(access, arguments.File, cancellationToken);
+        using var snapshot = await ForeignSnapshot.OpenAsync(local.Path, given, config.Spec, _services.Time, cancellationToken);
         return await RunForeignAsync(arguments, config, snapshot, cri, cancellationToken);
     }
 

@@ -11,6 +11,7 @@ using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Moments;
 using Cpctl.Recovery.Reading;
 using Cpctl.StaticPods.ExtraFiles;
 using Cpctl.StaticPods.Rendering;
@@ -21,16 +22,7 @@ namespace Cpctl.Recovery.Restore;
 /// <summary>The verified, open bundle to restore, and the facts read from its snapshot.</summary>
 internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : IRestoredCluster
 {
-    private BundleManifest Manifest => Bundle.Report.Manifest;
-
-    private IByteSource Snapshot { get; init; } = Bundle.Snapshot;
-
-    public string Display =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"the backup of cluster {Manifest.Cluster.Id} made {Rfc3339.Seconds(Manifest.CreatedAt)} on {Manifest.Cluster.Node}, "
-                + $"revision {Manifest.Snapshot.Revision}, hash {Manifest.Snapshot.Hash}"
-        );
+    public string Display => Bundle.Display;
 
     public IReadOnlyList<MemberInfo> Members => Bundle.Report.Snapshot!.Database.Members;
 
@@ -47,14 +39,14 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
     public IReadOnlyList<RevisionFile> SourcedFiles { get; private init; } = [];
 
     public void Build(RestoredSpec spec, string directory, FirstMember member, CancellationToken cancellationToken) =>
-        RestoredData.Build(Snapshot, Facts, spec, directory, member, cancellationToken);
+        RestoredData.Build(Bundle.Snapshot, Facts, spec, directory, member, cancellationToken);
 
     /// <exception cref="CpctlException">
     /// Bad input (2): the file can't be read, or no key was given. Failed (1): it is damaged, or encrypted to other keys.
     /// </exception>
-    public static async Task<OpenedBackup> OpenAsync(string path, IReadOnlyList<string> identities, CancellationToken cancellationToken)
+    public static async Task<OpenedBackup> OpenAsync(BackupAccess access, BackupSource source, CancellationToken cancellationToken)
     {
-        var bundle = await OpenBundleAsync(path, identities, cancellationToken);
+        var (path, bundle) = (source.Location, await OpenBundleAsync(access, source, cancellationToken));
         try
         {
             return !bundle.IsOfKubeadm
@@ -73,28 +65,17 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
         }
     }
 
-    /// <summary>Opens and verifies a bundle of any cluster.</summary>
+    /// <summary>Opens a bundle of any cluster. A directory needs a moment, so that an empty file name in a script restores nothing.</summary>
     /// <exception cref="CpctlException">As <see cref="OpenAsync"/>.</exception>
-    public static async Task<OpenedBundle> OpenBundleAsync(
-        string path,
-        IReadOnlyList<string> identities,
-        CancellationToken cancellationToken
-    )
-    {
-        if (!await ReadableBackup.IsBundleAsync(path, identities))
-        {
-            throw new CpctlException(
+    public static Task<OpenedBundle> OpenBundleAsync(BackupAccess access, BackupSource source, CancellationToken cancellationToken) =>
+        source.At is not null || PastLocation.IsBundle(source.Location)
+            ? MomentReader.OpenAsync(access, source, cancellationToken)
+            : throw new CpctlException(
                 ExitCode.BadInput,
-                $"{path} is a plain etcd snapshot",
-                "it does not contain the private keys of the CAs or the keys that decrypt the Secrets",
-                "Use a bundle from `cpctl backup create`. "
-                    + "For a cluster that cpctl did not create, specify its PKI directory with --pki and its settings with --config."
+                $"{source.Location} is not a bundle",
+                "it is a location of backups, and no moment was given",
+                $"Add --at with a time, a revision or latest, or specify a bundle. `cpctl backup list {source.Location}` shows both."
             );
-        }
-
-        var keys = IdentityFiles.Read(identities);
-        return await BackupErrors.ExplainAsync(path, () => OpenedBundle.OpenAsync(path, keys, cancellationToken));
-    }
 
     /// <exception cref="CpctlException">Failed (1): the bundle is not of a cluster of cpctl.</exception>
     public static Task<OpenedBackup> ReadAsync(string path, OpenedBundle bundle, CancellationToken cancellationToken) =>
@@ -102,8 +83,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
 
     private static OpenedBackup Read(OpenedBundle bundle, CancellationToken cancellationToken)
     {
-        var snapshot = new IndexedSnapshot(bundle.Snapshot);
-        var backup = new OpenedBackup(bundle, SnapshotFacts.Read(snapshot, cancellationToken)) { Snapshot = snapshot };
+        var backup = new OpenedBackup(bundle, SnapshotFacts.Read(bundle.Snapshot, cancellationToken));
         return backup with { SourcedFiles = backup.Sourced(cancellationToken) };
     }
 
@@ -119,7 +99,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
     /// </summary>
     private Revision? NewestRevision(CancellationToken cancellationToken) =>
         Bundle.Signers.Encryption.KmsEndpoints.Count == 0
-            ? StoredSecrets.Revision(Snapshot, Facts.LatestRevision, Bundle.Signers.Encryption, cancellationToken)
+            ? StoredSecrets.Revision(Bundle.Snapshot, Facts.LatestRevision, Bundle.Signers.Encryption, cancellationToken)
         : Bundle.File(BundleLayout.PublishedRevision) is { } published ? RevisionJson.Read(published)
         : null;
 

@@ -1,3 +1,4 @@
+using Cpctl.Api.Node;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Restore.Foreign;
 
@@ -21,6 +22,9 @@ public sealed record RestoreArguments(
 
     /// <summary>The pin of the CA that the backup must come from; null leaves the check to the user who reads the plan.</summary>
     public AuthorityPin? AuthorityPin { get; init; }
+
+    /// <summary>The moment of a continuous backup, as the user wrote it; null for the bundle as it is.</summary>
+    public string? At { get; init; }
 
     /// <summary>The file given with --patch, which changes the ControlPlane spec from the backup.</summary>
     public string? Patch { get; init; }

@@ -4,6 +4,7 @@ using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Drills;
 using Cpctl.Recovery.Restore.Foreign;
 
 namespace Cpctl.Recovery.Restore;
@@ -16,13 +17,13 @@ internal static class RestorePlanText
         var (record, facts) = (request.Record, backup.Facts);
         var spec = record.ControlPlane.Spec;
         var old = facts.ControlPlane.Spec.ControlPlaneEndpoint;
-        var revision = backup.Bundle.Report.Manifest.Snapshot.Revision;
+        var revision = backup.Bundle.Revision;
         return TerminalLine.Of(
             $"""
             restore would {(request.IsResumed ? "go on to make" : "make")} this machine node {record.NodeName} ({record.Addresses}), {(
                 record.Restored!.TakenOver is null ? "the only" : "the first"
             )} control-plane node of the cluster again, from
-            {backup.Display}:
+            {backup.Display}:{MomentOf(backup.Bundle)}
               authority   {OriginText.Of(backup.Bundle.Origin)}
               Kubernetes  {spec.Version}, etcd {spec.EtcdVersion}
               endpoint    {spec.ControlPlaneEndpoint}{(
@@ -41,6 +42,10 @@ internal static class RestorePlanText
             """
         );
     }
+
+    /// <summary>The plan's line that says which moment was asked for; empty for a bundle as it is.</summary>
+    public static IndentedText MomentOf(OpenedBundle bundle) =>
+        new(bundle.Moment is { } moment ? $"\nmoment      {moment.Derivation}" : "", 2);
 
     private static string TakenOut(TakenOver? old, SnapshotFacts facts) =>
         old is null
@@ -61,7 +66,7 @@ internal static class RestorePlanText
     /// </summary>
     private static IndentedText Backups(BackupSpec? backup) =>
         new(
-            backup is { Schedule: not null } or { Drill: not null }
+            backup is { Schedule: not null } or { Drill: not null } or { Continuous: not null }
                 ? "\nbackups     paused until `cpctl backup resume`: the old cluster may still write to the same destination"
                 : "",
             2

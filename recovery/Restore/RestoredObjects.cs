@@ -48,7 +48,10 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
             fields["images"] = images = [];
 
         images["cpctl"] = spec.CpctlImage;
-        if (fields["backup"] is JsonObject backup && (backup.ContainsKey("schedule") || backup.ContainsKey("drill")))
+        if (
+            fields["backup"] is JsonObject backup
+            && (backup.ContainsKey("schedule") || backup.ContainsKey("drill") || backup.ContainsKey("continuous"))
+        )
         {
             // The old cluster may still write to the same destination. Only the user knows when resuming is safe.
             backup["paused"] = true;

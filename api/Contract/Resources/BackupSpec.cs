@@ -7,7 +7,7 @@ public sealed record BackupSpec
     public string? Schedule { get; set; }
 
     /// <summary>
-    /// Suspends scheduled backups and test restores. A restore onto other machines sets it, because the original cluster may still write to
+    /// Suspends scheduled and continuous backups and test restores. A restore onto other machines sets it, because the original cluster may still write to
     /// the same destination.
     /// </summary>
     public bool Paused { get; set; }
@@ -27,6 +27,9 @@ public sealed record BackupSpec
 
     /// <summary>The schedule of drills (test restores of a backup); null runs them on request only.</summary>
     public DrillSpec? Drill { get; set; }
+
+    /// <summary>Stores every change between the bundles; null stores none.</summary>
+    public ContinuousBackupSpec? Continuous { get; set; }
 }
 
 /// <summary>Where backups are stored. Exactly one property is set.</summary>
@@ -98,4 +101,20 @@ public sealed record DrillSpec
 {
     /// <summary>The five-field cron schedule of test restores, in the time zone of the backups.</summary>
     public string Schedule { get; set; } = "";
+}
+
+/// <summary>Settings of the continuous backup, which stores etcd's changes in segments beside the bundles.</summary>
+public sealed record ContinuousBackupSpec
+{
+    /// <summary>The time between two segments, as a Go duration.</summary>
+    public string Interval { get; set; } = "5s";
+
+    /// <summary>How far back every moment stays restorable, as a Go duration.</summary>
+    public string KeepFor { get; set; } = "24h";
+
+    /// <summary>Whether the changes of Events are stored.</summary>
+    public bool Events { get; set; }
+
+    /// <summary>Whether the changes of Leases are stored.</summary>
+    public bool Leases { get; set; }
 }

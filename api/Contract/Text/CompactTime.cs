@@ -8,14 +8,19 @@ namespace Cpctl.Api.Contract.Text;
 public static class CompactTime
 {
     private const string WholeSeconds = "yyyyMMdd'T'HHmmss'Z'";
+    private const string Thousandths = "yyyyMMdd'T'HHmmssfff'Z'";
 
     public static string Seconds(DateTimeOffset time) => Text(time, WholeSeconds);
 
-    public static string Milliseconds(DateTimeOffset time) => Text(time, "yyyyMMdd'T'HHmmssfff'Z'");
+    public static string Milliseconds(DateTimeOffset time) => Text(time, Thousandths);
 
     /// <summary>Reads what <see cref="Seconds"/> has written.</summary>
     public static bool TryParseSeconds(string text, out DateTimeOffset time) =>
         DateTimeOffset.TryParseExact(text, WholeSeconds, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out time);
+
+    /// <summary>Reads what <see cref="Milliseconds"/> has written.</summary>
+    public static bool TryParseMilliseconds(string text, out DateTimeOffset time) =>
+        DateTimeOffset.TryParseExact(text, Thousandths, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out time);
 
     private static string Text(DateTimeOffset time, string format) => time.UtcDateTime.ToString(format, CultureInfo.InvariantCulture);
 }

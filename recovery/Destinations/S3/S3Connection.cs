@@ -44,7 +44,13 @@ internal sealed class S3Connection : IDisposable
         );
     }
 
+    private S3Connection(S3Connection parent, S3Location location) =>
+        (Location, _http, _errors, _client) = (location, parent._http, parent._errors, parent._client);
+
     public S3Location Location { get; }
+
+    /// <summary>Returns the same connection for a folder of the location. Only one of the two is disposed.</summary>
+    public S3Connection Folder(string name) => new(this, Location with { Prefix = Location.KeyOf(name) });
 
     /// <summary>Runs one S3 request, with retries for transient failures.</summary>
     /// <param name="purpose">Describes the call in error messages, such as "store b.tar".</param>

@@ -16,8 +16,10 @@ internal sealed class S3Destination : IBackupDestination
     public S3Destination(S3Location location, S3Credentials credentials, string? authorities, TimeProvider time)
         : this(location, credentials, S3HttpClients.Handler(authorities), LongRetries, time) { }
 
-    internal S3Destination(S3Location location, S3Credentials credentials, HttpMessageHandler handler, int retries, TimeProvider time) =>
-        (_connection, _time) = (new S3Connection(location, credentials, handler, retries), time);
+    internal S3Destination(S3Location location, S3Credentials credentials, HttpMessageHandler handler, int retries, TimeProvider time)
+        : this(new S3Connection(location, credentials, handler, retries), time) { }
+
+    private S3Destination(S3Connection connection, TimeProvider time) => (_connection, _time) = (connection, time);
 
     public string Location => Place.ToString();
 
@@ -59,6 +61,8 @@ internal sealed class S3Destination : IBackupDestination
         } while (token is not null);
         return files;
     }
+
+    public IBackupDestination Folder(string name) => new S3Destination(_connection.Folder(name), _time);
 
     public async Task<bool> HasAsync(string name, CancellationToken cancellationToken) =>
         (await ListAsync(cancellationToken)).Any(file => file.Name == name);

@@ -139,6 +139,8 @@ public sealed class BundleStoreTests : IDisposable
 
         public Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken) => inner.ListAsync(cancellationToken);
 
+        public IBackupDestination Folder(string name) => inner.Folder(name);
+
         public Task<bool> HasAsync(string name, CancellationToken cancellationToken) => inner.HasAsync(name, cancellationToken);
 
         public Task<byte[]> ReadAsync(string name, CancellationToken cancellationToken) => inner.ReadAsync(name, cancellationToken);

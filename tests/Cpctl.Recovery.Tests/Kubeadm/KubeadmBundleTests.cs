@@ -1,11 +1,13 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Observation;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Creation;
 using Cpctl.Recovery.Drills;
+using Cpctl.Recovery.Reading;
 using Cpctl.Recovery.Restore;
 using Cpctl.Recovery.Restore.Foreign;
 
@@ -27,7 +29,7 @@ public sealed class KubeadmBundleTests : IDisposable
     {
         var file = isStored ? _node.Bundle : (await MakeAsync()).File;
 
-        using var bundle = await OpenedBackup.OpenBundleAsync(file, [], Cancellation);
+        using var bundle = await ReadableBackup.OpenAsync(file, [], Cancellation);
         var kubeadm = KubeadmBundle.TryRead(bundle, SpecPatch.Read("spec: {kubelet: {maxPods: 77}}", "patch.yaml"))!;
         using var snapshot = await ForeignSnapshot.OfBundleAsync(file, bundle, kubeadm, Cancellation);
         snapshot.Build(
@@ -61,7 +63,7 @@ public sealed class KubeadmBundleTests : IDisposable
     [InlineData("spec: {etcd: {quota: 1}}", "spec.etcd.quota")]
     public async Task Restore_PatchThatDoesNotFit_IsRefused(string patch, string why)
     {
-        using var bundle = await OpenedBackup.OpenBundleAsync(_node.Bundle, [], Cancellation);
+        using var bundle = await ReadableBackup.OpenAsync(_node.Bundle, [], Cancellation);
 
         var refused = await Assert.ThrowsAsync<CpctlException>(() =>
             ForeignSnapshot.OfBundleAsync(

@@ -1,0 +1,69 @@
+using System.Text;
+using Cpctl.Etcd.Database;
+
+namespace Cpctl.Etcd.Restoration;
+
+/// <summary>
+/// The changes that follow a snapshot. They are kept in a temporary file without a name, and memory holds only where each key's last
+/// change is. Not thread-safe.
+/// </summary>
+public sealed class LaterChanges : IDisposable
+{
+    private readonly KeyTable<(ulong, ulong), long> _last = new();
+    private readonly FileStream _file;
+    private readonly BinaryWriter _writer;
+    private StoredKey _newest;
+
+    /// <exception cref="IOException">The directory for temporary files is not writable.</exception>
+    public LaterChanges()
+    {
+        var path = Path.GetTempFileName();
+        _file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Delete, bufferSize: 1 << 16);
+        _writer = new BinaryWriter(_file);
+        File.Delete(path);
+    }
+
+    /// <summary>The size of all changes, which is the most that they add to a database.</summary>
+    public long Bytes { get; private set; }
+
+    /// <summary>Adds the next change. All changes are added before the first is read.</summary>
+    /// <param name="revision">Not lower than that of the previous change, and higher than the snapshot's.</param>
+    /// <param name="pair">The mvccpb.KeyValue.</param>
+    /// <exception cref="InvalidDataException">It is not a KeyValue.</exception>
+    /// <exception cref="IOException">The file can't be written.</exception>
+    public void Add(long revision, bool isDeletion, ReadOnlySpan<byte> pair)
+    {
+        _newest = new StoredKey(revision, revision == _newest.Main ? _newest.Sub + 1 : 0, isDeletion);
+        _last.GetOrAdd(PresentKeys.Digest(StoredPair.Parse(pair).Key), out _) = Bytes;
+        var key = _newest.ToBytes();
+        _writer.Write((byte)key.Length);
+        _writer.Write(pair.Length);
+        _writer.Write(key);
+        _writer.Write(pair);
+        Bytes += sizeof(byte) + sizeof(int) + key.Length + pair.Length;
+    }
+
+    public void Dispose()
+    {
+        _writer.Dispose();
+        _file.Dispose();
+    }
+
+    /// <summary>Passes each key's last change to a visitor, as further entries of the bucket "key".</summary>
+    internal void Replay(IBoltVisitor visitor, CancellationToken cancellationToken)
+    {
+        using var reader = new BinaryReader(_file, Encoding.UTF8, leaveOpen: true);
+        byte[] entry = [];
+        foreach (var offset in _last.Values.Order())
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            _file.Position = offset;
+            var (key, pair) = (reader.ReadByte(), reader.ReadInt32());
+            if (entry.Length < key + pair)
+                entry = new byte[key + pair];
+
+            _file.ReadExactly(entry, 0, key + pair);
+            visitor.Entry(entry.AsSpan(0, key), entry.AsSpan(key, pair));
+        }
+    }
+}

@@ -1,0 +1,139 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using Cpctl.Etcd.Database;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Age;
+using Cpctl.Recovery.Bundles;
+using ZstdSharp;
+
+namespace Cpctl.Recovery.Segments;
+
+/// <summary>
+/// A file with the changes of consecutive etcd revisions: a line with the <see cref="SegmentHeader"/>, then the
+/// <see cref="SegmentBody"/>, compressed with zstd and encrypted with age.
+/// </summary>
+internal sealed class Segment
+{
+    private const int CompressionLevel = 3;
+
+    private readonly SignedJson? _signed;
+    private readonly int _bodyAt;
+
+    private Segment(byte[] content, int bodyAt, SegmentHeader header, SignedJson? signed)
+    {
+        (Content, _bodyAt, Header, _signed) = (content, bodyAt, header, signed);
+        Hash = Convert.ToHexStringLower(SHA256.HashData(content.AsSpan(0, bodyAt)));
+        Name = new SegmentName(header.After, header.Last, header.Until, SegmentName.Short(header.Previous), SegmentName.Short(Hash));
+    }
+
+    public byte[] Content { get; }
+
+    public SegmentHeader Header { get; }
+
+    /// <summary>The SHA-256 of the header line with its line feed, which covers the body through the header.</summary>
+    public string Hash { get; }
+
+    public SegmentName Name { get; }
+
+    /// <param name="header">Without what describes the body.</param>
+    /// <param name="recipients">Empty for an unencrypted segment.</param>
+    /// <param name="fileKey">Random, and used for no other file.</param>
+    public static Segment Seal(
+        SegmentHeader header,
+        ReadOnlySpan<byte> body,
+        SignerSet signers,
+        IReadOnlyList<AgeRecipient> recipients,
+        byte[] fileKey
+    )
+    {
+        using var compressor = new Compressor(CompressionLevel);
+        var stored = recipients.Count == 0 ? compressor.Wrap(body) : Encrypt(compressor.Wrap(body), recipients, fileKey);
+        header = header with
+        {
+            Encrypted = recipients.Count > 0,
+            PlainBytes = body.Length,
+            Sha256 = Convert.ToHexStringLower(SHA256.HashData(stored)),
+        };
+        var json = JsonSerializer.SerializeToUtf8Bytes(header, SegmentJson.Default.SegmentHeader);
+        var line = SignedJson.Sign(json, SegmentHeader.SignedAs, signers, indented: false);
+        return new Segment([.. line, (byte)'\n', .. stored], line.Length + 1, header, SignedJson.TryParse(line, SegmentHeader.SignedAs));
+    }
+
+    /// <summary>Checks that a file is whole and has its own name. Who signed it is the caller's question.</summary>
+    /// <exception cref="InvalidDataException">It is damaged, renamed, or of a newer format.</exception>
+    public static Segment Read(SegmentName name, byte[] content)
+    {
+        var bodyAt = Array.IndexOf(content, (byte)'\n') + 1;
+        Segment segment;
+        try
+        {
+            using var document = JsonDocument.Parse(content.AsMemory(0, bodyAt));
+            if (document.RootElement.GetProperty("formatVersion").GetInt32() is > SegmentHeader.NewestFormat and var format)
+                throw new InvalidDataException($"its format is version {format}, of a newer cpctl");
+
+            var header = document.Deserialize(SegmentJson.Default.SegmentHeader)!;
+            segment = new Segment(content, bodyAt, header, SignedJson.Of(document.RootElement, SegmentHeader.SignedAs));
+        }
+        catch (Exception e) when (e is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
+        {
+            throw new InvalidDataException("its header is damaged", e);
+        }
+
+        return segment.Name != name ? throw new InvalidDataException($"it was changed or renamed: its header is that of {segment.Name}")
+            : Convert.ToHexStringLower(SHA256.HashData(content.AsSpan(bodyAt))) != segment.Header.Sha256
+                ? throw new InvalidDataException("its content is damaged")
+            : segment;
+    }
+
+    public bool IsSignedBy(SignerSet signers) =>
+        _signed?.IsSignedBy(signers.Cluster.Trusted.Select(authority => authority.Certificate)) == true;
+
+    /// <summary>Decrypts and decompresses the body. Check the signature first: the header decides how much memory that takes.</summary>
+    /// <param name="unwrap">Returns the file key.</param>
+    /// <exception cref="InvalidDataException">The body can't be read, or is encrypted for other keys.</exception>
+    public SegmentBody Open(Func<IReadOnlyList<AgeStanza>, byte[]?> unwrap)
+    {
+        try
+        {
+            using var decompressor = new Decompressor();
+            var plain = new byte[Header.PlainBytes];
+            return decompressor.Unwrap(Header.Encrypted ? Decrypt(unwrap) : Content.AsSpan(_bodyAt), plain.AsSpan()) == plain.Length
+                ? new SegmentBody(plain)
+                : throw new InvalidDataException("its content is too short");
+        }
+        catch (Exception e) when (e is AgeException or ZstdException)
+        {
+            throw new InvalidDataException(e.Message, e);
+        }
+    }
+
+    private static Span<byte> Encrypt(ReadOnlySpan<byte> plain, IReadOnlyList<AgeRecipient> recipients, byte[] fileKey)
+    {
+        using var output = new MemoryStream();
+        using var age = new AgeWriter(output, fileKey, recipients);
+        age.Write(plain);
+        age.Complete();
+        return output.GetBuffer().AsSpan(0, (int)output.Length);
+    }
+
+    private byte[] Decrypt(Func<IReadOnlyList<AgeStanza>, byte[]?> unwrap)
+    {
+        using var payload = AgePayload.Open(new Body(Content.AsMemory(_bodyAt)), unwrap);
+        var compressed = new byte[payload.Length];
+        payload.Read(compressed, 0);
+        return compressed;
+    }
+
+    private sealed class Body(ReadOnlyMemory<byte> bytes) : IByteSource
+    {
+        public long Length => bytes.Length;
+
+        public int Read(Span<byte> buffer, long offset)
+        {
+            var rest = bytes.Span[(int)Math.Min(offset, Length)..];
+            rest = rest[..Math.Min(rest.Length, buffer.Length)];
+            rest.CopyTo(buffer);
+            return rest.Length;
+        }
+    }
+}

@@ -1,0 +1,98 @@
+using System.Security.Cryptography;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
+using Cpctl.Pki.Signers;
+
+namespace Cpctl.Recovery.Segments;
+
+/// <summary>The content of a segment, a protobuf message. docs/continuous-backup.md has its schema.</summary>
+internal sealed class SegmentBody(ReadOnlyMemory<byte> message)
+{
+    private const int ChangeField = 1;
+    private const int SignersField = 2;
+    private const int RevisionField = 1;
+    private const int TimeField = 2;
+    private const int DeletedField = 3;
+    private const int PairField = 4;
+
+    /// <param name="seen">When the writer received the change.</param>
+    public static void Add(ProtoWriter body, EtcdChange change, DateTimeOffset seen) =>
+        body.Bytes(
+            ChangeField,
+            new ProtoWriter()
+                .Number(RevisionField, (ulong)change.Revision)
+                .Number(TimeField, (ulong)seen.ToUnixTimeMilliseconds())
+                .Number(DeletedField, change.IsDeletion ? 1UL : 0)
+                .Bytes(PairField, change.Pair.Span)
+                .Written
+        );
+
+    /// <summary>Adds the cluster's keys, which later segments are signed with and later writes are encrypted with.</summary>
+    public static void Add(ProtoWriter body, SignerSet signers) => body.Bytes(SignersField, signers.ToJson());
+
+    /// <param name="visit">Called for each change, in order.</param>
+    /// <returns>The cluster's keys; null if they are those of the previous segment.</returns>
+    /// <exception cref="InvalidDataException">The content is not in this format.</exception>
+    public SignerSet? Read(ChangeVisitor visit)
+    {
+        SignerSet? signers = null;
+        var fields = new ProtoReader(message.Span);
+        while (fields.Next())
+        {
+            if (fields.Field == ChangeField)
+                visit(Change(fields.Bytes));
+            else if (fields.Field == SignersField)
+                signers = Signers(fields.Bytes);
+        }
+
+        return signers;
+    }
+
+    private static SignerSet Signers(ReadOnlySpan<byte> json)
+    {
+        try
+        {
+            return SignerSet.FromJson(json);
+        }
+        catch (CryptographicException e)
+        {
+            throw new InvalidDataException(e.Message, e);
+        }
+    }
+
+    private static StoredChange Change(ReadOnlySpan<byte> bytes)
+    {
+        var change = default(StoredChange);
+        var fields = new ProtoReader(bytes);
+        while (fields.Next())
+        {
+            change = fields.Field switch
+            {
+                RevisionField => change with { Revision = (long)fields.Number },
+                TimeField => change with { Seen = DateTimeOffset.FromUnixTimeMilliseconds((long)fields.Number) },
+                DeletedField => change with { IsDeletion = fields.Number != 0 },
+                PairField => change with { Pair = fields.Bytes },
+                _ => change,
+            };
+        }
+
+        return change;
+    }
+}
+
+/// <summary>The write or the deletion of one key, as a segment has it.</summary>
+internal readonly ref struct StoredChange
+{
+    public long Revision { get; init; }
+
+    /// <summary>When the writer received it, which is never before etcd made it. A transaction's changes have the same time.</summary>
+    public DateTimeOffset Seen { get; init; }
+
+    public bool IsDeletion { get; init; }
+
+    /// <summary>The mvccpb.KeyValue.</summary>
+    public ReadOnlySpan<byte> Pair { get; init; }
+}
+
+/// <summary>Receives a change, whose span is valid only during the call.</summary>
+internal delegate void ChangeVisitor(StoredChange change);

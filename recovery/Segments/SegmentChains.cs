@@ -1,0 +1,40 @@
+namespace Cpctl.Recovery.Segments;
+
+/// <summary>
+/// Orders the segments of one etcd into chains, by their names. Pure. A chain forks if a writer that was cut off from the cluster stores
+/// a segment after its successor has begun. Both branches have true changes, and readers take the one that reaches further.
+/// </summary>
+internal sealed class SegmentChains
+{
+    /// <summary>For each segment, its successor on the branch that reaches furthest, and the last segment of that branch.</summary>
+    private readonly Dictionary<StoredSegment, (StoredSegment? Next, StoredSegment End)> _links = [];
+
+    public SegmentChains(IEnumerable<StoredSegment> segments)
+    {
+        All = [.. segments.OrderBy(segment => segment.Name.Last).ThenBy(segment => segment.Name.Until)];
+        var starting = All.ToLookup(segment => segment.Name.After);
+        foreach (var segment in All.Reverse())
+        {
+            var next = Furthest(starting[segment.Name.Last].Where(other => other.Name.Follows(segment.Name)));
+            _links[segment] = (next, next is null ? segment : _links[next].End);
+        }
+    }
+
+    /// <summary>All segments, ordered by their last revision.</summary>
+    public IReadOnlyList<StoredSegment> All { get; }
+
+    /// <summary>The chain that has the changes after a revision, such as a bundle's; empty if there is none.</summary>
+    public IEnumerable<StoredSegment> After(long revision)
+    {
+        for (var segment = First(revision); segment is not null; segment = _links[segment].Next)
+            yield return segment;
+    }
+
+    /// <summary>The last segment of <see cref="After"/>; null if there is none.</summary>
+    public SegmentName? EndAfter(long revision) => First(revision) is { } first ? _links[first].End.Name : null;
+
+    private StoredSegment? First(long revision) =>
+        Furthest(All.Where(segment => segment.Name.After <= revision && revision < segment.Name.Last));
+
+    private StoredSegment? Furthest(IEnumerable<StoredSegment> segments) => segments.MaxBy(segment => _links[segment].End.Name.Last);
+}

@@ -1,0 +1,59 @@
+using System.Globalization;
+using System.Text.Json.Serialization;
+using Cpctl.Recovery.Bundles;
+
+namespace Cpctl.Recovery.Segments;
+
+/// <summary>The first line of a segment: signed by the cluster CA, and not encrypted, so that the next writer can continue from it.</summary>
+internal sealed record SegmentHeader
+{
+    /// <summary>Segments of a newer format are refused.</summary>
+    public const int NewestFormat = 1;
+
+    /// <summary>The prefix of the signed content, which ties a signature to this document type.</summary>
+    public const string SignedAs = "cpctl.dev/segment/v1";
+
+    public required int FormatVersion { get; init; }
+
+    public required EtcdHistory History { get; init; }
+
+    /// <summary>The node that wrote it.</summary>
+    public required string Node { get; init; }
+
+    /// <summary>The segment has the changes after this etcd revision.</summary>
+    public required long After { get; init; }
+
+    /// <summary>The last revision that it covers, whose changes may all be left out.</summary>
+    public required long Last { get; init; }
+
+    /// <summary>When the writer saw that revision.</summary>
+    public required DateTimeOffset Until { get; init; }
+
+    /// <summary>The SHA-256 of the previous segment's header line; null at the start of a chain.</summary>
+    public required string? Previous { get; init; }
+
+    /// <summary>The prefixes of the keys whose changes are left out.</summary>
+    public required IReadOnlyList<string> LeftOut { get; init; }
+
+    public bool Encrypted { get; init; }
+
+    /// <summary>The size of the body after decryption and decompression.</summary>
+    public int PlainBytes { get; init; }
+
+    /// <summary>The SHA-256 of the body as stored.</summary>
+    public string Sha256 { get; init; } = "";
+}
+
+/// <summary>One etcd of a cluster, within which revisions are comparable. Every restore and recovery begins another.</summary>
+/// <param name="Cluster">The id that cpctl gave the cluster.</param>
+/// <param name="EtcdClusterId">Hexadecimal.</param>
+internal sealed record EtcdHistory(Guid Cluster, string EtcdClusterId, long Epoch)
+{
+    /// <summary>The folder of its segments at a destination.</summary>
+    [JsonIgnore]
+    public string Folder => string.Create(CultureInfo.InvariantCulture, $"segments-{EtcdClusterId}-{Epoch}");
+
+    /// <returns>Null for a bundle of an earlier release, which no segments follow.</returns>
+    public static EtcdHistory? Of(BundleRecord record) =>
+        record is { EtcdClusterId: { } id, Epoch: { } epoch } && id.All(char.IsAsciiHexDigit) ? new(record.Cluster, id, epoch) : null;
+}
