@@ -1,5 +1,6 @@
 using System.Text;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
 
 namespace Cpctl.Agent.VirtualIP;
 
@@ -9,7 +10,7 @@ namespace Cpctl.Agent.VirtualIP;
 internal sealed class HolderLease(EtcdMemberPool pool, Func<IEnumerable<string>> others) : IHolderLease
 {
     /// <summary>The etcd key of the virtual IP's record. It is outside the API server's prefix.</summary>
-    private const string Key = "cpctl.dev/virtual-ip";
+    private const string Key = RegistryKeys.VirtualAddress;
 
     /// <summary>The suffix that marks the record as challenged. It follows the holding node's name, which can't contain a space.</summary>
     private const string Challenged = " challenged";

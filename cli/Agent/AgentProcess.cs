@@ -14,6 +14,7 @@ using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Observation;
 using Cpctl.Pki.Joining;
 using Cpctl.Recovery.Agents;
+using Cpctl.Recovery.Continuous;
 using Cpctl.Recovery.Destinations;
 using Microsoft.Extensions.Logging;
 
@@ -52,7 +53,13 @@ internal static class AgentProcess
         return (int)ExitCode.Done;
 
         IEnumerable<IController> OwnNode(AgentDutyContext context) =>
-            context.Node.Role == NodeRole.ControlPlane ? [KeepingOf(context.Client, context.Node, members, services, loggers)] : [];
+            context.Node.Role == NodeRole.ControlPlane
+                ?
+                [
+                    KeepingOf(context.Client, context.Node, members, services, loggers),
+                    new ContinuousBackup(context, Reaches, services.Paths, services.Time),
+                ]
+                : [];
 
         // Outside a pod, every directory of the host is reachable.
         bool Reaches(string directory) => podName is null || HostMounts.Reach(directory);

@@ -16,6 +16,7 @@ internal static class BackupCommand
             CreateVerify(services),
             CreateKeygen(services),
             BackupStoreCommands.CreateList(services),
+            BackupLogCommand.Create(services),
             BackupStoreCommands.CreatePrune(services),
             BackupStoreCommands.CreateCopy(services),
             BackupScheduleCommands.CreatePause(services),

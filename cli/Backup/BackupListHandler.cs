@@ -4,6 +4,7 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Moments;
 
 namespace Cpctl.Cli.Backup;
 
@@ -26,7 +27,8 @@ internal sealed class BackupListHandler(CliServices services)
     {
         using var store = await new BundlePlaces(services.Backups).OpenAsync(place, cancellationToken);
         var bundles = await BackupErrors.ExplainAsync(place, () => store.ListAsync(cancellationToken));
-        BackupListText.Write(services.Console.Out, format, bundles);
+        var spans = await BackupErrors.ExplainAsync(place, () => RestorableSpan.ListAsync(store, bundles, cancellationToken));
+        BackupListText.Write(services.Console.Out, format, bundles, spans);
         return (int)ExitCode.Done;
     }
 }

@@ -4,6 +4,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Cli.Terminal;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Moments;
 
 namespace Cpctl.Cli.Backup;
 
@@ -61,7 +62,12 @@ internal static class BackupListText
         Write(output, format, table, items);
     }
 
-    public static void Write(TerminalWriter output, OutputFormat format, IEnumerable<StoredBundle> bundles)
+    public static void Write(
+        TerminalWriter output,
+        OutputFormat format,
+        IEnumerable<StoredBundle> bundles,
+        IReadOnlyList<RestorableSpan> spans
+    )
     {
         var table = new TextTable("FILE", "MADE", "NODE", "REVISION", "SIZE MB", "STATE");
         var items = new JsonArray();
@@ -95,7 +101,7 @@ internal static class BackupListText
             );
         }
 
-        Write(output, format, table, items);
+        Write(output, format, table, items, spans);
     }
 
     private static string? Drilled(DrillResult? drill) =>
@@ -113,13 +119,52 @@ internal static class BackupListText
             _ => "changed since",
         };
 
-    private static void Write(TerminalWriter output, OutputFormat format, TextTable table, JsonArray items)
+    private static void Write(
+        TerminalWriter output,
+        OutputFormat format,
+        TextTable table,
+        JsonArray items,
+        IReadOnlyList<RestorableSpan>? spans = null
+    )
     {
-        if (format == OutputFormat.Table)
-            table.Write(output);
-        else
-            ResultWriter.Write(output, format, new JsonObject { ["items"] = items });
+        if (format != OutputFormat.Table)
+        {
+            var result = new JsonObject { ["items"] = items };
+            if (spans is [_, ..])
+                result["spans"] = new JsonArray([.. spans.Select(Json)]);
+
+            ResultWriter.Write(output, format, result);
+            return;
+        }
+
+        table.Write(output);
+        if (spans is not [_, ..])
+            return;
+
+        var moments = new TextTable("ANY MOMENT FROM", "UNTIL", "REVISIONS", "SEGMENTS", "SIZE MB");
+        foreach (var span in spans)
+            moments.Add(
+                Time(span.From),
+                Time(span.Until),
+                $"{Number(span.First)}-{Number(span.Last)}",
+                Number(span.Segments),
+                Megabytes(span.SizeBytes)
+            );
+        output.WriteLine("");
+        moments.Write(output);
     }
+
+    private static JsonObject Json(RestorableSpan span) =>
+        new()
+        {
+            ["cluster"] = span.Cluster.ToString(),
+            ["from"] = Time(span.From),
+            ["until"] = Time(span.Until),
+            ["firstRevision"] = span.First,
+            ["lastRevision"] = span.Last,
+            ["segments"] = span.Segments,
+            ["sizeBytes"] = span.SizeBytes,
+        };
 
     private static string? Time(DateTimeOffset? moment) => moment is { } time ? Rfc3339.Seconds(time) : null;
 

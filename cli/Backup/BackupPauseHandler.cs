@@ -29,7 +29,7 @@ internal sealed class BackupPauseHandler(IKubernetesClient api, CliConsole conso
         }
 
         // Show the destination, because another cluster may be writing there too.
-        var place = backup.Destination.S3 is { } s3 ? $"s3://{s3.Bucket}/{s3.Prefix}" : backup.Destination.Directory;
+        var place = string.Join(" and ", backup.Destinations().Select(destination => destination.Location()));
         if (dryRun)
         {
             await console.Out.WriteLineAsync($"would {(paused ? "pause" : "resume")} the backup schedule; backups go to {place}");
@@ -40,7 +40,7 @@ internal sealed class BackupPauseHandler(IKubernetesClient api, CliConsole conso
         await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
         await console.Out.WriteLineAsync(
             paused
-                ? "paused: no scheduled backups or drills run until `cpctl backup resume`"
+                ? "paused: no scheduled or continuous backups or drills run until `cpctl backup resume`"
                 : $"resumed: backups go to {place} again (`cpctl backup list` shows them)"
         );
         return (int)ExitCode.Done;

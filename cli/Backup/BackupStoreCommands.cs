@@ -23,7 +23,8 @@ internal static class BackupStoreCommands
             """
             Without a place, the command lists the cluster's EtcdBackup objects. With a place, it reads the records beside the
             bundles, which needs neither a key nor a cluster. VERIFIED means that the bundle was read back from its destination
-            and is intact.
+            and is intact. If the place has segments of a continuous backup, a second table shows the spans in which any moment
+            can be restored.
             The bucket that spec.backup.destination names is reached with the settings there. For any other bucket, cpctl finds
             endpoint, region and credentials as the AWS SDK does: in AWS_* variables, a profile, or the machine's role.
             Exit codes: 0 listed, 2 the place is unreadable, 4 the API server or the store does not answer.
@@ -66,6 +67,19 @@ internal static class BackupStoreCommands
             Description = "Remove the oldest bundles above this total size.",
             HelpName = "BYTES",
         };
+        var keepFor = new Option<TimeSpan?>("--keep-for")
+        {
+            Description = "How far back every moment of a continuous backup stays restorable, such as 24h.",
+            HelpName = "DURATION",
+            CustomParser = result =>
+            {
+                if (GoDuration.TryParse(result.Tokens[0].Value, out var window))
+                    return window;
+
+                result.AddError("--keep-for must be a duration such as 90m or 24h.");
+                return null;
+            },
+        };
         var dryRun = CommonOptions.DryRun("Show which bundles would be removed. Changes nothing.");
         var command = new DetailedCommand(
             "prune",
@@ -74,6 +88,9 @@ internal static class BackupStoreCommands
             A bundle stays if at least one rule keeps it. The rules on the command line replace those in spec.backup.retention.
             The newest verified bundle of each cluster always stays. The operator applies spec.backup.retention after each
             scheduled backup. In a versioned bucket, all versions of a bundle are deleted. A bundle under Object Lock stays.
+
+            The bundles and segments that spec.backup.continuous.keepFor needs stay too. With rules on the command line, all
+            segments stay, with the bundles that they begin at, unless you add --keep-for.
             The bucket that spec.backup.destination names is reached with the settings there. For any other bucket, cpctl finds
             endpoint, region and credentials as the AWS SDK does: in AWS_* variables, a profile, or the machine's role.
             Exit codes: 0 done, 2 the place is unreadable or no rule is given, 4 the API server or the store does not answer.
@@ -90,6 +107,7 @@ internal static class BackupStoreCommands
             daily,
             weekly,
             size,
+            keepFor,
             dryRun,
         };
         command.SetAction(
@@ -107,7 +125,13 @@ internal static class BackupStoreCommands
                             Weekly = counts[3] ?? 0,
                             MaxTotalBytes = parsed.GetValue(size) ?? 0,
                         };
-                return new PruneHandler(services).RunAsync(parsed.GetValue(place), rules, parsed.GetValue(dryRun), cancellationToken);
+                return new PruneHandler(services).RunAsync(
+                    parsed.GetValue(place),
+                    rules,
+                    parsed.GetValue(keepFor),
+                    parsed.GetValue(dryRun),
+                    cancellationToken
+                );
             }
         );
         return command;

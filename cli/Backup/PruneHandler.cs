@@ -2,6 +2,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Services;
 using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Retention;
 
 namespace Cpctl.Cli.Backup;
 
@@ -10,11 +11,20 @@ internal sealed class PruneHandler(CliServices services)
 {
     /// <param name="place">Null for the destination in spec.backup; a directory there is taken to be on this node.</param>
     /// <param name="rules">Null for the retention rules in spec.backup.</param>
-    public async Task<int> RunAsync(string? place, BackupRetention? rules, bool dryRun, CancellationToken cancellationToken)
+    public async Task<int> RunAsync(
+        string? place,
+        BackupRetention? rules,
+        TimeSpan? keepFor,
+        bool dryRun,
+        CancellationToken cancellationToken
+    )
     {
         var pruning = new BundlePruning(services.Backups, (name, outcome) => ReportAsync(name, outcome, dryRun));
-        var (gone, all, location) = await pruning.RunAsync(place, rules, dryRun, cancellationToken);
-        await services.Console.Error.WriteLineAsync($"{gone} of {all} bundles in {location} {(dryRun ? "would be removed" : "removed")}");
+        var (gone, all, segments, location) = await pruning.RunAsync(place, rules, keepFor, dryRun, cancellationToken);
+        var also = segments == 0 ? "" : $" and {segments} segments";
+        await services.Console.Error.WriteLineAsync(
+            $"{gone} of {all} bundles{also} in {location} {(dryRun ? "would be removed" : "removed")}"
+        );
         return (int)ExitCode.Done;
     }
 

@@ -179,6 +179,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
                     Rotation = null,
                     Rotated = null,
                     Backup = null,
+                    ContinuousBackup = null,
                     Updates = null,
                     RenewedAt = null,
                     RenewedBy = null,

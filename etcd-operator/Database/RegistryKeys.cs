@@ -16,6 +16,8 @@ public static class RegistryKeys
     public const string Secrets = Root + "secrets/";
     public const string ConfigMaps = Root + "configmaps/";
     public const string Pods = Root + "pods/";
+    public const string Events = Root + "events/";
+    public const string Leases = Root + "leases/";
     public const string Nodes = Root + "minions/";
     public const string CsiNodes = Root + "csinodes/";
     public const string ClusterRoles = Root + "clusterroles/";
@@ -28,13 +30,13 @@ public static class RegistryKeys
     public const string ApiServerAddresses = Root + "masterleases/";
 
     /// <summary>The leader-election Leases of kube-controller-manager and kube-scheduler.</summary>
-    public const string ComponentLeases = Root + "leases/kube-system/";
+    public const string ComponentLeases = Leases + "kube-system/";
 
     /// <summary>The leader-election Leases of cpctl's operators.</summary>
-    public const string OperatorLeases = Root + $"leases/{ClusterNames.SystemNamespace}/";
+    public const string OperatorLeases = Leases + $"{ClusterNames.SystemNamespace}/";
 
     /// <summary>The heartbeat Leases of kubelets.</summary>
-    public const string NodeLeases = Root + "leases/kube-node-lease/";
+    public const string NodeLeases = Leases + "kube-node-lease/";
 
     /// <summary>The Service default/kubernetes, through which pods reach the API server. Its endpoints follow below.</summary>
     public const string KubernetesService = Root + "services/specs/default/kubernetes";
@@ -45,6 +47,9 @@ public static class RegistryKeys
     public const string ControlPlane = Root + "cpctl.dev/controlplanes/cluster";
     public const string ControlPlaneNodes = Root + "cpctl.dev/controlplanenodes/";
     public const string EtcdBackups = Root + "cpctl.dev/etcdbackups/";
+
+    /// <summary>The key that names the holder of the virtual address. It is not an API server's.</summary>
+    public const string VirtualAddress = "cpctl.dev/virtual-ip";
 
     /// <summary>The record of an adoption or an ejection, and the prefixes of the objects that take their tasks to nodes.</summary>
     public static IReadOnlyList<string> HandOver { get; } =

@@ -1,4 +1,5 @@
 using System.Text;
+using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Etcd.Database;
 
@@ -8,7 +9,7 @@ namespace Cpctl.Etcd.Database;
 /// </summary>
 /// <param name="Type">The resource as the API calls it, "pods" or "widgets.example.com"; "(other)" for keys of anything else.</param>
 /// <param name="Namespace">Null for a cluster-scoped object.</param>
-internal readonly record struct ResourceKey(string Type, string? Namespace)
+public readonly record struct ResourceKey(string Type, string? Namespace)
 {
     public const string Other = "(other)";
 

@@ -1,7 +1,7 @@
 namespace Cpctl.Etcd.Database;
 
 /// <summary>The fields of a stored mvccpb.KeyValue.</summary>
-internal readonly ref struct StoredPair
+public readonly ref struct StoredPair
 {
     private const int KeyField = 1;
     private const int CreateRevisionField = 2;
@@ -18,6 +18,9 @@ internal readonly ref struct StoredPair
 
     /// <summary>The id of the key's etcd lease; 0 for none.</summary>
     public ulong Lease { get; private init; }
+
+    /// <summary>Whether this write created the key.</summary>
+    public bool IsFirst => Version == 1;
 
     private ulong CreateRevision { get; init; }
 

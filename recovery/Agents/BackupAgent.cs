@@ -7,8 +7,10 @@ using Cpctl.Api.Node.Cri;
 using Cpctl.Etcd.Client;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Creation;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Drills;
+using Cpctl.Recovery.Retention;
 using Cpctl.Recovery.Status;
 using Microsoft.Extensions.Logging;
 
@@ -109,7 +111,8 @@ public sealed partial class BackupAgent : KeyedController<string>
                 backup.Status is { Phase: BackupPhases.Assigned or BackupPhases.Running } status && status.Node == _context.Node.Name
             );
 
-        if (given is not null && _context.ControlPlane?.Spec.Backup?.Destination.Directory is { } directory && !_reaches(directory))
+        var directories = (_context.ControlPlane?.Spec.Backup?.Destinations() ?? []).Select(one => one.Directory).OfType<string>();
+        if (given is not null && directories.FirstOrDefault(one => !_reaches(one)) is { } directory)
         {
             LogNotReached(_logger, given.Metadata.Name!, directory);
             return ReconcileResult.After(MountPollInterval);
@@ -161,47 +164,104 @@ public sealed partial class BackupAgent : KeyedController<string>
         var name = backup.Metadata.Name!;
         await ReportAsync(name, BackupStatusPatch.Phase(BackupPhases.Running), cancellationToken);
         LogBegun(_logger, name);
-        using var pool = new EtcdMemberPool(EtcdCredentialFiles.Agent(_paths));
-        var work = new NodeBackup(_paths, _context.Node, pool, _time, _version);
+        var spec = _context.ControlPlane?.Spec.Backup;
+        List<BundleDelivery> deliveries = [.. (spec?.Destinations() ?? []).Select(destination => new BundleDelivery(destination))];
         string? notPruned = null;
         try
         {
-            var spec = _context.ControlPlane?.Spec.Backup ?? throw new InvalidDataException("spec.backup of the ControlPlane is not set");
-            var recipients = NodeBackup.RecipientsOf(spec);
-            using var store = new BundleStore(
-                await ConfiguredDestination.OpenAsync(spec.Destination, _context.Client, _time, cancellationToken)
+            var began = backup.Status!.StartedAt ?? _time.GetUtcNow();
+            var key = await MakeAsync(
+                spec ?? throw new InvalidDataException("spec.backup of the ControlPlane is not set"),
+                deliveries,
+                began,
+                cancellationToken
             );
-            var endpoints = (_context.ControlPlane?.Status?.Etcd?.Members ?? [])
-                .SelectMany(member => member.ClientURLs)
-                .Append(EtcdUrls.Client(_context.Node.Ip))
-                .Distinct()
-                .ToList();
-            var made = await work.MakeAsync(store, recipients, endpoints, backup.Status!.StartedAt ?? _time.GetUtcNow(), cancellationToken);
-            LogMade(_logger, name, made.Record.File, made.Record.SizeBytes, made.Record.Revision);
-            await ReportAsync(name, BackupStatusPatch.Verified(made.Record, store.Location, backup.Spec.Drill), cancellationToken);
-            if (backup.Spec.Drill)
-                await _drill.RunAsync(name, store, made, cancellationToken);
+            if (deliveries.Count > 1)
+                await ReportAsync(
+                    name,
+                    BackupStatusPatch.Copies(deliveries.Skip(1).Select(one => (one.Location, one.Failure)), began),
+                    cancellationToken
+                );
+
+            if (deliveries[0] is { Record: { } record, Store: var store })
+            {
+                LogMade(_logger, name, record.File, record.SizeBytes, record.Revision);
+                await ReportAsync(name, BackupStatusPatch.Verified(record, store.Location, backup.Spec.Drill), cancellationToken);
+                if (backup.Spec.Drill)
+                    await _drill.RunAsync(name, store, new MadeBundle(record, key), cancellationToken);
+            }
+            else
+            {
+                await FailAsync(name, deliveries[0].Failure!, cancellationToken);
+            }
+
             _pruned = backup.Status.StartedAt;
-            notPruned = await PruneAsync(store, spec.Retention, made.Record, cancellationToken);
+            notPruned = await PruneAsync(spec, deliveries, cancellationToken);
         }
         catch (Exception e) when (BackupFailure.Why(e) is { } why && !cancellationToken.IsCancellationRequested)
         {
-            LogFailed(_logger, name, why);
-            await ReportAsync(name, BackupStatusPatch.Failed(why, _time.GetUtcNow()), cancellationToken);
+            await FailAsync(name, why, cancellationToken);
+        }
+        finally
+        {
+            deliveries.ForEach(delivery => delivery.Dispose());
         }
 
-        if (notPruned is not null)
+        if (notPruned is not null && deliveries[0].Record is not null)
             await ReportAsync(name, BackupStatusPatch.NotPruned(notPruned), cancellationToken);
+    }
+
+    private async Task<byte[]> MakeAsync(
+        BackupSpec spec,
+        List<BundleDelivery> deliveries,
+        DateTimeOffset began,
+        CancellationToken cancellationToken
+    )
+    {
+        var recipients = IdentityFiles.Recipients(spec);
+        await BundleDelivery.EachAsync(deliveries, one => one.OpenAsync(_context.Client, _time, cancellationToken), cancellationToken);
+        using var pool = new EtcdMemberPool(EtcdCredentialFiles.Agent(_paths));
+        var endpoints = SnapshotSource.Endpoints(_context.Node.Ip, _context.ControlPlane);
+        return await new NodeBackup(_paths, _context.Node, pool, _time, _version).MakeAsync(
+            deliveries,
+            recipients,
+            endpoints,
+            began,
+            cancellationToken
+        );
+    }
+
+    private Task FailAsync(string name, string why, CancellationToken cancellationToken)
+    {
+        LogFailed(_logger, name, why);
+        return ReportAsync(name, BackupStatusPatch.Failed(why, _time.GetUtcNow()), cancellationToken);
+    }
+
+    /// <summary>Applies the retention at each destination that has the new bundle.</summary>
+    /// <returns>Why it failed at the first of them; null if it failed nowhere.</returns>
+    private async Task<string?> PruneAsync(BackupSpec spec, List<BundleDelivery> deliveries, CancellationToken cancellationToken)
+    {
+        var stored = deliveries.FindAll(delivery => delivery.Record is not null);
+        var failures = new List<string?>();
+        foreach (var delivery in stored)
+            failures.Add(await PruneAsync(delivery.Store, spec, delivery.Record!, isFirst: delivery == deliveries[0], cancellationToken));
+
+        if (failures.Count > 0 && failures.TrueForAll(failure => failure is null))
+            FailureTracker.Current?.Succeeded(Pruning);
+
+        return failures.Find(failure => failure is not null);
     }
 
     /// <summary>
     /// Deletes the old backups that the retention rules no longer keep. A failure here only wastes space and does not fail the backup.
     /// </summary>
+    /// <param name="isFirst">Whether this is spec.backup.destination, whose bundles the EtcdBackups describe.</param>
     /// <returns>Why the retention failed; null if it did not.</returns>
     private async Task<string?> PruneAsync(
         BundleStore store,
-        BackupRetention retention,
+        BackupSpec spec,
         BundleRecord made,
+        bool isFirst,
         CancellationToken cancellationToken
     )
     {
@@ -209,13 +269,12 @@ public sealed partial class BackupAgent : KeyedController<string>
         {
             if (SignerSet.TryLoad(_paths) is not { } signers)
                 return null;
-            var outcomes = await NodeBackup.PruneAsync(store, retention, made, signers, cancellationToken);
-            FailureTracker.Current?.Succeeded(Pruning);
+            var outcomes = await NodeBackup.PruneAsync(store, spec, made, signers, cancellationToken);
             var gone = outcomes[Deletion.Done].Concat(outcomes[Deletion.Hidden]).ToHashSet(StringComparer.Ordinal);
             foreach (
                 var backup in _backups
                     .List()
-                    .Where(backup => backup.Status is { Phase: BackupPhases.Succeeded, File: { } file } && gone.Contains(file))
+                    .Where(backup => isFirst && backup.Status is { Phase: BackupPhases.Succeeded, File: { } file } && gone.Contains(file))
             )
             {
                 await ReportAsync(backup.Metadata.Name!, BackupStatusPatch.Phase(BackupPhases.Pruned), cancellationToken);

@@ -7,38 +7,27 @@ using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Creation;
 using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Retention;
 
 namespace Cpctl.Recovery.Agents;
 
 /// <summary>
-/// Creates one backup on this node: writes and verifies the bundle locally, then copies it to the destination and verifies it there.
+/// Creates one backup on this node: writes and verifies the bundle locally, then copies it to each destination and verifies it there.
 /// </summary>
 internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberPool pool, TimeProvider time, string cpctlVersion)
 {
     private string Outgoing => Path.Combine(paths.BackupDirectory, "outgoing");
 
-    /// <returns>Empty for plaintext backups.</returns>
-    /// <exception cref="InvalidDataException">A recipient is invalid, or there are none and plaintext is not set.</exception>
-    public static IReadOnlyList<AgeRecipient> RecipientsOf(BackupSpec spec)
-    {
-        if (spec.Recipients.Count == 0 && !spec.Plaintext)
-            throw new InvalidDataException("spec.backup has no recipients, and plaintext is not set");
-        return
-        [
-            .. spec.Recipients.Select(text =>
-                AgeRecipient.TryParse(text) ?? throw new InvalidDataException($"{text} is not a valid recipient: it has a wrong character")
-            ),
-        ];
-    }
-
+    /// <param name="deliveries">Open, or failed. Each gets its record or its failure.</param>
     /// <param name="endpoints">Client URLs of etcd members to try.</param>
     /// <param name="began">When the operator assigned the backup, by its own clock. This becomes the bundle's timestamp.</param>
     /// <param name="cancellationToken">Cancellation leaves no local files and no record at the destination.</param>
     /// <exception cref="Api.Contract.CpctlException">The backup was refused, or failed verification.</exception>
     /// <exception cref="EtcdException">The snapshot could not be fetched.</exception>
-    /// <exception cref="IOException">The bundle can't be written locally or at the destination.</exception>
-    public async Task<MadeBundle> MakeAsync(
-        BundleStore store,
+    /// <exception cref="IOException">The bundle can't be written locally.</exception>
+    /// <returns>The age file key, known only to this process and the recipients. A drill opens the bundle with it.</returns>
+    public async Task<byte[]> MakeAsync(
+        IReadOnlyList<BundleDelivery> deliveries,
         IReadOnlyList<AgeRecipient> recipients,
         IReadOnlyCollection<string> endpoints,
         DateTimeOffset began,
@@ -52,24 +41,39 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
             var source = SnapshotSource.Choose(view, node.Name)
                 ?? throw new IOException($"no etcd voter answers: {view.Problem ?? "none could be reached"}");
             var isEncrypted = recipients.Count > 0;
-            var name = await FreeNameAsync(store, began, isEncrypted, cancellationToken);
+            var name = await FreeNameAsync(deliveries, began, isEncrypted, cancellationToken);
+            if (deliveries.All(delivery => delivery.Failure is not null))
+                return [];
+
             var file = Path.Combine(Outgoing, name);
             NodeDirectory.Ensure(Outgoing, FileModes.SecretDirectory);
             var request = new BackupRequest(file, recipients, view, source, pool.At(source.Info.ClientUrl!).SnapshotAsync)
             {
                 Began = began,
-                CopiedTo = store.LocalDirectory,
+                CopiedTo = deliveries[0].Failure is null ? deliveries[0].Store.LocalDirectory : null,
             };
             var made = await new BackupMaker(paths, time, cpctlVersion).MakeAsync(request, cancellationToken);
             var signers = SignerSet.TryLoad(paths)
                 ?? throw new IOException($"{paths.SignersFile} is missing: the backup's record can't be signed");
-            var watch = store.LocalDirectory is { } directory
-                ? BackupDiskSpace.Watch(directory, [paths.EtcdDataDirectory, paths.StateDirectory], FileSystemSpace.Of)
-                : null;
-            return new MadeBundle(
-                await store.AddAsync(file, name, made.Manifest, isEncrypted, signers, time, cancellationToken, watch),
-                request.FileKey
-            );
+            await BundleDelivery.EachAsync(deliveries, StoreAsync, cancellationToken);
+            return request.FileKey;
+
+            async Task StoreAsync(BundleDelivery delivery)
+            {
+                var watch = delivery.Store.LocalDirectory is { } directory
+                    ? BackupDiskSpace.Watch(directory, [paths.EtcdDataDirectory, paths.StateDirectory], FileSystemSpace.Of)
+                    : null;
+                delivery.Record = await delivery.Store.AddAsync(
+                    file,
+                    name,
+                    made.Manifest,
+                    isEncrypted,
+                    signers,
+                    time,
+                    cancellationToken,
+                    watch
+                );
+            }
         }
         finally
         {
@@ -82,34 +86,49 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     /// restored copy of this cluster has the same cpctl cluster id and may share the destination.
     /// </summary>
     /// <param name="made">The record of the bundle that was just created.</param>
-    /// <param name="signers">The cluster's CAs and keys. A backup that the CA did not sign never makes a signed backup expire.</param>
+    /// <param name="signers">The cluster's CAs and keys.</param>
     /// <returns>The names of the expired bundles, grouped by the outcome of their deletion.</returns>
     /// <exception cref="IOException">The destination can't be read or written.</exception>
     public static async Task<ILookup<Deletion, string>> PruneAsync(
         BundleStore store,
-        BackupRetention retention,
+        BackupSpec spec,
         BundleRecord made,
         SignerSet signers,
         CancellationToken cancellationToken
     )
     {
         var own = (await store.ListAsync(cancellationToken)).Where(bundle => bundle.Record is { } record && record.IsOfTheSameEtcd(made));
-        var outcomes = new List<(Deletion Outcome, string Name)>();
-        foreach (var bundle in RetentionPlan.Remove(own, signers, retention, made.CreatedAt))
-            outcomes.Add((await store.RemoveAsync(bundle, cancellationToken), bundle.Name));
-        return outcomes.ToLookup(one => one.Outcome, one => one.Name);
+        var pruning = new StorePruning(store, spec.Retention, StorePruning.WindowOf(spec), signers);
+        var (bundles, _) = await pruning.RunAsync([.. own], made.CreatedAt, cancellationToken);
+        return bundles.ToLookup(one => one.Outcome, one => one.Name);
     }
 
     /// <summary>
-    /// Picks a file name for the backup that is unused at the destination. The name consists of the start time and the node's name, so an
+    /// Picks a file name for the backup that is unused at every destination. The name consists of the start time and the node's name, so an
     /// interrupted attempt or an equally named node of another cluster may already have used it.
     /// </summary>
-    private async Task<string> FreeNameAsync(BundleStore store, DateTimeOffset began, bool isEncrypted, CancellationToken cancellationToken)
+    private async Task<string> FreeNameAsync(
+        IReadOnlyList<BundleDelivery> deliveries,
+        DateTimeOffset began,
+        bool isEncrypted,
+        CancellationToken cancellationToken
+    )
     {
-        var name = BundleRecord.NameOf(began, node.Name, isEncrypted);
-        for (var second = 1; await store.HasAsync(name, cancellationToken); second++)
-            name = BundleRecord.NameOf(began.AddSeconds(second), node.Name, isEncrypted);
-        return name;
+        for (var second = 0; ; second++)
+        {
+            var (name, isUsed) = (BundleRecord.NameOf(began.AddSeconds(second), node.Name, isEncrypted), false);
+            await BundleDelivery.EachAsync(
+                deliveries,
+                async delivery =>
+                {
+                    if (await delivery.Store.HasAsync(name, cancellationToken))
+                        isUsed = true;
+                },
+                cancellationToken
+            );
+            if (!isUsed)
+                return name;
+        }
     }
 
     private void Clear()

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Recovery.Age;
 
 namespace Cpctl.Recovery.Bundles;
@@ -22,6 +23,20 @@ internal static class IdentityFiles
                 )
             ),
         ];
+
+    /// <returns>Empty for plaintext backups.</returns>
+    /// <exception cref="InvalidDataException">A recipient is invalid, or there are none and plaintext is not set.</exception>
+    public static IReadOnlyList<AgeRecipient> Recipients(BackupSpec spec)
+    {
+        if (spec.Recipients.Count == 0 && !spec.Plaintext)
+            throw new InvalidDataException("spec.backup has no recipients, and plaintext is not set");
+        return
+        [
+            .. spec.Recipients.Select(text =>
+                AgeRecipient.TryParse(text) ?? throw new InvalidDataException($"{text} is not a valid recipient: it has a wrong character")
+            ),
+        ];
+    }
 
     private static IReadOnlyList<AgeIdentity> Read(string file)
     {

@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Recovery.Creation;
@@ -5,6 +7,10 @@ namespace Cpctl.Recovery.Creation;
 /// <summary>Chooses the etcd member to take a snapshot from.</summary>
 internal static class SnapshotSource
 {
+    /// <summary>The client URLs of etcd's members, that of the node with this address first.</summary>
+    public static IReadOnlyList<string> Endpoints(string ip, ControlPlane? controlPlane) =>
+        [.. (controlPlane?.Status?.Etcd?.Members ?? []).SelectMany(member => member.ClientURLs).Prepend(EtcdUrls.Client(ip)).Distinct()];
+
     /// <summary>
     /// Prefers a healthy follower with the newest data, to keep load off the leader, and falls back to the leader. Without quorum, any
     /// reachable voter is used, because a backup matters most then.

@@ -41,8 +41,9 @@ public sealed class BundlePlaces(BackupAccess access)
         }
         if (S3Environment.HasAccessKey)
             return new BundleStore(await S3Environment.OpenAsync(bucket, prefix, access.Services.Time, cancellationToken));
-        var (destination, failure) = await AskClusterAsync(cancellationToken);
-        if (destination?.S3?.Bucket == bucket)
+        var (backup, failure) = await AskClusterAsync(cancellationToken);
+        var ofBucket = backup?.Destinations().Where(one => one.S3?.Bucket == bucket).MaxBy(one => (one.S3!.Prefix ?? "") == prefix);
+        if (ofBucket is { S3: not null } destination)
             return await OpenAsync(destination with { S3 = destination.S3 with { Prefix = prefix } }, cancellationToken);
         var why = failure is null ? "spec.backup.destination names another place" : $"the cluster can't be asked: {failure.Why}";
 
@@ -88,11 +89,11 @@ public sealed class BundlePlaces(BackupAccess access)
         );
     }
 
-    private async Task<(BackupDestination? Destination, CpctlException? Failure)> AskClusterAsync(CancellationToken cancellationToken)
+    private async Task<(BackupSpec? Backup, CpctlException? Failure)> AskClusterAsync(CancellationToken cancellationToken)
     {
         try
         {
-            return ((await ConfiguredAsync(cancellationToken)).Spec.Backup?.Destination, null);
+            return ((await ConfiguredAsync(cancellationToken)).Spec.Backup, null);
         }
         catch (CpctlException e)
         {

@@ -34,7 +34,8 @@ internal sealed partial class BackupAssignments(
         CancellationToken cancellationToken
     )
     {
-        var node = backup.Spec.Node ?? BackupPlacement.Choose(nodes.List(), controlPlane.Status?.Etcd, history, now);
+        var node = backup.Spec.Node
+            ?? BackupPlacement.Choose(nodes.List(), controlPlane.Status?.Etcd, history, now, controlPlane.Status?.Backup?.Writer?.Node);
         if (node is null && controlPlane.Spec.Backup is not null && MayWaitForNode(backup))
             return;
 

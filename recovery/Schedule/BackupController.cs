@@ -21,7 +21,10 @@ public sealed class BackupController : ControlPlaneController
     /// <summary>The poll interval while a backup is waiting or running. An agent that goes silent causes no watch event.</summary>
     internal static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(20);
 
+    private static readonly TimeSpan WriterPollInterval = TimeSpan.FromSeconds(10);
+
     private readonly IKubernetesClient _client;
+    private readonly Informer<ControlPlaneNode> _nodes;
     private readonly BackupScheduler _scheduler;
     private readonly BackupAssignments _assignments;
     private readonly BackupReporter _reporter;
@@ -40,7 +43,7 @@ public sealed class BackupController : ControlPlaneController
     )
         : base(Declaration.Name, controlPlanes, Debounce, time, logger)
     {
-        (_client, _backups, _time) = (client, backups, time);
+        (_client, _nodes, _backups, _time) = (client, nodes, backups, time);
         _scheduler = new BackupScheduler(client, logger);
         _assignments = new BackupAssignments(client, nodes, time, logger);
         _reporter = new BackupReporter(client, recorder);
@@ -55,14 +58,20 @@ public sealed class BackupController : ControlPlaneController
             Reads: ["ControlPlaneNode"],
             Writes:
             [
-                new(["ControlPlane"], "cluster", ["status.backup"], "the state of backups and drills"),
+                new(
+                    ["ControlPlane"],
+                    "cluster",
+                    ["status.backup"],
+                    "the state of backups and drills, and the writer of the continuous backup"
+                ),
                 SharedState.Backups,
                 SharedState.BackupStatus,
             ]
         );
 
     /// <summary>The rules that add the state of backups and test restores to the control plane's conditions.</summary>
-    public static IReadOnlyList<IConditionRule> Conditions { get; } = [new BackupCurrentRule(), new DrillRule()];
+    public static IReadOnlyList<IConditionRule> Conditions { get; } =
+    [new BackupCurrentRule(), new DrillRule(), new ContinuousBackupRule()];
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
@@ -74,7 +83,9 @@ public sealed class BackupController : ControlPlaneController
             return ReconcileResult.After(Debounce);
         var spec = controlPlane.Spec.Backup;
         var (schedule, drills) = (Schedule(spec?.Schedule, spec), Schedule(spec?.Drill?.Schedule, spec));
-        await _reporter.ReportAsync(controlPlane, BackupReport.Of(controlPlane, schedule, drills, history, now), cancellationToken);
+        var status = BackupReport.Of(controlPlane, schedule, drills, history, now);
+        status?.Writer = ContinuousPlan.Writer(controlPlane, _nodes.List(), history, now);
+        await _reporter.ReportAsync(controlPlane, status, cancellationToken);
         foreach (var litter in history.Deletable(KeptFailures))
             await _client.DeleteAsync(ResourceTypes.EtcdBackups, null, litter.Metadata.Name!, cancellationToken);
 
@@ -84,8 +95,14 @@ public sealed class BackupController : ControlPlaneController
             await _assignments.AssignAsync(controlPlane, waiting, history, now, cancellationToken);
 
         var isScheduled = (schedule is not null || drills is not null) && !PauseAnnotation.IsBackupPaused(controlPlane);
-        return (isScheduled ? await _scheduler.CreateDueAsync(schedule, drills, history, now, cancellationToken) : null)
+        var next = (isScheduled ? await _scheduler.CreateDueAsync(schedule, drills, history, now, cancellationToken) : null)
             ?? (history.UnderWay is not null || history.Waiting is not null ? ReconcileResult.After(PollInterval) : ReconcileResult.Done);
+        if (status?.Writer is null)
+            return next;
+
+        // A writer that goes silent causes no watch event either.
+        await _scheduler.CreateRequestedAsync(controlPlane, history, now, cancellationToken);
+        return next.RequeueAfter < WriterPollInterval ? next : ReconcileResult.After(WriterPollInterval);
     }
 
     private static CronSchedule? Schedule(string? fields, BackupSpec? spec)

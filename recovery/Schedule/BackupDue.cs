@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.Recovery.Schedule;
 
@@ -51,7 +52,8 @@ internal static class BackupDue
     public static DateTimeOffset? FirstStaleAt(CronSchedule schedule, DateTimeOffset? before, DateTimeOffset now) =>
         StaleAt(schedule, now) is var found && before < found ? before : found;
 
-    private static TimeSpan Pause(int failures)
+    /// <summary>The pause after a number of failed attempts.</summary>
+    public static TimeSpan Pause(int failures)
     {
         var pause = FirstRetry * Math.Pow(2, Math.Min(failures - 1, 10));
         return pause < LongestRetry ? pause : LongestRetry;

@@ -35,6 +35,18 @@ internal sealed class BackupHistory
     public IReadOnlyList<EtcdBackup> Failed =>
         [.. _newestFirst.TakeWhile(backup => backup != LastVerified).Where(backup => backup.Status?.Phase == BackupPhases.Failed)];
 
+    public EtcdBackup? Newest => _newestFirst.FirstOrDefault();
+
+    /// <summary>The number of backups since the newest that reached every destination.</summary>
+    public int Incomplete =>
+        _newestFirst
+            .TakeWhile(backup => backup.Status?.Verified != true || backup.Status.Copies?.Any(copy => copy.Message is not null) == true)
+            .Count();
+
+    /// <summary>The results at an additional destination, newest first.</summary>
+    public IEnumerable<CopyStatus> CopiesAt(string location) =>
+        _newestFirst.SelectMany(backup => backup.Status?.Copies ?? []).Where(copy => copy.Location == location);
+
     /// <summary>The backup that a node is creating or test-restoring.</summary>
     public EtcdBackup? UnderWay =>
         _newestFirst.LastOrDefault(backup =>

@@ -8,11 +8,18 @@ internal static class BackupPlacement
 {
     /// <summary>
     /// Chooses the node that makes the next backup, among nodes with a live agent and a healthy etcd voter. It prefers a node on which no
-    /// backup has failed since the last success. Next it prefers a follower, to keep load off the leader. Last it prefers the least
-    /// recently used node, to spread backups over machines.
+    /// backup has failed since the last success. Next it prefers the writer of the continuous backup, whose segments need the bundle
+    /// beside them. Then it prefers a follower, to keep load off the leader, and last the least recently used node, to spread backups over
+    /// machines.
     /// </summary>
     /// <returns>Null when there is none.</returns>
-    public static string? Choose(IEnumerable<ControlPlaneNode> nodes, EtcdClusterStatus? etcd, BackupHistory history, DateTimeOffset now)
+    public static string? Choose(
+        IEnumerable<ControlPlaneNode> nodes,
+        EtcdClusterStatus? etcd,
+        BackupHistory history,
+        DateTimeOffset now,
+        string? writer = null
+    )
     {
         var failed = history.Failed.Select(backup => backup.Status!.Node).ToHashSet(StringComparer.Ordinal);
         var members = (etcd?.Members ?? []).ToLookup(member => member.Name, StringComparer.Ordinal);
@@ -21,8 +28,9 @@ internal static class BackupPlacement
             where node.Spec.Role == NodeRoles.ControlPlane && node.Metadata.DeletionTimestamp is null && !AgentLiveness.IsSilent(node, now)
             let member = members[node.Metadata.Name!].FirstOrDefault()
             where member is { IsLearner: false, Healthy: true }
-            orderby failed.Contains(node.Metadata.Name), member.IsLeader, history.LastUseOf(node.Metadata.Name!)
-                ?? DateTimeOffset.MinValue, node.Metadata.Name
+            orderby failed.Contains(node.Metadata.Name), node.Metadata.Name != writer, member.IsLeader, history.LastUseOf(
+                node.Metadata.Name!
+            ) ?? DateTimeOffset.MinValue, node.Metadata.Name
             select node.Metadata.Name
         ).FirstOrDefault();
     }

@@ -47,6 +47,9 @@ internal static class BackupReport
             Failures = failed.Count,
             Message = failed is [{ Status.Message: { } message } newest, ..] ? $"on {newest.Status!.Node ?? "no node"}: {message}" : null,
             Drill = isPaused && drill is not null ? drill with { NextAt = null } : drill,
+            Copies = controlPlane.Spec.Backup.AdditionalDestinations is [_, ..] others
+                ? [.. others.Select(other => CopyAt(other.Location(), controlPlane.Status?.Backup, history))]
+                : null,
         };
     }
 
@@ -56,7 +59,7 @@ internal static class BackupReport
         if (status is null)
             return null;
         var json = JsonSerializer.SerializeToNode(status, ApiJson.Default.BackupStatus)!.AsObject();
-        foreach (var field in new[] { "lastVerifiedAt", "lastVerified", "nextAt", "staleAt", "message", "drill" })
+        foreach (var field in new[] { "lastVerifiedAt", "lastVerified", "nextAt", "staleAt", "message", "drill", "copies", "writer" })
             json.TryAdd(field, null);
         if (json["drill"] is JsonObject drill)
         {
@@ -66,4 +69,15 @@ internal static class BackupReport
 
         return json;
     }
+
+    private static CopyStatus CopyAt(string location, BackupStatus? before, BackupHistory history) =>
+        new()
+        {
+            Location = location,
+            LastVerifiedAt = history
+                .CopiesAt(location)
+                .Concat(before?.Copies?.Where(copy => copy.Location == location) ?? [])
+                .Max(copy => copy.LastVerifiedAt),
+            Message = history.CopiesAt(location).FirstOrDefault()?.Message,
+        };
 }

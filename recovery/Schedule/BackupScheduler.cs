@@ -1,12 +1,13 @@
 using System.Globalization;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Schedule;
 
-/// <summary>Creates the EtcdBackups that are due by the schedules of backups and test restores.</summary>
+/// <summary>Creates the EtcdBackups that are due by the schedules of backups and test restores, or for the continuous backup.</summary>
 internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger logger)
 {
     /// <param name="schedule">The backup schedule; null if there is none.</param>
@@ -44,11 +45,27 @@ internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger 
             : null;
     }
 
+    /// <summary>Creates the EtcdBackup that the writer of the continuous backup has asked for, on its node.</summary>
+    public async Task CreateRequestedAsync(
+        ControlPlane controlPlane,
+        BackupHistory history,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        if (Timing(history).Due is not null)
+            await CreateAsync("continuous", Timing, now, cancellationToken, controlPlane.Status!.Backup!.Writer!.Node);
+
+        BackupTiming Timing(BackupHistory known) =>
+            new(ContinuousPlan.BundleDueAt(controlPlane, known, now) <= now ? Rfc3339.WholeSecond(now) : null, known.Incomplete + 1, null);
+    }
+
     private async Task<bool> CreateAsync(
         string kind,
         Func<BackupHistory, BackupTiming?> timing,
         DateTimeOffset now,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        string? node = null
     )
     {
         // Bypass the cache, which may not yet contain a backup that was just created.
@@ -60,7 +77,12 @@ internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger 
         var backup = new EtcdBackup
         {
             Metadata = new ObjectMeta { Name = name },
-            Spec = new EtcdBackupSpec { ScheduledFor = due, Drill = kind == "drill" },
+            Spec = new EtcdBackupSpec
+            {
+                ScheduledFor = due,
+                Drill = kind == "drill",
+                Node = node,
+            },
         };
         await client.TryCreateAsync(ResourceTypes.EtcdBackups, backup, cancellationToken);
         return true;

@@ -10,6 +10,8 @@ public static class BackupConditionReasons
     public const string BackupStale = "BackupStale";
     public const string DrillFailed = "DrillFailed";
     public const string DrillOverdue = "DrillOverdue";
+    public const string BackupCopyFailed = "BackupCopyFailed";
+    public const string ChangesNotStored = "ChangesNotStored";
 
     // BackupCurrent, beside BackupStale
     public const string NoBackupYet = "NoBackupYet";

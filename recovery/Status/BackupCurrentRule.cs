@@ -46,6 +46,12 @@ internal sealed class BackupCurrentRule : IConditionRule
     {
         if (controlPlane.Status?.Backup is not { } backup || controlPlane.Spec.Backup is null)
             yield break;
+        if (backup.Copies?.Where(copy => copy.Message is not null).ToList() is [_, ..] copies)
+        {
+            var each = copies.Select(copy => $"the last backup is not at {copy.Location}: {copy.Message}");
+            yield return (BackupConditionReasons.BackupCopyFailed, string.Join("; ", each));
+        }
+
         if (backup.Failures > 0)
         {
             var failed = backup.Failures == 1 ? "backup" : $"{backup.Failures} backups";

@@ -50,14 +50,33 @@ public static class BackupMetrics
         "Failed drills since the last successful one."
     );
 
+    private static readonly MetricDefinition CopyFailures = new(
+        "cpctl_backup_copies_failed",
+        MetricKind.Gauge,
+        "Additional destinations that the newest backup did not reach. Absent if there are no additional destinations."
+    );
+
+    private static readonly MetricDefinition ChangesStored = new(
+        "cpctl_backup_changes_stored_timestamp_seconds",
+        MetricKind.Gauge,
+        "Every destination has all writes before this time, as reported every 30 s; 0 for never. Absent without a continuous backup."
+    );
+
+    private static readonly MetricDefinition ChangesStale = new(
+        "cpctl_backup_changes_stale_timestamp_seconds",
+        MetricKind.Gauge,
+        "When the newest stored write becomes too old. Absent while the continuous backup is paused."
+    );
+
     /// <summary>All definitions, for the metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } =
-    [LastVerified, StaleAt, Failures, Size, DrillPassed, DrillOverdue, DrillFailures];
+    [LastVerified, StaleAt, Failures, Size, DrillPassed, DrillOverdue, DrillFailures, CopyFailures, ChangesStored, ChangesStale];
 
     /// <param name="leads">Whether this operator leads; the others serve none of these.</param>
     public static void Observe(Meter meter, Informer<ControlPlane> controlPlanes, Func<bool> leads)
     {
-        BackupStatus? Reported() => leads() && controlPlanes.List() is [var one, ..] ? one.Status?.Backup : null;
+        ControlPlane? Own() => leads() && controlPlanes.List() is [var one, ..] ? one : null;
+        BackupStatus? Reported() => Own()?.Status?.Backup;
         LastVerified.Observe(meter, () => Reported() is { } backup ? backup.LastVerifiedAt?.ToUnixTimeSeconds() ?? 0 : null);
         StaleAt.Observe(meter, () => Reported()?.StaleAt?.ToUnixTimeSeconds());
         Failures.Observe(meter, () => Reported()?.Failures);
@@ -65,5 +84,10 @@ public static class BackupMetrics
         DrillPassed.Observe(meter, () => Reported()?.Drill is { } drill ? drill.LastPassedAt?.ToUnixTimeSeconds() ?? 0 : null);
         DrillOverdue.Observe(meter, () => Reported()?.Drill?.OverdueAt?.ToUnixTimeSeconds());
         DrillFailures.Observe(meter, () => Reported()?.Drill?.Failures);
+        CopyFailures.Observe(meter, () => Reported()?.Copies?.Count(copy => copy.Message is not null));
+        ChangesStored.Observe(meter, () =>
+            Own() is { Spec.Backup.Continuous: not null } one ? ContinuousBackupRule.StoredAt(one)?.ToUnixTimeSeconds() ?? 0 : null
+        );
+        ChangesStale.Observe(meter, () => Own() is { } one ? ContinuousBackupRule.StaleAt(one)?.ToUnixTimeSeconds() : null);
     }
 }

@@ -3,6 +3,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Drills;
 
 namespace Cpctl.Recovery.Status;
 
@@ -30,6 +31,20 @@ internal static class BackupStatusPatch
             ["sha256"] = record.Sha256,
             ["verified"] = true,
             ["completedAt"] = Rfc3339.Seconds(record.VerifiedAt),
+        };
+
+    /// <summary>The status patch with the result at each additional destination.</summary>
+    /// <param name="began">The backup's start time.</param>
+    public static JsonObject Copies(IEnumerable<(string Location, string? Failure)> results, DateTimeOffset began) =>
+        new()
+        {
+            ["copies"] = new JsonArray([
+                .. results.Select(result =>
+                    result.Failure is null
+                        ? new JsonObject { ["location"] = result.Location, ["lastVerifiedAt"] = Rfc3339.Seconds(began) }
+                        : new JsonObject { ["location"] = result.Location, ["message"] = result.Failure }
+                ),
+            ]),
         };
 
     /// <summary>The status patch for a successful backup after which the retention failed.</summary>

@@ -62,9 +62,16 @@ internal static class SpecEffects
             { Paused: true } or { Schedule: null } => new("backups: are made on request only"),
             _ => new($"backups: are made at \"{wanted.Schedule}\" ({wanted.TimeZone})"),
         };
+        if (wanted is not null && present?.Continuous != wanted.Continuous)
+        {
+            yield return wanted.Continuous is { } continuous
+                ? new($"backups: every change is stored within {continuous.Interval}, and stays for {continuous.KeepFor}")
+                : new("backups: changes between bundles are no longer stored; segments stay as long as their bundles");
+        }
+
         if (present is null || wanted is null)
             yield break;
-        if (present.Destination != wanted.Destination)
+        if (!present.Destinations().SequenceEqual(wanted.Destinations()))
             yield return new("backups: the destination's settings change; cpctl moves no existing backup");
         if (wanted.Plaintext && !present.Plaintext)
             yield return new("backups: new ones are not encrypted");

@@ -17,6 +17,7 @@ public sealed partial class LoopTests
         "machines",
         "pki/Rotation",
         "recovery/Agents",
+        "recovery/Continuous",
         "recovery/Schedule",
         "static-pods",
         "updates/Automatic",

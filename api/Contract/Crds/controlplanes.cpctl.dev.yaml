@@ -99,7 +99,7 @@ spec:
                 `cpctl backup keygen`, or set plaintext to true, but not both.
             - rule: "!has(self.backup) || has(self.backup.destination.directory) != has(self.backup.destination.s3)"
               fieldPath: .backup.destination
-              message: needs exactly one destination; bundles are written to one place. Set either directory or s3.
+              message: needs exactly one destination. Set either directory or s3, and list others in additionalDestinations.
             - rule: "!has(self.updates) || size(self.updates.publicKeys) > 0"
               fieldPath: .updates.publicKeys
               message: >-
@@ -1295,7 +1295,7 @@ spec:
                   paused:
                     type: boolean
                     description: >-
-                      Pauses scheduled backups and drills; EtcdBackup objects that you create are still
+                      Pauses scheduled and continuous backups and drills; EtcdBackup objects that you create are still
                       carried out. A restore on other machines sets it, because the old cluster may still
                       write to the same destination. `cpctl backup resume` clears it.
                     default: false
@@ -1335,9 +1335,9 @@ spec:
                     default: false
                   destination:
                     type: object
-                    description: Where bundles are stored.
+                    description: Where bundles and segments are stored.
                     default: {}
-                    properties:
+                    properties: &backupDestination
                       directory:
                         type: string
                         description: >-
@@ -1405,6 +1405,44 @@ spec:
                                 description: Name of the Secret.
                                 pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                                 maxLength: 253
+                  additionalDestinations:
+                    type: array
+                    description: >-
+                      Further places that get every bundle and every segment. Each has its own state and retention, and one that
+                      fails holds up no other. Drills use destination.
+                    maxItems: 3
+                    items:
+                      type: object
+                      description: A directory or a bucket.
+                      properties: *backupDestination
+                  continuous:
+                    type: object
+                    description: >-
+                      Stores every change of etcd in segments beside the bundles, so that any moment can be restored. `{}` turns it on.
+                      Use a bucket or a shared directory: a node's own disk is lost with the node.
+                    properties:
+                      interval:
+                        type: string
+                        description: Time between two segments, from 1s to 1m. About this much is lost if all nodes are destroyed at once.
+                        default: 5s
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        maxLength: 32
+                      keepFor:
+                        type: string
+                        description: >-
+                          How far back every moment stays restorable, from 1m to 8760h. The bundles that this needs stay, whatever
+                          retention says.
+                        default: 24h
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        maxLength: 32
+                      events:
+                        type: boolean
+                        description: If true, the changes of Events are stored too. `cpctl backup log` lists them; no restore has Events.
+                        default: false
+                      leases:
+                        type: boolean
+                        description: If true, the changes of Leases are stored too. Otherwise a restored moment has those of its bundle.
+                        default: false
                   retention:
                     type: object
                     description: >-
@@ -2023,6 +2061,69 @@ spec:
                       message:
                         type: string
                         description: What the last drill compared, or why it failed.
+                  copies:
+                    type: array
+                    description: State of each of spec.backup.additionalDestinations.
+                    items:
+                      type: object
+                      description: One destination.
+                      required: [location]
+                      properties:
+                        location:
+                          type: string
+                          description: Directory or s3:// URL.
+                        lastVerifiedAt:
+                          type: string
+                          format: date-time
+                          description: When the newest backup started that was verified there.
+                        message:
+                          type: string
+                          description: Why the newest backup is not there.
+                  writer:
+                    type: object
+                    description: Who writes the continuous backup; absent if there is none, or it is paused.
+                    required: [node, since]
+                    properties:
+                      node:
+                        type: string
+                        description: Node whose agent writes the segments.
+                      since:
+                        type: string
+                        format: date-time
+                        description: Since when some node has been assigned without a pause.
+              continuousBackup:
+                type: object
+                description: How far etcd's changes are stored, as the writer reports every 30 seconds; absent without spec.backup.continuous.
+                required: [node]
+                properties:
+                  node:
+                    type: string
+                    description: Node that reports.
+                  destinations:
+                    type: array
+                    description: State of the segments at each destination.
+                    items:
+                      type: object
+                      description: One destination.
+                      required: [location]
+                      properties:
+                        location:
+                          type: string
+                          description: Directory or s3:// URL.
+                        storedAt:
+                          type: string
+                          format: date-time
+                          description: Every write before this time can be restored. Absent if none can.
+                        revision:
+                          type: integer
+                          format: int64
+                          description: Last etcd revision in a stored segment.
+                        message:
+                          type: string
+                          description: Why changes are not stored.
+                        needsBundle:
+                          type: string
+                          description: Why the writer asks the operator for a new bundle.
               updates:
                 type: object
                 description: Releases that the operator knows, and the one that it has chosen; absent without spec.updates.

@@ -133,6 +133,24 @@ spec:
                 type: string
                 format: date-time
                 description: When the backup was verified or failed.
+              copies:
+                type: array
+                description: Result at each of spec.backup.additionalDestinations.
+                items:
+                  type: object
+                  description: One destination.
+                  required: [location]
+                  properties:
+                    location:
+                      type: string
+                      description: Directory or s3:// URL.
+                    lastVerifiedAt:
+                      type: string
+                      format: date-time
+                      description: When the backup started, if its bundle was verified there.
+                    message:
+                      type: string
+                      description: Why the bundle is not there.
               drill:
                 type: object
                 description: >-

@@ -23,6 +23,9 @@ public sealed record BackupSpec
 
     public BackupDestination Destination { get; set; } = new();
 
+    /// <summary>Further places that get every bundle and every segment; null for none.</summary>
+    public IReadOnlyList<BackupDestination>? AdditionalDestinations { get; set; }
+
     public BackupRetention Retention { get; set; } = new();
 
     /// <summary>The schedule of drills (test restores of a backup); null runs them on request only.</summary>
@@ -30,6 +33,9 @@ public sealed record BackupSpec
 
     /// <summary>Stores every change between the bundles; null stores none.</summary>
     public ContinuousBackupSpec? Continuous { get; set; }
+
+    /// <summary>All destinations, <see cref="Destination"/> first.</summary>
+    public IReadOnlyList<BackupDestination> Destinations() => [Destination, .. AdditionalDestinations ?? []];
 }
 
 /// <summary>Where backups are stored. Exactly one property is set.</summary>
@@ -39,6 +45,9 @@ public sealed record BackupDestination
     public string? Directory { get; set; }
 
     public S3Settings? S3 { get; set; }
+
+    /// <summary>The directory or the s3:// URL, which identifies the destination in status and in commands.</summary>
+    public string Location() => S3 is { } s3 ? $"s3://{s3.Bucket}/{s3.Prefix}".TrimEnd('/') : Directory ?? "";
 }
 
 /// <summary>A bucket of an S3-compatible store.</summary>

@@ -77,6 +77,9 @@ public sealed record ControlPlaneStatus
     /// <summary>The state of backups; null if none are configured.</summary>
     public BackupStatus? Backup { get; set; }
 
+    /// <summary>How far etcd's changes are stored; null without spec.backup.continuous.</summary>
+    public ContinuousBackupStatus? ContinuousBackup { get; set; }
+
     /// <summary>The state of automatic updates; null without spec.updates.</summary>
     public UpdatesStatus? Updates { get; set; }
 }

@@ -68,6 +68,9 @@ public sealed record EtcdBackupStatus
 
     /// <summary>The result of the last test restore of this backup; null when there was none.</summary>
     public DrillResult? Drill { get; set; }
+
+    /// <summary>The result at each additional destination; null if there is none.</summary>
+    public IReadOnlyList<CopyStatus>? Copies { get; set; }
 }
 
 /// <summary>The result of a drill, which is a test restore of a backup.</summary>
@@ -129,6 +132,24 @@ public sealed record BackupStatus
 
     /// <summary>The state of drills (test restores of backups); null if none is scheduled and none has run.</summary>
     public DrillStatus? Drill { get; set; }
+
+    /// <summary>The state of each additional destination; null if there is none.</summary>
+    public IReadOnlyList<CopyStatus>? Copies { get; set; }
+
+    /// <summary>Who writes the continuous backup; null if there is none, or it is paused.</summary>
+    public SegmentWriterStatus? Writer { get; set; }
+}
+
+/// <summary>The bundles at an additional destination.</summary>
+public sealed record CopyStatus
+{
+    public string Location { get; set; } = "";
+
+    /// <summary>When the newest backup started that was verified there.</summary>
+    public DateTimeOffset? LastVerifiedAt { get; set; }
+
+    /// <summary>Why the newest backup is not there.</summary>
+    public string? Message { get; set; }
 }
 
 /// <summary>Identifies a backup bundle and its location.</summary>

@@ -68,15 +68,15 @@ internal static class AgentManifest
         if (role == NodeRole.ControlPlane)
         {
             yield return HostMount.Writable("etcd", NodeFiles.Paths.EtcdDataDirectory);
-            if (spec.Backup?.Destination.Directory is { } backups)
-            {
-                // Mount the parent directory: a share that is mounted later becomes visible, and a hung share can't keep the agent from
-                // starting.
-                yield return HostMount.Writable("backups", Path.GetDirectoryName(backups)!) with
+
+            // Mount the parent directory: a share that is mounted later becomes visible, and a hung share can't keep the agent from
+            // starting.
+            var parents = (spec.Backup?.Destinations() ?? []).Select(destination => Path.GetDirectoryName(destination.Directory));
+            foreach (var (index, parent) in parents.OfType<string>().Distinct(StringComparer.Ordinal).Index())
+                yield return HostMount.Writable(index == 0 ? "backups" : $"backups-{index}", parent) with
                 {
                     FollowsHost = true,
                 };
-            }
 
             if (UsesAwsProfile(spec, role))
                 yield return new HostMount("aws", $"{RootHome}/.aws", "DirectoryOrCreate");
@@ -108,7 +108,8 @@ internal static class AgentManifest
     /// Whether the agent needs root's AWS profile: S3 backups without a Secret use the same profile as root's commands on the node.
     /// </summary>
     private static bool UsesAwsProfile(ControlPlaneSpec spec, NodeRole role) =>
-        role == NodeRole.ControlPlane && spec.Backup?.Destination.S3 is { CredentialsSecret: null };
+        role == NodeRole.ControlPlane
+        && spec.Backup?.Destinations().Any(destination => destination.S3 is { CredentialsSecret: null }) == true;
 
     private static string[] KmsOf(ControlPlaneSpec spec) => spec.Encryption.Kms is { } kms ? [kms.Endpoint] : [];
 }

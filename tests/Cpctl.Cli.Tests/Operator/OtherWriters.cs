@@ -1,5 +1,6 @@
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Recovery.Agents;
+using Cpctl.Recovery.Continuous;
 
 namespace Cpctl.Cli.Tests.Operator;
 
@@ -102,6 +103,7 @@ internal static class OtherWriters
                 SharedState.EvictedNodes,
                 SharedState.Gate,
                 .. BackupAgent.Declaration.Writes,
+                .. ContinuousBackup.Declaration.Writes,
             ]
         );
 }

@@ -98,11 +98,14 @@ public sealed class NodeBackupTests : IDisposable
         (
             await NodeBackup.PruneAsync(
                 _store,
-                new BackupRetention
+                new BackupSpec
                 {
-                    Last = 1,
-                    Daily = 0,
-                    Weekly = 0,
+                    Retention = new BackupRetention
+                    {
+                        Last = 1,
+                        Daily = 0,
+                        Weekly = 0,
+                    },
                 },
                 made,
                 Signers,

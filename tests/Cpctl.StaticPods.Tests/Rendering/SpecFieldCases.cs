@@ -269,6 +269,15 @@ internal static class SpecFieldCases
                 [ComponentNames.Agent],
                 "path: /srv/cluster"
             ),
+            ["backup.additionalDestinations"] = new(
+                s => s.Backup = new BackupSpec { AdditionalDestinations = [new BackupDestination { Directory = "/mnt/share/backups" }] },
+                [ComponentNames.Agent],
+                "path: /mnt/share"
+            ),
+            ["backup.continuous.interval"] = Backup(backup => backup.Continuous = new ContinuousBackupSpec { Interval = "1s" }),
+            ["backup.continuous.keepFor"] = Backup(backup => backup.Continuous = new ContinuousBackupSpec { KeepFor = "1h" }),
+            ["backup.continuous.events"] = Backup(backup => backup.Continuous = new ContinuousBackupSpec { Events = true }),
+            ["backup.continuous.leases"] = Backup(backup => backup.Continuous = new ContinuousBackupSpec { Leases = true }),
             ["backup.drill.schedule"] = Backup(backup => backup.Drill = new DrillSpec { Schedule = "0 3 * * 0" }),
             ["backup.retention"] = Backup(backup => backup.Retention = new BackupRetention { Last = 3 }),
             ["updates.source"] = Updates(updates => updates.Source = "https://releases.example.org/index.json"),

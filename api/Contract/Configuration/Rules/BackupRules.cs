@@ -33,7 +33,8 @@ internal static class BackupRules
                 .. CheckReaders(backup),
                 .. ScheduleField.Check($"{Path}.schedule", backup.Schedule, backup.TimeZone),
                 .. ScheduleField.Check($"{Path}.drill.schedule", backup.Drill?.Schedule, backup.TimeZone),
-                .. CheckDestination(backup),
+                .. backup.Destinations().SelectMany((destination, index) => CheckDestination(backup, destination, index)),
+                .. backup.Continuous is { } continuous ? CheckContinuous(continuous) : [],
             ]
             : [];
 
@@ -61,23 +62,49 @@ internal static class BackupRules
         }
     }
 
-    private static IEnumerable<ConfigProblem> CheckDestination(BackupSpec backup)
+    private static IEnumerable<ConfigProblem> CheckContinuous(ContinuousBackupSpec continuous) =>
+        [
+            .. new DurationField($"{Path}.continuous.interval", continuous.Interval).MustBe(
+                TimeSpan.FromSeconds(1),
+                TimeSpan.FromMinutes(1),
+                "each segment is a file, and another node must be able to continue before etcd compacts the changes"
+            ),
+            .. new DurationField($"{Path}.continuous.keepFor", continuous.KeepFor).MustBe(
+                TimeSpan.FromMinutes(1),
+                TimeSpan.FromDays(365),
+                "the destination keeps a file for each interval of this time"
+            ),
+        ];
+
+    private static IEnumerable<ConfigProblem> CheckDestination(BackupSpec backup, BackupDestination destination, int index)
     {
-        const string Field = $"{Path}.destination";
-        return backup.Destination switch
+        var field = index == 0 ? $"{Path}.destination" : $"{Path}.additionalDestinations[{index - 1}]";
+        return destination switch
         {
             { Directory: not null, S3: not null } =>
             [
                 new ConfigProblem(
-                    Field,
+                    field,
                     "it has two destinations",
-                    "bundles are written to one destination",
-                    "Remove directory or s3. `cpctl backup copy` copies bundles to another place."
+                    "a destination is a directory or a bucket",
+                    "Remove directory or s3, and list it in additionalDestinations."
                 ),
             ],
-            { Directory: { } directory } => CheckDirectory($"{Field}.directory", directory),
-            { S3: { } s3 } => BackupS3Rules.Check(s3, backup.Plaintext),
-            _ => [new ConfigProblem(Field, "it has no destination", "bundles need a destination", "Set directory, or a bucket with s3.")],
+            { Directory: null, S3: null } =>
+            [
+                new ConfigProblem(field, "it has no destination", "bundles need a destination", "Set directory, or a bucket with s3."),
+            ],
+            _ when backup.Destinations().Take(index).Any(other => other.Location() == destination.Location()) =>
+            [
+                new ConfigProblem(
+                    field,
+                    $"{destination.Location()} is listed twice",
+                    "status and commands identify a destination by that name",
+                    "Remove it, or choose another directory or prefix."
+                ),
+            ],
+            { S3: { } s3 } => BackupS3Rules.Check($"{field}.s3", s3, backup.Plaintext),
+            _ => CheckDirectory($"{field}.directory", destination.Directory!),
         };
     }
 

@@ -1,10 +1,11 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Destinations;
 
-namespace Cpctl.Recovery.Destinations;
+namespace Cpctl.Recovery.Retention;
 
-/// <summary><c>cpctl backup prune</c>: removes the bundles that the retention rules no longer keep.</summary>
+/// <summary><c>cpctl backup prune</c>: removes the bundles and segments that the retention rules no longer keep.</summary>
 /// <param name="tell">Receives the name of each expired bundle and the outcome of its deletion.</param>
 public sealed class BundlePruning(BackupAccess access, Func<string, Deletion, Task> tell)
 {
@@ -14,11 +15,13 @@ public sealed class BundlePruning(BackupAccess access, Func<string, Deletion, Ta
 
     /// <param name="place">Null for the destination in spec.backup; a directory is taken to be on this node.</param>
     /// <param name="rules">Null for those of spec.backup.</param>
+    /// <param name="keepFor">The window of the segments; null for that of spec.backup or, with other rules, for all segments.</param>
     /// <param name="dryRun">Removes nothing.</param>
-    /// <returns>The number of bundles removed, the number found, and the location.</returns>
-    public async Task<(int Gone, int All, string Location)> RunAsync(
+    /// <returns>The number of bundles removed, the number found, the number of segments removed, and the location.</returns>
+    public async Task<(int Gone, int All, int Segments, string Location)> RunAsync(
         string? place,
         BackupRetention? rules,
+        TimeSpan? keepFor,
         bool dryRun,
         CancellationToken cancellationToken
     )
@@ -37,25 +40,28 @@ public sealed class BundlePruning(BackupAccess access, Func<string, Deletion, Ta
             var all = await store.ListAsync(cancellationToken);
             var own = SignerSet.TryLoad(access.Services.Paths);
             var now = access.Services.Time.GetUtcNow();
-            var gone = all.Where(bundle =>
+            var window = keepFor ?? (rules is null ? StorePruning.WindowOf(spec) : TimeSpan.MaxValue);
+            var (removed, segments) = (0, 0);
+            var ofEachEtcd = all.Where(bundle =>
                     bundle.Record is { } record && (place is not null || record.EtcdClusterId == EtcdClusterIdOf(configured!))
                 )
-                .GroupBy(bundle => (bundle.Record!.Cluster, bundle.Record.EtcdClusterId))
-                .SelectMany(some =>
-                    own?.ClusterId == some.Key.Cluster
-                        ? RetentionPlan.Remove(some, own, wanted, now)
-                        : RetentionPlan.Remove(some, wanted, now)
-                )
-                .ToList();
-            var removed = 0;
-            foreach (var bundle in gone)
+                .GroupBy(bundle => (bundle.Record!.Cluster, bundle.Record.EtcdClusterId, bundle.Record.Epoch));
+            foreach (var some in ofEachEtcd)
             {
-                var outcome = dryRun ? Deletion.Done : await store.RemoveAsync(bundle, cancellationToken);
-                removed += outcome == Deletion.Locked ? 0 : 1;
-                await tell(bundle.Name, outcome);
+                var pruning = new StorePruning(store, wanted, window, own?.ClusterId == some.Key.Cluster ? own : null)
+                {
+                    IsDryRun = dryRun,
+                };
+                var pruned = await pruning.RunAsync([.. some], now, cancellationToken);
+                segments += pruned.Segments;
+                foreach (var (name, outcome) in pruned.Bundles)
+                {
+                    removed += outcome == Deletion.Locked ? 0 : 1;
+                    await tell(name, outcome);
+                }
             }
 
-            return (removed, all.Count, store.Location);
+            return (removed, all.Count, segments, store.Location);
         });
     }
 

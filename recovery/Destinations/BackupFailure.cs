@@ -5,7 +5,7 @@ using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations.S3;
 
-namespace Cpctl.Recovery.Agents;
+namespace Cpctl.Recovery.Destinations;
 
 /// <summary>Selects the exceptions that are reported in a backup's status. Any other exception is a bug in cpctl.</summary>
 internal static class BackupFailure

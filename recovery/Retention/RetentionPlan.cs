@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 
-namespace Cpctl.Recovery.Destinations;
+namespace Cpctl.Recovery.Retention;
 
 /// <summary>
 /// Decides which backups of one cluster to delete. Pure. The retention rules count existing backups and ignore their age, so nothing

@@ -1,10 +1,11 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Retention;
 using CsCheck;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Cpctl.Recovery.Tests.Destinations;
+namespace Cpctl.Recovery.Tests.Retention;
 
 [Trait("Category", "Unit")]
 public sealed class RetentionPlanTests

@@ -1,0 +1,37 @@
+namespace Cpctl.Api.Contract.Resources;
+
+/// <summary>How far the assigned node has stored etcd's changes, as its agent reports it.</summary>
+public sealed record ContinuousBackupStatus
+{
+    /// <summary>The node that reports.</summary>
+    public string Node { get; set; } = "";
+
+    public IReadOnlyList<SegmentsStatus> Destinations { get; set; } = [];
+}
+
+/// <summary>The state of the segments at one destination.</summary>
+public sealed record SegmentsStatus
+{
+    public string Location { get; set; } = "";
+
+    /// <summary>Every write before this time can be restored; null if none can.</summary>
+    public DateTimeOffset? StoredAt { get; set; }
+
+    /// <summary>The last etcd revision in a stored segment.</summary>
+    public long? Revision { get; set; }
+
+    /// <summary>Why changes are not stored.</summary>
+    public string? Message { get; set; }
+
+    /// <summary>Why the writer asks the operator for a new bundle; null if it does not.</summary>
+    public string? NeedsBundle { get; set; }
+}
+
+/// <summary>The node that the operator has assigned to the continuous backup.</summary>
+public sealed record SegmentWriterStatus
+{
+    public string Node { get; set; } = "";
+
+    /// <summary>Since when some node has been assigned without a pause.</summary>
+    public DateTimeOffset Since { get; set; }
+}

@@ -1,0 +1,94 @@
+using Cpctl.Etcd.Client;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Recovery.Continuous;
+
+/// <summary>A watch of all keys that is read for a limited time at once, and that moves to the next member when it fails or is silent.</summary>
+internal sealed class ChangeFeed(WriterSetup setup) : IAsyncDisposable
+{
+    /// <summary>Kubernetes renews some Lease every two seconds, so a member that sends nothing for this long has stopped.</summary>
+    private static readonly TimeSpan Silence = TimeSpan.FromSeconds(4);
+
+    private readonly EtcdMemberPool _pool = new(setup.Credentials);
+    private CancellationTokenSource? _stop;
+    private IAsyncEnumerator<EtcdChanges>? _watch;
+    private Task<bool>? _next;
+    private long _heard;
+    private int _turn;
+
+    public bool IsOpen => _watch is not null;
+
+    /// <summary>Fetches the revision of a member that has a quorum and belongs to the writer's etcd.</summary>
+    /// <exception cref="EtcdException">No member does.</exception>
+    public async Task<long> RevisionAsync(CancellationToken cancellationToken) => (await MemberAsync(cancellationToken)).Revision;
+
+    /// <exception cref="EtcdException">No member answers.</exception>
+    public async Task OpenAsync(long after, CancellationToken cancellationToken)
+    {
+        var (member, _) = await MemberAsync(cancellationToken);
+        _stop = new CancellationTokenSource();
+        _watch = member.WatchAllAsync(after, _stop.Token).GetAsyncEnumerator(_stop.Token);
+        _heard = setup.Time.GetTimestamp();
+    }
+
+    /// <param name="deadline">Ends the wait, not the watch.</param>
+    /// <returns>Null at the deadline.</returns>
+    /// <exception cref="EtcdException">The watch broke. The caller closes it.</exception>
+    public async Task<EtcdChanges?> ReadAsync(Task deadline)
+    {
+        _next ??= _watch!.MoveNextAsync().AsTask();
+        if (await Task.WhenAny(deadline, _next) != _next)
+        {
+            if (setup.Time.GetElapsedTime(_heard) > Silence)
+                await CloseAsync();
+
+            return null;
+        }
+
+        var next = _next;
+        (_next, _heard) = (null, setup.Time.GetTimestamp());
+        await next;
+        return _watch!.Current;
+    }
+
+    public async Task CloseAsync()
+    {
+        if (_watch is null)
+            return;
+
+        await _stop!.CancelAsync();
+        await ((Task?)_next ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _watch.DisposeAsync();
+        _stop.Dispose();
+        (_watch, _next, _turn) = (null, null, _turn + 1);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await CloseAsync();
+        _stop?.Dispose();
+        _pool.Dispose();
+    }
+
+    private async Task<(EtcdMember Member, long Revision)> MemberAsync(CancellationToken cancellationToken)
+    {
+        _pool.Refresh();
+        var endpoints = setup.Endpoints();
+        for (var left = endpoints.Count - 1; ; left--, _turn++)
+        {
+            var member = _pool.At(endpoints[_turn % endpoints.Count]);
+            try
+            {
+                await member.ProbeAsync(cancellationToken);
+                var status = await member.StatusAsync(cancellationToken);
+                return MemberId.ToText(status.ClusterId) == setup.History.EtcdClusterId
+                    ? (member, status.Revision)
+                    : throw new EtcdException(EtcdFailure.Refused, member.Endpoint, "it belongs to another etcd cluster");
+            }
+            catch (EtcdException) when (left > 0)
+            {
+                // Another member may have the quorum.
+            }
+        }
+    }
+}

@@ -1,0 +1,190 @@
+using System.Security.Cryptography;
+using System.Text;
+using Cpctl.Agent;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Api.Node;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
+using Cpctl.Etcd.Launch;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Creation;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Segments;
+
+namespace Cpctl.Recovery.Continuous;
+
+/// <summary>Runs a <see cref="SegmentWriter"/> for each destination while the operator has assigned this node, and reports their state.</summary>
+/// <param name="reaches">Whether writes to a directory reach the host's file system.</param>
+public sealed class ContinuousBackup(AgentDutyContext context, Func<string, bool> reaches, NodePaths paths, TimeProvider time) : IController
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
+
+    private readonly ContinuousReporter _reporter = new(context, time);
+    private volatile Writing? _writing;
+    private (FileStamps Stamps, SignerSet Set)? _signers;
+
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "continuous-backup",
+            Reads: ["Secret"],
+            Writes: [new(["ControlPlane"], "cluster", ["status.continuousBackup"], "how far the assigned node has stored etcd's changes")]
+        );
+
+    public string Name => Declaration.Name;
+
+    /// <summary>The writer of spec.backup.destination; null if this node writes no segments.</summary>
+    internal SegmentWriter? Writer => _writing?.Writers[0].Writer;
+
+    private string Spools => Path.Combine(paths.BackupDirectory, "spool");
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await new PeriodicLoop(Name, time).RunAsync(RoundAsync, Interval, cancellationToken);
+        }
+        finally
+        {
+            await StopAsync();
+        }
+    }
+
+    /// <summary>The prefixes of the keys whose changes are not stored. The holder of the virtual address renews its key every second.</summary>
+    internal static IReadOnlyList<string> LeftOut(ContinuousBackupSpec spec) =>
+        [
+            RegistryKeys.VirtualAddress,
+            RegistryKeys.ApiServerAddresses,
+            .. spec.Events ? Array.Empty<string>() : [RegistryKeys.Events],
+            .. spec.Leases ? Array.Empty<string>() : [RegistryKeys.Leases],
+        ];
+
+    private async Task RoundAsync(CancellationToken cancellationToken)
+    {
+        if (context.ControlPlane is not { } controlPlane)
+            return;
+
+        if (
+            controlPlane is not { Spec.Backup: { Continuous: not null } spec }
+            || controlPlane.Status?.Backup?.Writer?.Node != context.Node.Name
+        )
+        {
+            await StopAsync();
+            RemoveSpools(except: []);
+            await _reporter.WithdrawAsync(controlPlane, cancellationToken);
+            return;
+        }
+
+        if (MemberIdentity.TryLoad(paths.MembershipFile) is not { ClusterId: { } etcd, Epoch: var epoch })
+            return;
+
+        var history = new EtcdHistory(context.Node.ClusterId, etcd, epoch);
+        if (_writing is not { } writing || writing.History != history || !IsSame(writing.Spec, spec))
+        {
+            await StopAsync();
+            _writing = writing = Start(spec, history);
+        }
+
+        await _reporter.ReportAsync([.. writing.Writers.Select(one => (one.Location, one.Writer.State))], cancellationToken);
+    }
+
+    private static bool IsSame(BackupSpec one, BackupSpec other) =>
+        one.Continuous == other.Continuous
+        && one.Destinations().SequenceEqual(other.Destinations())
+        && one.Recipients.SequenceEqual(other.Recipients, StringComparer.Ordinal);
+
+    private Writing Start(BackupSpec spec, EtcdHistory history)
+    {
+        var setups = spec.Destinations()
+            .Select(destination => (Location: destination.Location(), Setup: SetupOf(spec, destination, history)))
+            .ToList();
+        RemoveSpools(except: [.. setups.Select(one => one.Setup.SpoolDirectory)]);
+        var stop = new CancellationTokenSource();
+        var writers = setups.ConvertAll(one => (one.Location, Writer: new SegmentWriter(one.Setup)));
+        var limit = setups[0].Setup.Interval + TimeSpan.FromMinutes(5);
+        var running = writers.Select(one =>
+            Task.Run(
+                () => new PeriodicLoop($"{Name} to {one.Location}", time) { Limit = limit }.RunAsync(one.Writer.RoundAsync, stop.Token),
+                stop.Token
+            )
+        );
+        return new Writing(spec, history, writers, stop, Task.WhenAll(running));
+    }
+
+    private WriterSetup SetupOf(BackupSpec spec, BackupDestination destination, EtcdHistory history) =>
+        new()
+        {
+            History = history,
+            Node = context.Node.Name,
+            Interval = GoDuration.Parse(spec.Continuous!.Interval),
+            LeftOut = LeftOut(spec.Continuous),
+            Recipients = IdentityFiles.Recipients(spec),
+            SpoolDirectory = Path.Combine(
+                Spools,
+                Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{destination.Location()}/{history.Folder}")), 0, 8)
+            ),
+            Credentials = EtcdCredentialFiles.Agent(paths),
+            Endpoints = () => SnapshotSource.Endpoints(context.Node.Ip, context.ControlPlane),
+            Signers = Signers,
+            OpenStore = async token =>
+                destination.Directory is { } directory && !reaches(directory)
+                    ? throw new IOException($"{directory} becomes visible to the agent with the next revision")
+                    : new BundleStore(await ConfiguredDestination.OpenAsync(destination, context.Client, time, token)),
+            BundleNews = () =>
+                context.ControlPlane?.Status?.Backup is { } backups
+                    ? string.Join(
+                        ' ',
+                        backups.Copies?.Select(copy => copy.LastVerifiedAt).Append(backups.LastVerifiedAt) ?? [backups.LastVerifiedAt]
+                    )
+                    : null,
+            RoomProblem = directory =>
+                FileSystemSpace.Of(directory).Free >= FileSystemSpace.ReserveForEtcd
+                    ? null
+                    : BackupDiskSpace.Missing(
+                        [(directory, SegmentWriter.SegmentBytes)],
+                        [paths.EtcdDataDirectory, paths.StateDirectory],
+                        FileSystemSpace.Of
+                    ),
+            Time = time,
+        };
+
+    private SignerSet Signers()
+    {
+        lock (_reporter)
+        {
+            if (_signers is not { Stamps.Changed: false })
+                _signers = (new FileStamps([paths.SignersFile]), SignerSet.FromJson(File.ReadAllBytes(paths.SignersFile)));
+
+            return _signers.Value.Set;
+        }
+    }
+
+    private void RemoveSpools(IReadOnlyList<string> except)
+    {
+        foreach (var spool in Directory.Exists(Spools) ? Directory.GetDirectories(Spools).Except(except, StringComparer.Ordinal) : [])
+            Directory.Delete(spool, recursive: true);
+    }
+
+    private async Task StopAsync()
+    {
+        if (_writing is not { } writing)
+            return;
+
+        _writing = null;
+        await writing.Stop.CancelAsync();
+        await writing.Running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        foreach (var (_, writer) in writing.Writers)
+            await writer.DisposeAsync();
+        writing.Stop.Dispose();
+    }
+
+    private sealed record Writing(
+        BackupSpec Spec,
+        EtcdHistory History,
+        IReadOnlyList<(string Location, SegmentWriter Writer)> Writers,
+        CancellationTokenSource Stop,
+        Task Running
+    );
+}

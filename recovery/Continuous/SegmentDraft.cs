@@ -1,0 +1,69 @@
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
+using Cpctl.Recovery.Segments;
+
+namespace Cpctl.Recovery.Continuous;
+
+/// <summary>Collects the changes of a watch for the next segment. It takes only whole transactions, and no revision may be missing.</summary>
+/// <param name="after">The last revision that is in an earlier segment or in a bundle.</param>
+/// <param name="notBefore">The time of the previous segment. Times never go back, even if a clock does.</param>
+/// <param name="leftOut">The prefixes of the keys whose changes are not kept.</param>
+internal sealed class SegmentDraft(long after, DateTimeOffset notBefore, IReadOnlyList<string> leftOut)
+{
+    /// <summary>The changes of a transaction that the next message may continue.</summary>
+    private readonly List<EtcdChange> _open = [];
+
+    private ProtoWriter _body = new();
+
+    public long After { get; private set; } = after;
+
+    /// <summary>The last revision that is complete.</summary>
+    public long Last { get; private set; } = after;
+
+    /// <summary>When that revision arrived.</summary>
+    public DateTimeOffset Until { get; private set; } = notBefore;
+
+    public int Bytes => _body.Written.Length;
+
+    /// <returns>False if a revision is missing: every revision changes a key, so the member has compacted it.</returns>
+    public bool TryAdd(EtcdChanges message, DateTimeOffset now)
+    {
+        foreach (var change in message.Changes)
+        {
+            if (_open.Count > 0 && _open[0].Revision != change.Revision)
+                Complete(now);
+
+            if (change.Revision != Last + 1)
+                return false;
+
+            _open.Add(change);
+        }
+
+        if (_open.Count > 0 && !message.IsPartial)
+            Complete(now);
+
+        return true;
+    }
+
+    /// <summary>Drops the incomplete transaction of a watch that broke. The next watch sends all of it again.</summary>
+    public void Interrupt() => _open.Clear();
+
+    /// <summary>Returns the changes so far, and begins the next segment.</summary>
+    public ProtoWriter Take()
+    {
+        var body = _body;
+        (_body, After) = (new ProtoWriter(), Last);
+        return body;
+    }
+
+    private void Complete(DateTimeOffset now)
+    {
+        // Rounded up, so that a change is never dated before it was made.
+        var seen = DateTimeOffset.FromUnixTimeMilliseconds(now.ToUnixTimeMilliseconds() + 1);
+        (Last, Until) = (Last + 1, seen > Until ? seen : Until);
+        foreach (var change in _open.Where(change => !leftOut.Any(prefix => RegistryKeys.IsBelow(change.Key.Span, prefix))))
+            SegmentBody.Add(_body, change, Until);
+
+        _open.Clear();
+    }
+}

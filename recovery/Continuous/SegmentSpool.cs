@@ -1,0 +1,90 @@
+using System.Collections.Concurrent;
+using Cpctl.Api.Node;
+using Cpctl.Recovery.Segments;
+
+namespace Cpctl.Recovery.Continuous;
+
+/// <summary>
+/// The segments on this node's disk that are not at their destination yet. They are not synced, which would slow etcd on the same disk:
+/// after a crash etcd still has their changes. One thread adds, and another takes.
+/// </summary>
+/// <param name="limit">The most bytes that it holds.</param>
+internal sealed class SegmentSpool(string directory, long limit)
+{
+    private readonly ConcurrentQueue<StoredSegment> _waiting = new();
+    private long _bytes;
+
+    public bool IsFull => Interlocked.Read(ref _bytes) >= limit;
+
+    public SegmentName? Oldest => _waiting.TryPeek(out var oldest) ? oldest.Name : null;
+
+    /// <summary>Keeps the segments of an earlier process that continue the stored chain, and deletes all other files.</summary>
+    /// <param name="stored">The newest segment at the destination; null if there is none.</param>
+    /// <returns>The last one that is kept; null for none.</returns>
+    public Segment? Recover(SegmentName? stored)
+    {
+        NodeDirectory.Ensure(directory, FileModes.SecretDirectory);
+        Segment? last = null;
+        foreach (var file in Directory.GetFiles(directory).Order(StringComparer.Ordinal))
+        {
+            if (
+                SegmentName.TryParse(Path.GetFileName(file)) is { } name
+                && ((last?.Name ?? stored) is not { } before || name.Follows(before))
+                && TryRead(name) is { } segment
+            )
+            {
+                Enqueue(last = segment);
+            }
+            else
+            {
+                File.Delete(file);
+            }
+        }
+
+        return last;
+    }
+
+    public void Add(Segment segment)
+    {
+        var options = new FileStreamOptions
+        {
+            Mode = FileMode.Create,
+            Access = FileAccess.Write,
+            UnixCreateMode = FileModes.Secret,
+            BufferSize = 0,
+        };
+        using (var file = new FileStream(At(segment.Name), options))
+            file.Write(segment.Content);
+        Enqueue(segment);
+    }
+
+    /// <returns>Null if the file is damaged or gone.</returns>
+    public Segment? TryRead(SegmentName name)
+    {
+        try
+        {
+            return Segment.Read(name, File.ReadAllBytes(At(name)));
+        }
+        catch (Exception e) when (e is InvalidDataException or FileNotFoundException or DirectoryNotFoundException)
+        {
+            return null;
+        }
+    }
+
+    public void RemoveOldest()
+    {
+        if (!_waiting.TryDequeue(out var oldest))
+            return;
+
+        Interlocked.Add(ref _bytes, -oldest.SizeBytes);
+        File.Delete(At(oldest.Name));
+    }
+
+    private void Enqueue(Segment segment)
+    {
+        Interlocked.Add(ref _bytes, segment.Content.Length);
+        _waiting.Enqueue(new StoredSegment(segment.Name, segment.Content.Length));
+    }
+
+    private string At(SegmentName name) => Path.Combine(directory, name.ToString());
+}

@@ -1,0 +1,110 @@
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Segments;
+
+namespace Cpctl.Recovery.Continuous;
+
+/// <summary>The half of a writer that talks to the destination. One call runs at a time, and its state may be read meanwhile.</summary>
+internal sealed class SegmentUploader(WriterSetup setup, SegmentSpool spool) : IDisposable
+{
+    /// <summary>How often the destination is listed, to notice files that somebody has deleted.</summary>
+    private static readonly TimeSpan ListEvery = TimeSpan.FromMinutes(10);
+
+    private BundleStore? _store;
+    private bool _hasFailed;
+    private (long At, string? News, long Generation) _listed;
+
+    public ChainState Chain { get; private set; } = new(null, null, 0, 0);
+
+    /// <summary>The newest of the cluster's bundles of this etcd, whether the chain leads on from it or not.</summary>
+    public BundleRecord? NewestBundle { get; private set; }
+
+    /// <summary>Finds where an earlier writer stopped.</summary>
+    /// <param name="revision">etcd's revision. A file whose name claims a later one is not a segment of this etcd.</param>
+    /// <returns>The newest segment; null if there is none, or if it is not intact and signed by a CA that the node trusts.</returns>
+    public async Task<Segment?> FindHeadAsync(long revision, SignerSet signers, CancellationToken cancellationToken)
+    {
+        var segments = new SegmentStore(await OpenAsync(cancellationToken), setup.History);
+        var chains = await segments.ListAsync(cancellationToken);
+        Segment? head = null;
+        try
+        {
+            if (chains.All.LastOrDefault(segment => segment.Name.Last <= revision) is { } newest)
+                head = await segments.ReadAsync(newest.Name, cancellationToken) is var found && found.IsSignedBy(signers) ? found : null;
+        }
+        catch (InvalidDataException)
+        {
+            // No restore gets past this segment, so a new chain begins.
+        }
+
+        await ListBundlesAsync(head?.Name, chains, signers, cancellationToken);
+        return head;
+    }
+
+    /// <summary>Stores what the spool holds, oldest first.</summary>
+    /// <exception cref="IOException">The destination fails. The spool keeps the rest.</exception>
+    public async Task DrainAsync(SignerSet signers, CancellationToken cancellationToken)
+    {
+        var store = await OpenAsync(cancellationToken);
+        var segments = new SegmentStore(store, setup.History);
+        _hasFailed = true;
+        while (spool.Oldest is { } oldest)
+        {
+            if (store.LocalDirectory is { } directory && setup.RoomProblem(directory) is { } problem)
+                throw new IOException(problem);
+
+            // Without a damaged segment the chain has a gap, and needs a new bundle.
+            if (spool.TryRead(oldest) is { } segment)
+            {
+                await segments.AddAsync(segment, cancellationToken);
+                Chain = Chain.With(oldest, segment.Content.Length);
+            }
+
+            spool.RemoveOldest();
+        }
+
+        if (
+            (_listed.News, _listed.Generation) != (setup.BundleNews(), signers.Generation)
+            || setup.Time.GetElapsedTime(_listed.At) > ListEvery
+        )
+            await ListBundlesAsync(Chain.Head, await segments.ListAsync(cancellationToken), signers, cancellationToken);
+
+        _hasFailed = false;
+    }
+
+    public void Dispose() => _store?.Dispose();
+
+    private async Task ListBundlesAsync(SegmentName? head, SegmentChains chains, SignerSet signers, CancellationToken cancellationToken)
+    {
+        var listed = (setup.Time.GetTimestamp(), setup.BundleNews(), signers.Generation);
+        var isMissing = _store!.LocalDirectory is { } directory && !Path.Exists(directory);
+        List<BundleRecord> own =
+        [
+            .. from bundle in isMissing ? [] : await _store.ListAsync(cancellationToken)
+            where bundle.IsVerified && EtcdHistory.Of(bundle.Record!) == setup.History && bundle.IsSignedBy(signers)
+            select bundle.Record!,
+        ];
+        (Chain, NewestBundle, _listed) = (ChainState.Of(head, own, chains), own.MaxBy(bundle => bundle.Revision), listed);
+    }
+
+    /// <summary>Opens the destination, and again after a failure, because its credentials may have changed.</summary>
+    private async Task<BundleStore> OpenAsync(CancellationToken cancellationToken)
+    {
+        if (_store is not null && !_hasFailed)
+            return _store;
+
+        try
+        {
+            var opened = await setup.OpenStore(cancellationToken);
+            _store?.Dispose();
+            return _store = opened;
+        }
+        catch (Exception e) when (_store is not null && TemporaryFailure.Is(e))
+        {
+            // The credentials are in a Secret. Changes must be stored while no API server answers, too.
+            return _store;
+        }
+    }
+}

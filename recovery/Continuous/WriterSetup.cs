@@ -1,0 +1,46 @@
+using Cpctl.Etcd.Client;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Age;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Segments;
+
+namespace Cpctl.Recovery.Continuous;
+
+/// <summary>The settings and the surroundings of one <see cref="SegmentWriter"/>.</summary>
+internal sealed record WriterSetup
+{
+    public required EtcdHistory History { get; init; }
+
+    public required string Node { get; init; }
+
+    public required TimeSpan Interval { get; init; }
+
+    /// <summary>The prefixes of the keys whose changes are not stored.</summary>
+    public required IReadOnlyList<string> LeftOut { get; init; }
+
+    /// <summary>Empty for unencrypted segments.</summary>
+    public required IReadOnlyList<AgeRecipient> Recipients { get; init; }
+
+    public required string SpoolDirectory { get; init; }
+
+    /// <summary>At 200 writes a second, this bridges about an hour without the destination.</summary>
+    public long SpoolBytes { get; init; } = 256 << 20;
+
+    public required EtcdCredentialFiles Credentials { get; init; }
+
+    /// <summary>Returns the client URLs of etcd's members, at least one.</summary>
+    public required Func<IReadOnlyList<string>> Endpoints { get; init; }
+
+    /// <summary>Returns the cluster's keys as the node has them now.</summary>
+    public required Func<SignerSet> Signers { get; init; }
+
+    public required Func<CancellationToken, Task<BundleStore>> OpenStore { get; init; }
+
+    /// <summary>Returns a text that changes whenever a bundle was made.</summary>
+    public required Func<string?> BundleNews { get; init; }
+
+    /// <summary>Says why nothing may be written to a directory, whose disk etcd needs; null if there is room.</summary>
+    public required Func<string, string?> RoomProblem { get; init; }
+
+    public required TimeProvider Time { get; init; }
+}

@@ -1,0 +1,126 @@
+using System.Text;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Etcd.Database;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Segments;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Recovery.Moments;
+
+/// <summary><c>cpctl backup log</c>: lists which object was created, changed or deleted when. It reads the segments alone, and no cluster.</summary>
+/// <param name="note">Receives what the list itself can't show, such as a time without segments.</param>
+public sealed class ChangeLog(BackupAccess access, Action<string> note)
+{
+    /// <param name="source">Its moment ends the list.</param>
+    /// <param name="since">A time or a revision; null for the oldest change that is stored.</param>
+    /// <param name="show">Receives each change that the filter selects, oldest first.</param>
+    /// <exception cref="CpctlException">Bad input (2): there are no segments. Failed (1): a bundle or a segment is damaged.</exception>
+    public async Task ListAsync(
+        BackupSource source,
+        string? since,
+        ChangeFilter filter,
+        Action<ObjectChange> show,
+        CancellationToken cancellationToken
+    )
+    {
+        var (time, read) = (access.Services.Time, (SegmentName?)null);
+        var (from, until) = (
+            since is null ? new Moment(null, 0) : Moment.Parse(since, time),
+            source.At is null ? Moment.Latest : Moment.Parse(source.At, time)
+        );
+        using var location = await PastLocation.OpenAsync(access, source, cancellationToken);
+        foreach (var span in SpansOf(location.Past, source.Location).Where(span => from.IsReachedBy(span[0].End!)))
+        {
+            var anchor = span.LastOrDefault(one => from.Includes(one.Record.Revision + 1, one.Record.VerifiedAt)) ?? span[0];
+            if (!until.Includes(anchor.Record.Revision, anchor.Record.CreatedAt))
+                break;
+
+            if (read is not null)
+                note($"no changes are stored between {Rfc3339.Seconds(read.Until)} and {Rfc3339.Seconds(anchor.Record.CreatedAt)}");
+
+            var (bundle, chain) = await location.OpenAsync(anchor, cancellationToken);
+            using (bundle)
+            {
+                await BackupErrors.ExplainAsync(location.NameOf(anchor), async () =>
+                {
+                    await chain.ReadAsync(until, Visit, cancellationToken);
+                    return true;
+                });
+            }
+
+            read = anchor.End;
+        }
+
+        void Visit(StoredChange change)
+        {
+            if (!(change.Revision < from.Revision || change.Seen < from.Time) && Describe(change) is var found && filter.Selects(found))
+                show(found);
+        }
+    }
+
+    private static List<IReadOnlyList<Anchor>> SpansOf(StoredPast past, string location) =>
+        past.Spans.ToList() is [_, ..] spans
+            ? spans
+            : throw new CpctlException(
+                ExitCode.BadInput,
+                $"{location} has no changes",
+                "no segment follows a bundle there",
+                "Set spec.backup.continuous to store changes from now on. `cpctl backup diff` compares two bundles."
+            );
+
+    private static ObjectChange Describe(StoredChange change)
+    {
+        var pair = StoredPair.Parse(change.Pair);
+        var (resource, key) = (ResourceKey.Parse(pair.Key), Encoding.UTF8.GetString(pair.Key));
+        return new ObjectChange(
+            change.Seen,
+            change.Revision,
+            change.IsDeletion ? ObjectChange.Deleted
+                : pair.IsFirst ? ObjectChange.Created
+                : ObjectChange.Changed,
+            resource.Type,
+            resource.Namespace,
+            resource.Type == ResourceKey.Other ? key : key[(key.LastIndexOf('/') + 1)..]
+        );
+    }
+}
+
+/// <summary>One change of one object.</summary>
+/// <param name="Type">The resource, such as "deployments" or "widgets.example.com".</param>
+/// <param name="Namespace">Null for a cluster-scoped object.</param>
+public sealed record ObjectChange(DateTimeOffset Time, long Revision, string Change, string Type, string? Namespace, string Name)
+{
+    public const string Created = "created";
+    public const string Changed = "changed";
+    public const string Deleted = "deleted";
+}
+
+/// <summary>Selects changes. An empty list selects everything.</summary>
+/// <param name="Types">Resources, with or without their group.</param>
+public sealed record ChangeFilter(IReadOnlyList<string> Namespaces, IReadOnlyList<string> Types, IReadOnlyList<string> Names)
+{
+    /// <summary>A namespace includes its own object. Heartbeats, which are most changes, are selected only by their type.</summary>
+    internal bool Selects(ObjectChange change) =>
+        (Namespaces.Count == 0 || Namespaces.Contains(change.Type == "namespaces" ? change.Name : change.Namespace, StringComparer.Ordinal))
+        && (Names.Count == 0 || Names.Contains(change.Name, StringComparer.Ordinal))
+        && (Types.Count == 0 ? !IsHeartbeat(change) : Types.Any(type => Is(change.Type, type)));
+
+    private static bool IsHeartbeat(ObjectChange change) =>
+        change.Type == ResourceKey.Other
+        || change is { Change: ObjectChange.Changed, Type: "leases" or "controlplanes.cpctl.dev" or "controlplanenodes.cpctl.dev" };
+
+    /// <summary>Compares as kubectl does for most resources: in any case, singular or plural. etcd's keys lack the built-in groups.</summary>
+    private static bool Is(string stored, string asked)
+    {
+        var (have, want) = (stored.Split('.', 2), asked.ToLowerInvariant().Split('.', 2));
+        return (
+                have[0] == want[0]
+                || have[0] == want[0] + "s"
+                || have[0] == want[0] + "es"
+                || have[0] == want[0].TrimEnd('y') + "ies"
+                || have[0] + "es" == want[0]
+            ) && (have.Length == 1 || want.Length == 1 || have[1] == want[1]);
+    }
+}

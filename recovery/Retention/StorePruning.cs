@@ -1,0 +1,46 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.Segments;
+
+namespace Cpctl.Recovery.Retention;
+
+/// <summary>Applies the retention rules and the continuous backup's window to the backups of one etcd at a destination.</summary>
+/// <param name="keepFor">The window; null if there is none.</param>
+/// <param name="own">The cluster's keys, if they are known. A bundle that its CA did not sign never makes a signed one expire.</param>
+internal sealed class StorePruning(BundleStore store, BackupRetention rules, TimeSpan? keepFor, SignerSet? own)
+{
+    /// <summary>Selects what would be deleted, and deletes nothing.</summary>
+    public bool IsDryRun { get; init; }
+
+    public static TimeSpan? WindowOf(BackupSpec? spec) =>
+        spec?.Continuous is not { } continuous ? null
+        : GoDuration.TryParse(continuous.KeepFor, out var keepFor) ? keepFor
+        : TimeSpan.MaxValue;
+
+    /// <returns>The names of the expired bundles, each with the outcome of its deletion, and the number of expired segments.</returns>
+    /// <exception cref="IOException">The destination can't be read or written.</exception>
+    public async Task<(IReadOnlyList<(string Name, Deletion Outcome)> Bundles, int Segments)> RunAsync(
+        IReadOnlyList<StoredBundle> bundles,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        var past = await StoredPast.ReadAsync(store, bundles, cancellationToken);
+        var trusted = bundles.Where(bundle => own is null || bundle.IsSignedBy(own)).Select(bundle => bundle.Record).ToHashSet();
+        var start = keepFor > now - DateTimeOffset.UnixEpoch ? DateTimeOffset.UnixEpoch : now - keepFor;
+        var window = new WindowPlan(past, start, trusted.Contains);
+        var expired = own is null ? RetentionPlan.Remove(bundles, rules, now) : RetentionPlan.Remove(bundles, own, rules, now);
+        var outcomes = new List<(string Name, Deletion Outcome)>();
+        foreach (var bundle in expired.Where(bundle => window.Needed.All(anchor => anchor.Record.File != bundle.Name)))
+            outcomes.Add((bundle.Name, IsDryRun ? Deletion.Done : await store.RemoveAsync(bundle, cancellationToken)));
+
+        var segments = window.Expired(outcomes.Select(one => one.Name).ToHashSet(StringComparer.Ordinal)).ToList();
+        if (segments.Count > 0 && !IsDryRun)
+            await new SegmentStore(store, past.Anchors[0].History!).RemoveAsync(segments, cancellationToken);
+
+        return (outcomes, segments.Count);
+    }
+}

@@ -1,0 +1,60 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Recovery.Continuous;
+using Cpctl.StaticPods.NodeObjects;
+
+namespace Cpctl.Recovery.Schedule;
+
+/// <summary>Decides which node writes the continuous backup, and when its chain gets a new bundle. Pure.</summary>
+internal static class ContinuousPlan
+{
+    /// <summary>The least time between two such bundles. The writer needs seconds to see the first and to withdraw its request.</summary>
+    private static readonly TimeSpan Spacing = TimeSpan.FromMinutes(1);
+
+    /// <summary>
+    /// Keeps the writer as long as its agent reports: it can read from any etcd member, and its spool may hold changes that etcd has
+    /// compacted. A destination that fails is therefore no reason to move it.
+    /// </summary>
+    /// <returns>Null if no changes are to be stored, or no node has been able to yet.</returns>
+    public static SegmentWriterStatus? Writer(
+        ControlPlane controlPlane,
+        IReadOnlyList<ControlPlaneNode> nodes,
+        BackupHistory history,
+        DateTimeOffset now
+    )
+    {
+        if (controlPlane.Spec.Backup?.Continuous is null || PauseAnnotation.IsBackupPaused(controlPlane))
+            return null;
+
+        var present = controlPlane.Status?.Backup?.Writer;
+        var reporting = nodes
+            .Where(node => !AgentLiveness.IsLate(node, now) && node.Spec.Leave != true && node.Metadata.DeletionTimestamp is null)
+            .ToList();
+        if (reporting.Exists(node => node.Metadata.Name == present?.Node))
+            return present;
+
+        // Since stays, so that writers which keep failing are not given a fresh start each.
+        return BackupPlacement.Choose(reporting, controlPlane.Status?.Etcd, history, now) is { } chosen
+            ? new SegmentWriterStatus { Node = chosen, Since = present?.Since ?? Rfc3339.WholeSecond(now) }
+            : present;
+    }
+
+    /// <summary>When the writer's request for a bundle is met; null if there is none, or a backup is open already.</summary>
+    public static DateTimeOffset? BundleDueAt(ControlPlane controlPlane, BackupHistory history, DateTimeOffset now)
+    {
+        if (
+            controlPlane.Status is not { Backup.Writer.Node: { } writer, ContinuousBackup: { } state }
+            || state.Node != writer
+            || state.Destinations.All(destination => destination.NeedsBundle is null)
+            || (history.UnderWay ?? history.Waiting) is not null
+        )
+        {
+            return null;
+        }
+
+        return history.Newest is not { } newest ? now
+            : BackupHistory.Began(newest) is var began && history.Incomplete > 0 ? began + BackupDue.Pause(history.Incomplete)
+            : newest.Status?.Node == writer ? (newest.Status.CompletedAt ?? began) + Spacing
+            : (newest.Status?.CompletedAt ?? began) + (Spacing / 6);
+    }
+}

@@ -1,0 +1,82 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Cluster.Status;
+
+namespace Cpctl.Recovery.Status;
+
+/// <summary>Decides whether the continuous backup keeps up. Without spec.backup.continuous there is no condition.</summary>
+internal sealed class ContinuousBackupRule : IConditionRule
+{
+    /// <summary>How often the writer reports while nothing but the time changes.</summary>
+    public static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(30);
+
+    private const string Type = BackupConditionTypes.ChangesStored;
+
+    /// <summary>The age, beyond the interval, at which the newest stored write is too old. It allows for a change of the writer.</summary>
+    private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(90);
+
+    /// <summary>How long the first bundle may take, which the first segments need.</summary>
+    private static readonly TimeSpan FirstWithin = TimeSpan.FromMinutes(10);
+
+    /// <summary>The time up to which every destination has all writes; null if one has none.</summary>
+    public static DateTimeOffset? StoredAt(ControlPlane controlPlane) =>
+        States(controlPlane).ToList() is var states && states.TrueForAll(one => one.StoredAt is not null)
+            ? states.Min(one => one.StoredAt)
+            : null;
+
+    /// <summary>When the stored writes are too old; null while no writer is assigned.</summary>
+    public static DateTimeOffset? StaleAt(ControlPlane controlPlane) => States(controlPlane).Min(state => StaleAt(controlPlane, state));
+
+    public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now) =>
+        controlPlane.Spec.Backup?.Continuous is null ? null
+        : PauseAnnotation.IsBackupPaused(controlPlane)
+            ? Verdict.False(Type, BackupConditionReasons.BackupPaused, "no changes are stored; resume with `cpctl backup resume`")
+        : Behind(controlPlane, now) is { } behind ? Verdict.False(Type, BackupConditionReasons.ChangesNotStored, behind)
+        : StoredAt(controlPlane) is { } stored
+            ? Verdict.True(
+                Type,
+                ConditionReasons.AsExpected,
+                $"{controlPlane.Status?.Backup?.Writer?.Node} has stored every write up to {Rfc3339.Seconds(stored)}"
+            )
+        : new Verdict(
+            Type,
+            ConditionStatus.Unknown,
+            BackupConditionReasons.NoBackupYet,
+            string.Join("; ", States(controlPlane).Where(state => state.StoredAt is null).Select(Describe))
+        );
+
+    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) =>
+        Behind(controlPlane, now) is { } behind ? [(BackupConditionReasons.ChangesNotStored, behind)] : [];
+
+    private static IEnumerable<SegmentsStatus> States(ControlPlane controlPlane) =>
+        from destination in controlPlane.Spec.Backup is { Continuous: not null } spec ? spec.Destinations() : []
+        let location = destination.Location()
+        select controlPlane.Status?.ContinuousBackup?.Destinations.FirstOrDefault(state => state.Location == location)
+            ?? new SegmentsStatus { Location = location };
+
+    private static DateTimeOffset? StaleAt(ControlPlane controlPlane, SegmentsStatus state)
+    {
+        if (
+            controlPlane.Status?.Backup?.Writer is not { Since: var since }
+            || !GoDuration.TryParse(controlPlane.Spec.Backup?.Continuous?.Interval, out var interval)
+        )
+            return null;
+
+        return state is { StoredAt: null, Message: null }
+            ? since + FirstWithin
+            : (state.StoredAt > since ? state.StoredAt : since) + interval + Tolerance;
+    }
+
+    private static string? Behind(ControlPlane controlPlane, DateTimeOffset now) =>
+        States(controlPlane).Where(state => StaleAt(controlPlane, state) <= now).ToList() is [_, ..] late
+            ? string.Join("; ", late.Select(Describe))
+            : null;
+
+    private static string Describe(SegmentsStatus state) =>
+        (
+            state.StoredAt is { } stored
+                ? $"{state.Location} has no write since {Rfc3339.Seconds(stored)}"
+                : $"{state.Location} has no changes yet"
+        ) + ((state.Message ?? state.NeedsBundle) is { } why ? $": {why}" : "");
+}
