@@ -116,6 +116,12 @@ public sealed class NodePaths
     /// <summary>The working directory of a drill (a test restore of a backup); 0700, removed afterwards.</summary>
     public string DrillDirectory => At("var/lib/cpctl/drill");
 
+    /// <summary>As <see cref="DrillDirectory"/>, for the backup that <c>cpctl backup open</c> serves.</summary>
+    public string OpenBackupDirectory => At("var/lib/cpctl/drill-open");
+
+    /// <summary>As <see cref="DrillDirectory"/>, for a backup whose objects a command reads.</summary>
+    public string ReadBackupDirectory => At("var/lib/cpctl/drill-read");
+
     /// <summary>The working directory of a quorum recovery or an in-place restore; 0700, removed afterwards.</summary>
     public string RecoveryDirectory => At("var/lib/cpctl/recovery");
 

@@ -30,6 +30,8 @@ public static class NodeTraces
             paths.BinDirectory,
             paths.BackupDirectory,
             paths.DrillDirectory,
+            paths.OpenBackupDirectory,
+            paths.ReadBackupDirectory,
             paths.RecoveryDirectory,
             paths.KubeadmFilesDirectory,
             new RecoveryFiles(paths).Finished,

@@ -21,10 +21,19 @@ namespace Cpctl.Recovery.Drills;
 /// loopback ports, with the bundle's own keys and data. Both are removed afterwards, whatever the outcome. The next drill, or the agent at
 /// startup, removes the leftovers of a killed drill.
 /// </summary>
-internal sealed class Drill(NodePaths paths, (string Name, string Ip) node, ICri cri, TimeProvider time, ILogger logger)
+internal sealed class Drill(
+    NodePaths paths,
+    (string Name, string Ip) node,
+    ICri cri,
+    TimeProvider time,
+    ILogger logger,
+    DrillUse use = DrillUse.Test
+)
 {
-    private readonly DrillFiles _files = new(paths);
-    private readonly DrillPods _pods = new(paths, cri, time);
+    private readonly DrillFiles _files = new(paths, use);
+    private readonly DrillPods _pods = new(paths, new DrillFiles(paths, use), cri, time);
+
+    private string NotNow => use == DrillUse.Test ? "a drill can't run now" : "the backup can't be opened now";
 
     /// <summary>Test-restores a backup bundle that is already open.</summary>
     /// <param name="bundle">A verified bundle.</param>
@@ -57,27 +66,56 @@ internal sealed class Drill(NodePaths paths, (string Name, string Ip) node, ICri
             cancellationToken
         );
 
+    /// <summary>Serves a bundle through a read-only API server until <paramref name="work"/> ends.</summary>
+    /// <param name="servesFor">How long the work may take beyond the limit of a drill.</param>
+    /// <param name="work">Receives a client of that server, and the path of its kubeconfig.</param>
+    /// <param name="say">Receives progress messages.</param>
+    /// <exception cref="CpctlException">As <see cref="RunAsync(OpenedBundle, Action{string}, CancellationToken)"/>.</exception>
+    public Task<T> ServeAsync<T>(
+        OpenedBundle bundle,
+        TimeSpan servesFor,
+        Func<IKubernetesClient, string, Task<T>> work,
+        Action<string> say,
+        CancellationToken cancellationToken
+    ) => WithinAsync(bundle.Snapshot.Length, ports => ExplainAsync(bundle, ports, async run =>
+                {
+                    var access = new ReadOnlyAccess(_files.Access, servesFor);
+                    using var client = await run.ServeAsync(access, say, cancellationToken);
+                    return await work(client, access.Kubeconfig);
+                }), cancellationToken);
+
     /// <summary>Removes the pods and files that a killed test restore left behind. A running test restore is left alone.</summary>
     /// <returns>Whether anything was removed.</returns>
     /// <exception cref="CpctlException">Failed (1): a container does not stop.</exception>
     /// <exception cref="CriException">The container runtime does not answer.</exception>
     public async Task<bool> ClearAsync(CancellationToken cancellationToken)
     {
+        var hasRemoved = false;
+        foreach (var any in Enum.GetValues<DrillUse>())
+            hasRemoved |= await new Drill(paths, node, cri, time, logger, any).ClearOwnAsync(cancellationToken);
+        return hasRemoved;
+    }
+
+    private async Task<bool> ClearOwnAsync(CancellationToken cancellationToken)
+    {
         if (!Directory.Exists(_files.Directory))
             return false;
-        using var only = FileLock.TryAcquire(paths.DrillLock);
+        using var only = FileLock.TryAcquire(_files.Lock);
         if (only is null)
             return false;
         await ClearLeftAsync(cancellationToken);
         return true;
     }
 
-    private async Task<DrillReport> RunAsync(OpenedBundle bundle, DrillPorts ports, Action<string> say, CancellationToken cancellationToken)
+    private Task<DrillReport> RunAsync(OpenedBundle bundle, DrillPorts ports, Action<string> say, CancellationToken cancellationToken) =>
+        ExplainAsync(bundle, ports, run => run.RunAsync(say, cancellationToken));
+
+    private async Task<T> ExplainAsync<T>(OpenedBundle bundle, DrillPorts ports, Func<DrillRun, Task<T>> work)
     {
         var token = RandomNumberGenerator.GetHexString(8, lowercase: true);
         try
         {
-            return await new DrillRun(bundle, token, ports, _files, _pods, node.Ip, time, logger).RunAsync(say, cancellationToken);
+            return await work(new DrillRun(bundle, token, ports, _files, _pods, node.Ip, time, logger));
         }
         catch (Exception e)
             when (e
@@ -93,9 +131,9 @@ internal sealed class Drill(NodePaths paths, (string Name, string Ip) node, ICri
         {
             throw new CpctlException(
                 ExitCode.Failed,
-                "the drill could not be carried out",
+                use == DrillUse.Test ? "the drill could not be carried out" : "the backup's objects can't be read",
                 e.Message,
-                "Correct the cause and run the drill again. The cluster is unchanged.",
+                "Correct the cause and run the command again. The cluster is unchanged.",
                 e
             );
         }
@@ -135,16 +173,17 @@ internal sealed class Drill(NodePaths paths, (string Name, string Ip) node, ICri
         }
     }
 
-    private async Task<DrillReport> WithinAsync(long size, Func<DrillPorts, Task<DrillReport>> work, CancellationToken cancellationToken)
+    private async Task<T> WithinAsync<T>(long size, Func<DrillPorts, Task<T>> work, CancellationToken cancellationToken)
     {
-        using var only = FileLock.TryAcquire(paths.DrillLock)
+        using var only = FileLock.TryAcquire(_files.Lock)
             ?? throw new CpctlException(
                 ExitCode.Refused,
-                "a drill can't run now",
-                "another one is running on this node",
-                "Wait for it, or run the drill on another control-plane node."
+                NotNow,
+                use == DrillUse.Test ? "another one is running on this node" : "another command has one open on this node",
+                "Wait for it, or run the command on another control-plane node."
             );
         await ClearLeftAsync(cancellationToken);
+        await ClearAsync(cancellationToken);
         NodeDirectory.Ensure(_files.Directory, FileModes.SecretDirectory);
         try
         {
@@ -162,16 +201,16 @@ internal sealed class Drill(NodePaths paths, (string Name, string Ip) node, ICri
             {
                 throw new CpctlException(
                     ExitCode.Refused,
-                    "a drill can't run now",
+                    NotNow,
                     "the node is at its limit of pods, and the kubelet would evict others for the drill's two",
                     "Move pods away from the node, or run the drill on another control-plane node."
                 );
             }
 
-            var ports = DrillPorts.Choose(IsFree)
+            var ports = DrillPorts.Choose(IsFree, use)
                 ?? throw new CpctlException(
                     ExitCode.Refused,
-                    "a drill can't run now",
+                    NotNow,
                     $"it needs three free loopback ports from {ComponentPorts.FirstOfDrills} on, and all are in use",
                     "`ss -ltnp` shows which processes use them."
                 );

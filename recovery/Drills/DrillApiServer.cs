@@ -11,8 +11,6 @@ namespace Cpctl.Recovery.Drills;
 /// <param name="kmsEndpoints">The endpoints of this node's KMS plugins that the bundle's keys need.</param>
 internal sealed class DrillApiServer(string token, DrillFiles files, DrillPorts ports, string address, IReadOnlyList<string> kmsEndpoints)
 {
-    public const string Container = "drill-kube-apiserver";
-
     private static readonly NodePaths Seen = new("/");
 
     private static readonly string[] Kept =
@@ -42,22 +40,27 @@ internal sealed class DrillApiServer(string token, DrillFiles files, DrillPorts 
     /// </summary>
     private static readonly string[] NotAdmitting = ["MutatingAdmissionWebhook", "ValidatingAdmissionWebhook", "ServiceAccount"];
 
-    public string PodName { get; } = $"{Container}-{token}";
+    public string PodName { get; } = $"{files.ApiServerContainer}-{token}";
 
     public Uri Url { get; } = new($"https://127.0.0.1:{ports.ApiServer}");
 
     /// <param name="manifest">A node's API server manifest, rendered from the settings in the bundle.</param>
+    /// <param name="readOnly">Null for a drill.</param>
     /// <exception cref="InvalidDataException">The manifest does not run kube-apiserver as cpctl renders it.</exception>
-    public string Manifest(string manifest) =>
+    public string Manifest(string manifest, ReadOnlyAccess? readOnly = null) =>
         new DrillPod(
             PodName,
-            Container,
+            files.ApiServerContainer,
             [
                 (files.OnNode(files.Node.Credentials(ComponentNames.ApiServer)), Seen.KubernetesDirectory),
                 (files.OnNode(files.Node.EncryptionConfigDirectory), Seen.EncryptionConfigDirectory),
                 .. kmsEndpoints.Select(KmsEndpoint.Directory).Distinct(StringComparer.Ordinal).Select(directory => (directory, directory)),
+                .. readOnly is null ? [] : new[] { (files.OnNode(files.Access), ReadOnlyAccess.SeenDirectory) },
             ]
-        ).Manifest(
+        )
+        {
+            ServesFor = readOnly?.ServesFor ?? default,
+        }.Manifest(
             manifest,
             ComponentNames.ApiServer,
             Kept,
@@ -66,7 +69,7 @@ internal sealed class DrillApiServer(string token, DrillFiles files, DrillPorts 
                 $"--secure-port={ports.ApiServer}",
                 $"--advertise-address={address}",
                 $"--etcd-servers=https://127.0.0.1:{ports.EtcdClient}",
-                "--authorization-mode=RBAC",
+                .. readOnly is null ? ["--authorization-mode=RBAC"] : ReadOnlyAccess.Flags,
                 $"--service-account-key-file={Path.Combine(Seen.PkiDirectory, "sa.pub")}",
                 $"--service-account-signing-key-file={Path.Combine(Seen.PkiDirectory, "sa.key")}",
                 $"--disable-admission-plugins={string.Join(',', NotAdmitting)}",

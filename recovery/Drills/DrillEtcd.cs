@@ -6,8 +6,6 @@ namespace Cpctl.Recovery.Drills;
 /// <summary>The etcd of a test restore: a single-member cluster that listens only on loopback.</summary>
 internal sealed class DrillEtcd(string token, DrillFiles files, DrillPorts ports)
 {
-    public const string Container = "drill-etcd";
-
     private static readonly NodePaths Seen = new("/");
 
     /// <summary>
@@ -29,22 +27,26 @@ internal sealed class DrillEtcd(string token, DrillFiles files, DrillPorts ports
         "max-txn-ops",
     ];
 
-    public string PodName { get; } = $"{Container}-{token}";
+    public string PodName { get; } = $"{files.EtcdContainer}-{token}";
 
-    public FirstMember Member { get; } = new(Container, $"https://127.0.0.1:{ports.EtcdPeer}", token);
+    public FirstMember Member { get; } = new(files.EtcdContainer, $"https://127.0.0.1:{ports.EtcdPeer}", token);
 
     public Uri Url { get; } = new($"https://127.0.0.1:{ports.EtcdClient}");
 
     /// <param name="manifest">A node's etcd manifest, rendered from the settings in the bundle.</param>
+    /// <param name="readOnly">Null for a drill.</param>
     /// <exception cref="InvalidDataException">The manifest does not run etcd as cpctl renders it.</exception>
-    public string Manifest(string manifest)
+    public string Manifest(string manifest, ReadOnlyAccess? readOnly = null)
     {
         var data = files.OnNode(files.Data);
         return new DrillPod(
             PodName,
-            Container,
+            files.EtcdContainer,
             [(data, data), (files.OnNode(files.Node.Credentials("etcd")), Seen.KubernetesDirectory)]
-        ).Manifest(
+        )
+        {
+            ServesFor = readOnly?.ServesFor ?? default,
+        }.Manifest(
             manifest,
             "etcd",
             Kept,

@@ -3,21 +3,51 @@ using Cpctl.Api.Node;
 namespace Cpctl.Recovery.Drills;
 
 /// <summary>The files that a test restore keeps on the node while it runs.</summary>
-internal sealed class DrillFiles(NodePaths paths)
+internal sealed class DrillFiles(NodePaths paths, DrillUse use = DrillUse.Test)
 {
-    public string Directory => paths.DrillDirectory;
+    public string Directory =>
+        use switch
+        {
+            DrillUse.Open => paths.OpenBackupDirectory,
+            DrillUse.Read => paths.ReadBackupDirectory,
+            _ => paths.DrillDirectory,
+        };
+
+    public string Lock => Path.Combine(Path.GetDirectoryName(paths.DrillLock)!, $"{Name}.lock");
+
+    public string EtcdContainer => $"{Name}-etcd";
+
+    public string ApiServerContainer => $"{Name}-kube-apiserver";
 
     /// <summary>
     /// The paths of the simulated node in a test restore, which holds the backup's keys and the certificates issued from them.
     /// </summary>
-    public NodePaths Node { get; } = new(Path.Combine(paths.DrillDirectory, "node"));
+    public NodePaths Node => new(Path.Combine(Directory, "node"));
 
     /// <summary>The data directory of the test restore's etcd.</summary>
-    public string Data => Path.Combine(paths.DrillDirectory, "etcd");
+    public string Data => Path.Combine(Directory, "etcd");
 
     /// <summary>The directory for a bundle fetched from its destination.</summary>
-    public string Fetched => Path.Combine(paths.DrillDirectory, "fetched");
+    public string Fetched => Path.Combine(Directory, "fetched");
+
+    /// <summary>The directory with the token, the policy and the kubeconfig of a read-only API server.</summary>
+    public string Access => Path.Combine(Directory, "access");
+
+    private string Name => Path.GetFileName(Directory);
 
     /// <summary>Converts a path as this process sees it to the path on the host.</summary>
     public string OnNode(string path) => paths.OnNode(path);
+}
+
+/// <summary>The purpose of a test restore. Each has its own files, lock, containers and ports, so one of each can run at a time.</summary>
+internal enum DrillUse
+{
+    /// <summary>A drill verifies a backup.</summary>
+    Test,
+
+    /// <summary>The user's own tools read a backup.</summary>
+    Open,
+
+    /// <summary>A command reads objects from a backup.</summary>
+    Read,
 }

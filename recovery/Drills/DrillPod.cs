@@ -15,6 +15,9 @@ internal sealed record DrillPod(string Name, string Container, IReadOnlyList<(st
     /// </summary>
     private const int DeadlineSeconds = 1800;
 
+    /// <summary>How long the pod serves the user; this time is added to the deadline.</summary>
+    public TimeSpan ServesFor { get; init; }
+
     /// <param name="manifest">The component's manifest.</param>
     /// <param name="program">The word in the command after which the component's flags begin.</param>
     /// <param name="kept">The names of the flags to copy from the manifest.</param>
@@ -36,7 +39,7 @@ internal sealed record DrillPod(string Name, string Container, IReadOnlyList<(st
             Command = [program, .. own, .. command.Skip(start + 1).Where(flag => kept.Contains(NameOf(flag), StringComparer.Ordinal))],
             Capabilities = Strings(container["securityContext"]?["capabilities"]?["add"]),
             Directories = Directories,
-            DeadlineSeconds = DeadlineSeconds,
+            DeadlineSeconds = DeadlineSeconds + (int)ServesFor.TotalSeconds,
         }.Manifest();
     }
 

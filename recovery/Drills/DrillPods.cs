@@ -6,7 +6,7 @@ using Cpctl.Api.Node.Cri;
 namespace Cpctl.Recovery.Drills;
 
 /// <summary>Starts the static pods of a test restore, waits for them, and removes them.</summary>
-internal sealed class DrillPods(NodePaths paths, ICri cri, TimeProvider time)
+internal sealed class DrillPods(NodePaths paths, DrillFiles files, ICri cri, TimeProvider time)
 {
     private const int LogLines = 5;
 
@@ -14,7 +14,7 @@ internal sealed class DrillPods(NodePaths paths, ICri cri, TimeProvider time)
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan GoneWithin = TimeSpan.FromMinutes(2);
 
-    private static readonly string[] Containers = [DrillApiServer.Container, DrillEtcd.Container];
+    private readonly string[] _containers = [files.ApiServerContainer, files.EtcdContainer];
 
     public void Start(string podName, string manifest) => AtomicFile.Write(paths.Manifest(podName), manifest, FileModes.Secret);
 
@@ -53,7 +53,7 @@ internal sealed class DrillPods(NodePaths paths, ICri cri, TimeProvider time)
     /// <exception cref="CpctlException">Failed (1): a container does not stop.</exception>
     public async Task ClearAsync(CancellationToken cancellationToken)
     {
-        foreach (var container in Containers)
+        foreach (var container in _containers)
         {
             foreach (
                 var manifest in Directory.Exists(paths.ManifestsDirectory)
@@ -87,7 +87,7 @@ internal sealed class DrillPods(NodePaths paths, ICri cri, TimeProvider time)
     private async Task<IReadOnlyList<CriContainer>> RunningAsync(CancellationToken cancellationToken)
     {
         var found = new List<CriContainer>();
-        foreach (var name in Containers)
+        foreach (var name in _containers)
         {
             var containers = await cri.ListContainersAsync(
                 null,

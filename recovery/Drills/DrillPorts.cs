@@ -8,10 +8,14 @@ namespace Cpctl.Recovery.Drills;
 /// <param name="ApiServer">Used by the drill.</param>
 internal sealed record DrillPorts(int EtcdClient, int EtcdPeer, int ApiServer)
 {
+    /// <summary>The distance between the first ports of two uses, which may start at the same time and would see the same ports free.</summary>
+    private const int UseDistance = 30;
+
     /// <returns>Null if fewer than three ports are free.</returns>
-    public static DrillPorts? Choose(Func<int, bool> isFree) =>
+    public static DrillPorts? Choose(Func<int, bool> isFree, DrillUse use = DrillUse.Test) =>
         Enumerable
             .Range(ComponentPorts.FirstOfDrills, ComponentPorts.LastOfDrills - ComponentPorts.FirstOfDrills + 1)
+            .Skip((int)use * UseDistance)
             .Where(isFree)
             .Take(3)
             .ToList()

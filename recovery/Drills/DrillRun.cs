@@ -52,6 +52,56 @@ internal sealed class DrillRun(
     /// </exception>
     public async Task<DrillReport> RunAsync(Action<string> say, CancellationToken cancellationToken)
     {
+        var (expected, manifest) = await RestoreAsync(null, say, cancellationToken);
+        using var client = Client(files.Node.AdminKubeconfig);
+        await StartApiServerAsync(client, _server.Manifest(manifest), cancellationToken);
+        var read = await ReadSecretsAsync(client, expected.Secrets, cancellationToken);
+        if (!bundle.IsOfKubeadm)
+            await ReadControlPlaneAsync(client, cancellationToken);
+        return new DrillReport(
+            bundle.Report.Manifest.Snapshot.Revision,
+            expected.Content.Keys,
+            expected.Content.LeasedKeys,
+            Hex(expected.Content.Hash),
+            expected.Secrets.Count,
+            expected.Secrets.Count(secret => secret.EncryptedBy is not null),
+            read
+        );
+    }
+
+    /// <summary>Serves the restored data read-only.</summary>
+    /// <returns>A client of the API server, which has started to serve custom resources too.</returns>
+    /// <exception cref="CpctlException">As <see cref="RunAsync"/>.</exception>
+    public async Task<KubernetesClient> ServeAsync(ReadOnlyAccess access, Action<string> say, CancellationToken cancellationToken)
+    {
+        var (_, manifest) = await RestoreAsync(access, say, cancellationToken);
+        access.Write(_server.Url, bundle.Signers.Cluster.Bundle);
+        using var client = Client(access.Kubeconfig);
+        await StartApiServerAsync(client, _server.Manifest(manifest, access), cancellationToken);
+
+        // /readyz as a whole would also wait for every Secret to be readable.
+        foreach (var check in (string[])["poststarthook/crd-informer-synced", "autoregister-completion"])
+        {
+            await pods.UntilAsync(
+                "API server with its custom resources",
+                _server.PodName,
+                CustomLimit,
+                token => MissingAsync<string>(async () => await client.GetRawAsync($"/readyz/{check}", token)),
+                cancellationToken
+            );
+        }
+
+        return Client(access.Kubeconfig);
+    }
+
+    /// <summary>Restores the data, starts etcd and checks what it serves.</summary>
+    /// <returns>The bundle's content, and the manifest of its cluster's API server.</returns>
+    private async Task<(DrillExpectation Expected, string ApiServer)> RestoreAsync(
+        ReadOnlyAccess? readOnly,
+        Action<string> say,
+        CancellationToken cancellationToken
+    )
+    {
         if (await KmsAvailability.MissingAsync(bundle.Signers.Encryption, time, cancellationToken) is { } missing)
         {
             throw new CpctlException(
@@ -71,24 +121,11 @@ internal sealed class DrillRun(
         say("starting etcd with the restored data");
         using var credentials = Credentials();
         using var member = new EtcdMember(_etcd.Url, credentials);
-        await StartEtcdAsync(member, Manifest(content, ComponentNames.Etcd), cancellationToken);
+        await StartEtcdAsync(member, _etcd.Manifest(Manifest(content, ComponentNames.Etcd), readOnly), cancellationToken);
         await CompareAsync(member, expected.Content, cancellationToken);
         await IsolateAsync(member, cancellationToken);
         say("starting an API server");
-        using var client = Client();
-        await StartApiServerAsync(client, Manifest(content, ComponentNames.ApiServer), cancellationToken);
-        var read = await ReadSecretsAsync(client, expected.Secrets, cancellationToken);
-        if (!bundle.IsOfKubeadm)
-            await ReadControlPlaneAsync(client, cancellationToken);
-        return new DrillReport(
-            bundle.Report.Manifest.Snapshot.Revision,
-            expected.Content.Keys,
-            expected.Content.LeasedKeys,
-            Hex(expected.Content.Hash),
-            expected.Secrets.Count,
-            expected.Secrets.Count(secret => secret.EncryptedBy is not null),
-            read
-        );
+        return (expected, Manifest(content, ComponentNames.ApiServer));
     }
 
     private DrillExpectation Build(CancellationToken cancellationToken)
@@ -136,9 +173,9 @@ internal sealed class DrillRun(
         return EtcdCredentials.Load(own.Authority, own.Certificate, own.Key);
     }
 
-    private KubernetesClient Client() =>
+    private KubernetesClient Client(string kubeconfig) =>
         new(
-            ClusterAccess.FromKubeconfig(files.Node.AdminKubeconfig).WithEndpoints([_server.Url]),
+            ClusterAccess.FromKubeconfig(kubeconfig).WithEndpoints([_server.Url]),
             time,
             logger,
             new KubernetesClientOptions { ConnectTimeout = TimeSpan.FromSeconds(2), RequestTimeout = TimeSpan.FromSeconds(20) }
@@ -146,7 +183,7 @@ internal sealed class DrillRun(
 
     private async Task StartEtcdAsync(EtcdMember member, string manifest, CancellationToken cancellationToken)
     {
-        pods.Start(_etcd.PodName, _etcd.Manifest(manifest));
+        pods.Start(_etcd.PodName, manifest);
         await pods.UntilAsync(
             "etcd",
             _etcd.PodName,
@@ -200,7 +237,7 @@ internal sealed class DrillRun(
 
     private async Task StartApiServerAsync(KubernetesClient client, string manifest, CancellationToken cancellationToken)
     {
-        pods.Start(_server.PodName, _server.Manifest(manifest));
+        pods.Start(_server.PodName, manifest);
         await pods.UntilAsync(
             "API server",
             _server.PodName,

@@ -48,6 +48,20 @@ public sealed class DrillTests : IDisposable
     }
 
     [Fact]
+    public async Task Clear_AnOpenBackupWasKilledBesideARunningDrill_OnlyItsLeftoversGo()
+    {
+        using var other = FileLock.TryAcquire(_paths.DrillLock);
+        Left("drill-open-etcd-0a1b2c3d");
+        AtomicFile.Write(Path.Combine(_paths.OpenBackupDirectory, "access/kubeconfig"), "token", FileModes.Secret);
+
+        Assert.True(await Drill().ClearAsync(Cancellation));
+
+        Assert.False(Path.Exists(_paths.OpenBackupDirectory) || Path.Exists(_paths.Manifest("drill-open-etcd-0a1b2c3d")));
+        Assert.True(Path.Exists(_paths.DrillDirectory) && Path.Exists(_paths.Manifest("drill-etcd-0a1b2c3d")));
+        Assert.Equal(3, _containers.Running.Count);
+    }
+
+    [Fact]
     public async Task Run_OneIsUnderWay_IsRefused()
     {
         using var bundle = await OpenAsync();
