@@ -15,6 +15,8 @@ internal static class BackupCommand
             CreateInspect(services),
             CreateVerify(services),
             CreateKeygen(services),
+            PastCommands.CreateOpen(services),
+            PastCommands.CreateDiff(services),
             BackupStoreCommands.CreateList(services),
             BackupStoreCommands.CreatePrune(services),
             BackupStoreCommands.CreateCopy(services),

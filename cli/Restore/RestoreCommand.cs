@@ -125,6 +125,7 @@ internal static class RestoreCommand
             dryRun,
         };
         plain.AddTo(command);
+        command.Subcommands.Add(RestoreObjectsCommand.Create(services));
         command.Validators.Add(parsed =>
         {
             var (isInPlace, isAbort) = (parsed.GetValue(inPlace), parsed.GetValue(abort));

@@ -134,6 +134,23 @@ public sealed class KubernetesClient : IKubernetesClient, IObjectClient, IDispos
             cancellationToken
         );
 
+    /// <summary>Creates (POST), replaces (PUT) or merge-patches (PATCH) an object of any kind. Returns what the server stored.</summary>
+    public Task<JsonObject> WriteAsync(
+        HttpMethod method,
+        string path,
+        JsonObject body,
+        string fieldManager,
+        CancellationToken cancellationToken
+    ) =>
+        _calls.SendAsync<JsonObject>(
+            method,
+            $"{path}?fieldManager={Uri.EscapeDataString(fieldManager)}",
+            Body(body),
+            method == HttpMethod.Patch ? MergePatch : ApiCalls.Json,
+            ApiJson.Default,
+            cancellationToken
+        );
+
     public async Task<JsonObject?> TryGetAsync(string path, CancellationToken cancellationToken)
     {
         try

@@ -4,6 +4,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Etcd.Tests.Database;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Past;
 using Cpctl.Recovery.Restore;
 
 namespace Cpctl.Recovery.Tests.Bundles;
@@ -60,6 +61,18 @@ public sealed class BundleOriginTests : IDisposable
         Refused("not made by this cluster", OriginRule.InPlaceObjection(origin, Other, pin: null, allowUnsigned: true));
         Refused("another cluster CA", OriginRule.InPlaceObjection(origin, Other, Other.Cluster.Active.Pin, allowUnsigned: true));
         Refused("another cluster CA", OriginRule.Objection(origin, Other.Cluster.Active.Pin));
+    }
+
+    [Fact]
+    public async Task Trust_ObjectsOfAnotherCluster_AreReadOnlyWithItsPin()
+    {
+        var (origin, cluster) = ((await ReadAsync(await _sample.BuildAsync())).Origin!, _sample.Signers.ClusterId);
+        var usual = new BackupTrust(null, AllowUnsigned: true);
+
+        Assert.Null(usual.Objection(origin, cluster, _sample.Signers));
+        Refused("from another cluster", usual.Objection(origin, cluster, Other));
+        Refused("not made by this cluster", usual.Objection(origin, Other.ClusterId, Other));
+        Assert.Null((usual with { Pin = origin.Pin }).Objection(origin, cluster, Other));
     }
 
     [Fact]

@@ -1,0 +1,54 @@
+using System.CommandLine;
+using Cpctl.Api.Kubernetes.Http;
+using Cpctl.Cli.Services;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.Past;
+
+namespace Cpctl.Cli.Backup;
+
+/// <summary>The arguments of every command that reads a backup through an API server.</summary>
+internal sealed class PastOptions
+{
+    private readonly Argument<string> _location = MomentOptions.Location();
+    private readonly Option<string?> _at = MomentOptions.At();
+    private readonly Option<string[]> _identity = MomentOptions.Identity();
+    private readonly Option<bool> _unsigned = new("--allow-unsigned") { Description = "Accept an unsigned bundle." };
+    private readonly Option<string?> _pin = new("--authority-pin")
+    {
+        Description = "Pin of the CA that signed the backup, if that is a former CA of this cluster or the CA of another cluster.",
+        HelpName = "sha256:HEX",
+    };
+
+    public PastOptions(Command command)
+    {
+        _pin.Validators.Add(result =>
+        {
+            if (result.Tokens is [var token] && !AuthorityPin.TryParse(token.Value, out _))
+                result.AddError("--authority-pin must be sha256: followed by 64 hexadecimal digits.");
+        });
+        command.Add(_location);
+        foreach (var option in (Option[])[_at, _identity, _pin, _unsigned])
+            command.Add(option);
+    }
+
+    /// <summary>Connects to this node's cluster. $KUBECONFIG is ignored, because it may name an open backup.</summary>
+    public static Func<KubernetesClient> Live(CliServices services) =>
+        () => ClusterConnection.Open(services, services.Paths.AdminKubeconfig);
+
+    public BackupSource Source(ParseResult parsed) =>
+        new(parsed.GetValue(_location)!, parsed.GetValue(_at), parsed.GetValue(_identity) ?? []);
+
+    public PastCluster Cluster(CliServices services, ParseResult parsed) =>
+        new(
+            services.Backups with
+            {
+                Connect = Live(services),
+            },
+            new BackupTrust(
+                parsed.GetValue(_pin) is { } text && AuthorityPin.TryParse(text, out var pin) ? pin : null,
+                parsed.GetValue(_unsigned)
+            ),
+            services.Console.Error
+        );
+}

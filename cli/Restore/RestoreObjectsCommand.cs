@@ -1,0 +1,88 @@
+using System.CommandLine;
+using System.CommandLine.Parsing;
+using Cpctl.Api.Contract;
+using Cpctl.Cli.Backup;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Progress;
+using Cpctl.Cli.Services;
+using Cpctl.Recovery.ObjectRestore;
+
+namespace Cpctl.Cli.Restore;
+
+/// <summary><c>cpctl restore objects</c>: brings chosen objects back while the cluster runs.</summary>
+internal static class RestoreObjectsCommand
+{
+    public static DetailedCommand Create(CliServices services)
+    {
+        var command = new DetailedCommand(
+            "objects",
+            "Restore chosen objects into the running cluster. Run as root on a control-plane node.",
+            """
+            The command reads the objects from the backup, shows the plan and the differences to existing objects, and asks. Then
+            it creates the objects through the API of this node's cluster, together with their namespaces, definitions and retained
+            volumes. Existing objects stay unless you add --overwrite, and nothing is deleted. What controllers make is left to
+            them; cpctl's own objects, Nodes and Leases are never written. The contents of volumes are not in a backup.
+            Each refused object is listed with the reason. Correct it and run the command again.
+            Exit codes: 0 done, 1 objects were refused or the backup is damaged, 2 unreadable, no key given, nothing matches or not
+            on a control-plane node, 3 the backup's origin is not trusted or no space, 4 the cluster does not answer.
+
+            Examples:
+              cpctl restore objects /srv/backups --at 14:02 --identity recovery.key --namespace shop --dry-run
+              cpctl restore objects /srv/backups --at 14:02 --identity recovery.key --namespace shop --into shop-copy
+              cpctl restore objects today.tar.age --identity recovery.key -n shop --kind configmap --name settings --overwrite
+            """
+        );
+        var (past, objects) = (new PastOptions(command), new ObjectOptions(command));
+        var into = new Option<string?>("--into")
+        {
+            Description = "Restore the objects of one --namespace into this namespace instead.",
+            HelpName = "NAME",
+        };
+        var overwrite = new Option<bool>("--overwrite") { Description = "Replace existing objects that differ from the backup." };
+        var created = new Option<bool>("--show-created") { Description = "Include the objects that are created in the diff." };
+        var (yes, dryRun) = (CommonOptions.Yes(), CommonOptions.DryRun("Show the plan and the differences. Changes nothing."));
+        foreach (var option in (Option[])[into, overwrite, created, yes, dryRun])
+            command.Add(option);
+
+        // The parser would give a --dry-run before "objects" to the parent command, where nothing reads it.
+        command.Validators.Add(result =>
+        {
+            if (
+                ((CommandResult)result.Parent!).Children.Any(one =>
+                    one is OptionResult { Implicit: false } or ArgumentResult { Tokens.Count: > 0 }
+                )
+            )
+            {
+                result.AddError("Write the location and every option after `cpctl restore objects`.");
+            }
+        });
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var arguments = new ObjectArguments(
+                    past.Source(parsed),
+                    objects.Selection(parsed),
+                    parsed.GetValue(into),
+                    parsed.GetValue(overwrite),
+                    parsed.GetValue(yes),
+                    parsed.GetValue(dryRun)
+                )
+                {
+                    ShowCreated = parsed.GetValue(created),
+                    ShowSecrets = objects.ShowsSecrets(parsed),
+                };
+                var dialog = new ConsoleDialog(services, "restore objects");
+                await new RequestedObjects(
+                    past.Cluster(services, parsed),
+                    PastOptions.Live(services),
+                    dialog,
+                    services.Console.Out,
+                    services.Time
+                ).RunAsync(arguments, cancellationToken);
+                return (int)ExitCode.Done;
+            }
+        );
+        return command;
+    }
+}

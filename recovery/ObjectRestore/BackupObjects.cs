@@ -1,0 +1,53 @@
+using Cpctl.Api.Contract;
+using Cpctl.Recovery.Objects;
+using Cpctl.Recovery.Past;
+
+namespace Cpctl.Recovery.ObjectRestore;
+
+/// <summary>The objects that a restore takes from a backup.</summary>
+/// <param name="Unreadable">The kinds that the backup's API server can't list, each with the reason.</param>
+internal sealed record BackupObjects(IReadOnlyList<Candidate> Candidates, IReadOnlyList<ObjectKind> Kinds, IReadOnlyList<string> Unreadable)
+{
+    /// <summary>Reads the selected objects and those that they need.</summary>
+    /// <param name="into">The namespace to restore into; null for each object's own.</param>
+    /// <exception cref="CpctlException">Bad input (2): the selection is invalid or matches nothing.</exception>
+    public static async Task<BackupObjects> ReadAsync(
+        ServedMoment moment,
+        ObjectSelection selection,
+        string? into,
+        CancellationToken cancellationToken
+    )
+    {
+        var reader = await ObjectReader.OpenAsync(moment.Client, cancellationToken);
+        selection.RequireKnown(reader.Kinds);
+        var found = new Dictionary<ObjectName, Candidate>();
+        await reader.VisitAsync(selection, obj => found[obj.Name] = Of(obj, isSelected: true), cancellationToken);
+        if (found.Count + reader.Unreadable.Count == 0)
+        {
+            throw new CpctlException(
+                ExitCode.BadInput,
+                "nothing to restore",
+                $"no object matches the selection in {moment.Display}",
+                "Choose a moment before the deletion with --at. `cpctl backup log` shows when objects were deleted."
+            );
+        }
+
+        var needed = found
+            .Values.Where(one => one.LeftBecause is null)
+            .SelectMany(one => RestoreOrder.Needs(one.Past))
+            .Select(name => into is not null && name.Kind == ObjectKind.Namespaces ? name with { Name = selection.Namespaces[0] } : name);
+        foreach (var name in needed.Except(found.Keys).ToList())
+        {
+            if (await reader.TryGetAsync(name, cancellationToken) is { } obj)
+                found[name] = Of(obj, isSelected: false);
+        }
+
+        return new([.. found.Values], reader.Kinds, [.. reader.Unreadable.Select(kind => $"{kind.Key}: {kind.Value}")]);
+
+        Candidate Of(ApiObject obj, bool isSelected)
+        {
+            var target = into is null ? obj : RestoredBody.Into(obj, into);
+            return new(target, isSelected, LeftAlone.Why(obj, into is not null) ?? LeftAlone.Why(target, into is not null));
+        }
+    }
+}

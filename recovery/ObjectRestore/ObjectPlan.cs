@@ -1,0 +1,126 @@
+using System.Text.Json.Nodes;
+using Cpctl.Recovery.Objects;
+
+namespace Cpctl.Recovery.ObjectRestore;
+
+/// <summary>Decides what happens to each object of a restore. Pure.</summary>
+internal static class ObjectPlan
+{
+    /// <returns>The steps in the order of their execution.</returns>
+    public static IReadOnlyList<ObjectStep> Of(IReadOnlyList<Candidate> candidates, bool overwrites)
+    {
+        var steps = candidates.ToDictionary(one => one.Past.Name, one => Decide(one, overwrites));
+        var volumes = candidates.Where(one => one.Past.Kind.Id == ObjectKind.Volumes).ToDictionary(one => one.Past.Name);
+        foreach (var claim in steps.Values.Where(step => step.Action == StepAction.Create).ToList())
+        {
+            if (RestoreOrder.VolumeOf(claim.Past) is { } name && volumes.TryGetValue(name, out var volume))
+                (steps[claim.Past.Name], steps[name]) = VolumeRule.Decide(claim, volume, steps[name]);
+        }
+
+        var (ordered, refused) = (new List<ObjectStep>(), new HashSet<ObjectName>());
+        foreach (
+            var step in steps
+                .Values.OrderBy(one => RestoreOrder.Wave(one.Past.Kind))
+                .ThenBy(one => one.Past.Name.ToString(), StringComparer.Ordinal)
+        )
+        {
+            ordered.Add(step.Unless(refused));
+            if (ordered[^1].Action == StepAction.Refuse)
+                refused.Add(step.Past.Name);
+        }
+
+        return [.. ordered.Where(step => step.Action != StepAction.None)];
+    }
+
+    private static ObjectStep Decide(Candidate candidate, bool overwrites)
+    {
+        var (past, live) = (candidate.Past, candidate.Live);
+        if (candidate.LeftBecause is { } why)
+            return Step(candidate.IsSelected ? StepAction.Leave : StepAction.None, why);
+        if (candidate.Problem is { } problem)
+            return Step(StepAction.Refuse, problem);
+
+        // A volume that is not selected is restored only for a claim that is created.
+        if (!candidate.IsSelected && past.Kind.Id == ObjectKind.Volumes && live?.IsWrittenBy(ObjectLinks.Unlinked) != true)
+            return Step(StepAction.None);
+        if (live is { IsBeingDeleted: true })
+            return Step(StepAction.Refuse, "it is being deleted; repeat the command when it is gone");
+        if (past.IsBeingDeleted && (live is null || candidate.IsSelected))
+            return Step(StepAction.Refuse, "it was already being deleted at that moment; choose an earlier one");
+        if (live is null)
+        {
+            return past.Kind.Id == ObjectKind.Volumes && !VolumeRule.IsRetained(past)
+                ? Step(StepAction.Leave, "their storage was deleted with them")
+                : Step(StepAction.Create, CreationNote(past));
+        }
+
+        var differs =
+            candidate.IsSelected && !JsonNode.DeepEquals(ObjectDiff.Content(RestoredBody.ToReplace(past, live)), ObjectDiff.Content(live));
+        return differs && overwrites ? Step(StepAction.Overwrite)
+            : live.IsWrittenBy(ObjectLinks.Unlinked) ? Step(StepAction.Link, "an earlier restore did not set its owners and field managers")
+            : differs ? Step(StepAction.Keep, "it differs from the backup; --overwrite replaces it")
+            : Step(candidate.IsSelected ? StepAction.Same : StepAction.None);
+
+        ObjectStep Step(StepAction action, string? note = null) => new(action, past, live, note);
+    }
+
+    private static string? CreationNote(ApiObject past) =>
+        past.Kind.Id switch
+        {
+            "jobs.batch" => "it starts from the beginning",
+            ObjectKind.Claims when RestoreOrder.VolumeOf(past) is null => "it gets a new volume",
+            _ => RestoredBody.IsToken(past) ? "it gets a new token" : null,
+        };
+}
+
+/// <summary>An object of the backup, and its state in the running cluster.</summary>
+/// <param name="Past">With the namespace that it is restored into.</param>
+/// <param name="IsSelected">False for an object that is only needed by a selected one; it is never overwritten.</param>
+/// <param name="LeftBecause">See <see cref="LeftAlone"/>.</param>
+internal sealed record Candidate(ApiObject Past, bool IsSelected, string? LeftBecause = null)
+{
+    /// <summary>Null if the cluster does not have the object.</summary>
+    public ApiObject? Live { get; init; }
+
+    /// <summary>Why the object's state in the cluster is unknown; null if it is known.</summary>
+    public string? Problem { get; init; }
+}
+
+/// <param name="Live">The object in the running cluster when the plan was made.</param>
+/// <param name="Note">The reason for the action, or a consequence that the user should know.</param>
+internal sealed record ObjectStep(StepAction Action, ApiObject Past, ApiObject? Live, string? Note)
+{
+    public bool Writes => Action is StepAction.Create or StepAction.Overwrite or StepAction.Bind or StepAction.Link;
+
+    public ObjectStep Noting(string note) => this with { Note = Note is null ? note : $"{Note}; {note}" };
+
+    public ObjectStep Refused(string why) => this with { Action = StepAction.Refuse, Note = why };
+
+    /// <summary>This step, or its refusal if the object needs one of the refused objects.</summary>
+    public ObjectStep Unless(IReadOnlySet<ObjectName> refused) =>
+        Action == StepAction.Create && RestoreOrder.Blocker(Past, refused) is { } blocker ? Refused($"it needs {blocker}") : this;
+}
+
+internal enum StepAction
+{
+    /// <summary>A needed object exists.</summary>
+    None,
+    Create,
+    Overwrite,
+
+    /// <summary>Reserves an existing volume for a claim that is created.</summary>
+    Bind,
+
+    /// <summary>Sends only the request of <see cref="ObjectLinks"/>.</summary>
+    Link,
+
+    /// <summary>The object exists as it is in the backup.</summary>
+    Same,
+
+    /// <summary>The object exists with other content.</summary>
+    Keep,
+
+    /// <summary>The object is never restored.</summary>
+    Leave,
+    Refuse,
+}

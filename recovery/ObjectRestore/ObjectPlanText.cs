@@ -1,0 +1,75 @@
+using Cpctl.Api.Contract.Text;
+using Cpctl.Recovery.Objects;
+
+namespace Cpctl.Recovery.ObjectRestore;
+
+/// <summary>The plan and the result of a restore of objects, as text for the user.</summary>
+internal static class ObjectPlanText
+{
+    /// <summary>The changes that a restore makes or, without --overwrite, would make to the running cluster.</summary>
+    public static string Diffs(IReadOnlyList<ObjectStep> steps, bool showsCreated, bool showsSecrets) =>
+        string.Concat(
+            from step in steps
+            where step.Action is StepAction.Overwrite or StepAction.Keep || (showsCreated && step.Action == StepAction.Create)
+            let body = step.Live is null ? RestoredBody.ToCreate(step.Past) : RestoredBody.ToReplace(step.Past, step.Live)
+            select ObjectDiff.Between(
+                step.Past.Name,
+                step.Live is null ? null : ObjectDiff.Content(step.Live),
+                ObjectDiff.Content(body),
+                showsSecrets
+            ) + "\n"
+        );
+
+    /// <param name="moment">Describes the backup and the moment.</param>
+    /// <param name="otherCluster">The cluster that the backup comes from; null if that is this cluster.</param>
+    public static string Plan(string moment, string? otherCluster, IReadOnlyList<ObjectStep> steps, IReadOnlyList<string> unreadable)
+    {
+        List<string> lines = [$"Objects from {moment}"];
+        if (otherCluster is not null)
+            lines.Add($"The backup comes from ANOTHER cluster: {otherCluster}. Volumes that it names may still be in use there.");
+        lines.AddRange(steps.Where(step => step.Action is not (StepAction.Leave or StepAction.Same)).Select(Line));
+        lines.AddRange(unreadable.Select(kind => $"  {"unreadable", -10} {kind}"));
+        foreach (var reason in steps.Where(step => step.Action == StepAction.Leave).GroupBy(step => step.Note, StringComparer.Ordinal))
+        {
+            var counts = reason.CountBy(step => step.Past.Kind.Plural, StringComparer.Ordinal).Select(kind => $"{kind.Key} ({kind.Value})");
+            lines.Add($"Left out, because {reason.Key}: {string.Join(", ", counts)}");
+        }
+
+        if (steps.Count(step => step.Action == StepAction.Same) is > 0 and var same)
+            lines.Add($"Already as in the backup: {same}");
+        if (steps.Any(step => step.Past.Kind.Id is ObjectKind.Claims or ObjectKind.Volumes))
+            lines.Add("The contents of volumes are not in a backup: a retained volume has the data that it has now.");
+        return Joined(lines);
+    }
+
+    /// <summary>Lists the refused objects and what turned out otherwise than planned, and counts the rest.</summary>
+    public static string Result(IReadOnlyList<ObjectStep> plan, IReadOnlyList<ObjectStep> done) =>
+        Joined([
+            .. done.Where((step, index) => step.Action == StepAction.Refuse || step.Note != plan[index].Note).Select(Line),
+            "Done: "
+                + string.Join(
+                    ", ",
+                    done.Where(step => step.Action is not (StepAction.Leave or StepAction.Same))
+                        .OrderBy(step => step.Action)
+                        .CountBy(step => Words(step.Action).Done, StringComparer.Ordinal)
+                        .Select(action => $"{action.Value} {action.Key}")
+                )
+                + ".",
+        ]);
+
+    private static string Line(ObjectStep step) =>
+        $"  {Words(step.Action).Planned, -10} {step.Past.Name}{(step.Note is null ? "" : $": {step.Note}")}";
+
+    private static (string Planned, string Done) Words(StepAction action) =>
+        action switch
+        {
+            StepAction.Create => ("create", "created"),
+            StepAction.Overwrite => ("overwrite", "overwritten"),
+            StepAction.Bind => ("bind", "bound"),
+            StepAction.Link => ("link", "linked"),
+            StepAction.Keep => ("keep", "kept"),
+            _ => ("refused", "refused"),
+        };
+
+    private static string Joined(IEnumerable<string> lines) => string.Concat(lines.Select(line => VisibleText.OfLine(line) + "\n"));
+}

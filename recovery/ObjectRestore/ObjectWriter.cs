@@ -1,0 +1,231 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Http;
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Recovery.Objects;
+
+namespace Cpctl.Recovery.ObjectRestore;
+
+/// <summary>Executes the steps of a restore in the running cluster. A refused object stops only the objects that need it.</summary>
+/// <param name="kinds">The backup's kinds, by which owners are found.</param>
+internal sealed class ObjectWriter(KubernetesClient client, IReadOnlyList<ObjectKind> kinds, TimeProvider time)
+{
+    /// <summary>The number of requests that are under way at once.</summary>
+    private const int AtOnce = 8;
+
+    private const int Attempts = 5;
+
+    /// <summary>With several API servers, a new definition is established after five seconds.</summary>
+    private static readonly TimeSpan DefinitionLimit = TimeSpan.FromSeconds(30);
+
+    /// <summary>Adds each object's state in the running cluster.</summary>
+    public Task<Candidate[]> ObserveAsync(IReadOnlyList<Candidate> candidates, CancellationToken cancellationToken) =>
+        EachAsync(
+            candidates,
+            async (candidate, token) =>
+            {
+                try
+                {
+                    return candidate.LeftBecause is null ? candidate with { Live = await LiveAsync(candidate.Past, token) } : candidate;
+                }
+                catch (KubernetesApiException e) when (e.Status is not (HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden))
+                {
+                    return candidate with { Problem = $"it can't be read from the cluster: {e.Message}" };
+                }
+            },
+            cancellationToken
+        );
+
+    /// <returns>The steps as they turned out.</returns>
+    /// <exception cref="KubernetesTransportException">The cluster does not answer.</exception>
+    public async Task<IReadOnlyList<ObjectStep>> RunAsync(IReadOnlyList<ObjectStep> plan, CancellationToken cancellationToken)
+    {
+        var (done, refused) = (new List<ObjectStep>(), new HashSet<ObjectName>());
+        foreach (var wave in plan.GroupBy(step => RestoreOrder.Wave(step.Past.Kind)))
+        {
+            done.AddRange(await StepsAsync([.. wave.Select(step => step.Unless(refused))], WriteAsync, "", cancellationToken));
+            refused.UnionWith(done.Where(step => step.Action == StepAction.Refuse).Select(step => step.Past.Name));
+        }
+
+        return await StepsAsync(
+            done,
+            (step, token) => LinkAsync(step, refused, token),
+            "it exists, but its owners and field managers were not set: ",
+            cancellationToken
+        );
+    }
+
+    private async Task<ObjectStep> WriteAsync(ObjectStep step, CancellationToken cancellationToken)
+    {
+        if (step.Action == StepAction.Bind)
+            await client.WriteAsync(HttpMethod.Patch, step.Past.Path, VolumeRule.Patch(step), ObjectLinks.Manager, cancellationToken);
+        return step.Action switch
+        {
+            StepAction.Create => await CreateAsync(step, cancellationToken),
+            StepAction.Overwrite => await ReplaceAsync(step, cancellationToken),
+            _ => step,
+        };
+    }
+
+    private async Task<ObjectStep> CreateAsync(ObjectStep step, CancellationToken cancellationToken)
+    {
+        var past = step.Past;
+        try
+        {
+            step = await SendAsync(
+                step,
+                HttpMethod.Post,
+                past.Kind.Path(past.Name.Namespace),
+                RestoredBody.ToCreate(past),
+                cancellationToken
+            );
+        }
+        catch (KubernetesApiException e) when (e.IsAlreadyExists)
+        {
+            // Kubernetes adds an empty default account to a new namespace; the backup's may have pull secrets.
+            return past.Name is { Kind: "serviceaccounts", Name: "default" }
+                ? await ReplaceAsync(step, cancellationToken)
+                : step with
+                {
+                    Action = StepAction.Keep,
+                    Note = "somebody else created it meanwhile; --overwrite replaces it",
+                };
+        }
+        catch (KubernetesApiException e) when (e is { IsNotFound: true, Reason: "" })
+        {
+            return step.Refused($"the cluster does not serve {past.Kind.Kind} in {past.Kind.ApiVersion}");
+        }
+
+        if (past.Kind.Id == ObjectKind.Definitions && ObjectKind.OfDefinition(past.Json) is { } defined)
+        {
+            await new Polling(time).UntilAsync(
+                past.Name.ToString(),
+                DefinitionLimit,
+                async token =>
+                    await client.TryGetAsync($"{defined.Path(null)}?limit=1", token) is null ? "it is created, but not served" : null,
+                _ => { },
+                "Check the definition's conditions with kubectl, then repeat the command.",
+                cancellationToken
+            );
+        }
+
+        return step;
+    }
+
+    /// <summary>Replaces the object unless its content differs from what the plan showed. A newer status is no such difference.</summary>
+    private async Task<ObjectStep> ReplaceAsync(ObjectStep step, CancellationToken cancellationToken)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            var live = await LiveAsync(step.Past, cancellationToken);
+            if (live is null || (step.Live is { } planned && !JsonNode.DeepEquals(ObjectDiff.Content(planned), ObjectDiff.Content(live))))
+                return step.Refused("it has changed since the plan was made");
+            try
+            {
+                return await SendAsync(step, HttpMethod.Put, live.Path, RestoredBody.ToReplace(step.Past, live), cancellationToken);
+            }
+            catch (KubernetesApiException e) when (e.IsConflict && attempt < Attempts)
+            {
+                // A controller wrote the status between both requests.
+            }
+        }
+    }
+
+    /// <summary>Sends the object. A Service is sent again without each address that is taken.</summary>
+    private async Task<ObjectStep> SendAsync(
+        ObjectStep step,
+        HttpMethod method,
+        string path,
+        ApiObject body,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await client.WriteAsync(method, path, body.Json, ObjectLinks.Unlinked, cancellationToken);
+            return step;
+        }
+        catch (KubernetesApiException e) when (body.Kind.Id == ObjectKind.Services)
+        {
+            if (ServiceAddresses.ReleaseTaken(body.Json, e.ServerMessage) is not { } taken)
+                throw;
+            return await SendAsync(step.Noting($"its {taken} is not free, so it has a new one"), method, path, body, cancellationToken);
+        }
+    }
+
+    private async Task<ObjectStep> LinkAsync(ObjectStep step, HashSet<ObjectName> refused, CancellationToken cancellationToken)
+    {
+        if (step.Action == StepAction.Bind)
+            return step;
+        var uids = new List<string?>();
+        foreach (var (reference, name) in step.Past.Owners.Zip(ObjectLinks.OwnerNames(step.Past, kinds)))
+        {
+            if (name is { } awaited && refused.Contains(awaited))
+                return step.Noting($"it is linked to its owner when a repeated restore creates {awaited}");
+            var owner = name is { } known
+                ? await client.TryGetAsync(kinds.First(kind => kind.Id == known.Kind).Path(known.Namespace, known.Name), cancellationToken)
+                : null;
+
+            // The garbage collector would delete the object together with an owner that is being deleted.
+            uids.Add(
+                ObjectJson.At(owner, "metadata", "deletionTimestamp") is null ? (string?)ObjectJson.At(owner, "metadata", "uid") : null
+            );
+            if (uids[^1] is null)
+                step = step.Noting($"its owner {reference["kind"]} {reference["name"]} is gone, so the reference is dropped");
+        }
+
+        var live = uids.Count == 0 ? step.Past : await LiveAsync(step.Past, cancellationToken) ?? step.Past;
+        await client.WriteAsync(
+            HttpMethod.Patch,
+            step.Past.Path,
+            ObjectLinks.Patch(step.Past, live, uids),
+            ObjectLinks.Manager,
+            cancellationToken
+        );
+        return step;
+    }
+
+    private async Task<ApiObject?> LiveAsync(ApiObject past, CancellationToken cancellationToken) =>
+        await client.TryGetAsync(past.Path, cancellationToken) is { } json ? new ApiObject(past.Kind, json) : null;
+
+    /// <summary>Runs the work for each step that writes, and turns an error of the API server into that step's refusal.</summary>
+    /// <param name="context">Precedes the API server's message.</param>
+    private static Task<ObjectStep[]> StepsAsync(
+        IReadOnlyList<ObjectStep> steps,
+        Func<ObjectStep, CancellationToken, Task<ObjectStep>> work,
+        string context,
+        CancellationToken cancellationToken
+    ) =>
+        EachAsync(
+            steps,
+            async (step, token) =>
+            {
+                try
+                {
+                    return step.Writes ? await work(step, token) : step;
+                }
+                catch (KubernetesApiException e)
+                {
+                    return step.Refused(context + e.Message);
+                }
+            },
+            cancellationToken
+        );
+
+    private static async Task<T[]> EachAsync<T>(
+        IReadOnlyList<T> items,
+        Func<T, CancellationToken, Task<T>> work,
+        CancellationToken cancellationToken
+    )
+    {
+        var results = new T[items.Count];
+        await Parallel.ForAsync(
+            0,
+            items.Count,
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
+            async (index, token) => results[index] = await work(items[index], token)
+        );
+        return results;
+    }
+}

@@ -1,0 +1,71 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Recovery.Objects;
+
+namespace Cpctl.Recovery.ObjectRestore;
+
+/// <summary>Edits the cluster IPs and node ports in the body of a Service. The API server assigns those that are absent.</summary>
+internal static class ServiceAddresses
+{
+    private const string HealthPort = "healthCheckNodePort";
+
+    /// <summary>Removes every address. A headless Service stays headless.</summary>
+    public static void Release(JsonObject service)
+    {
+        ReleaseIps(service);
+        ObjectJson.Set(service, ["spec", HealthPort], null);
+        foreach (var port in Ports(service))
+            port.Remove("nodePort");
+    }
+
+    /// <summary>Removes the address that the API server could not assign.</summary>
+    /// <param name="refusal">The API server's message.</param>
+    /// <returns>A description of that address; null if the refusal has another cause.</returns>
+    public static string? ReleaseTaken(JsonObject service, string refusal)
+    {
+        if (!Says("allocate") && !Says("not in the valid range"))
+            return null;
+        if (Says("spec.clusterIP"))
+            return ReleaseIps(service) is { } ip ? $"address {ip}" : null;
+        var (holder, field) = Says("HealthCheck")
+            ? (service["spec"] as JsonObject, HealthPort)
+            : (Ports(service).Where((_, index) => Says($"spec.ports[{index}].nodePort")).FirstOrDefault(), "nodePort");
+        return holder?[field] is { } port && holder.Remove(field) ? $"node port {port}" : null;
+
+        bool Says(string text) => refusal.Contains(text, StringComparison.OrdinalIgnoreCase);
+    }
+
+    /// <summary>Takes the running Service's node ports where the body has none, as the API server does in an update.</summary>
+    public static void InheritPorts(JsonObject service, JsonObject live)
+    {
+        if (ObjectJson.At(service, "spec", "type")?.ToString() is not ("NodePort" or "LoadBalancer"))
+            return;
+        foreach (var port in Ports(service).Where(one => one["nodePort"] is null))
+        {
+            ObjectJson.Set(
+                port,
+                ["nodePort"],
+                Ports(live).FirstOrDefault(one => (string?)one["name"] == (string?)port["name"])?["nodePort"]
+            );
+        }
+        if (ObjectJson.At(service, "spec", "externalTrafficPolicy")?.ToString() == "Local")
+        {
+            ObjectJson.Set(
+                service,
+                ["spec", HealthPort],
+                ObjectJson.At(live, "spec", HealthPort) ?? ObjectJson.At(service, "spec", HealthPort)
+            );
+        }
+    }
+
+    private static string? ReleaseIps(JsonObject service)
+    {
+        if (ObjectJson.At(service, "spec", "clusterIP")?.ToString() is not ({ } ip and not "None"))
+            return null;
+        ObjectJson.Set(service, ["spec", "clusterIP"], null);
+        ObjectJson.Set(service, ["spec", "clusterIPs"], null);
+        return ip;
+    }
+
+    private static IEnumerable<JsonObject> Ports(JsonObject service) => ObjectJson.Items(ObjectJson.At(service, "spec", "ports"));
+}

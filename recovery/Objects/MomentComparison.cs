@@ -1,0 +1,55 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Http;
+using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.Past;
+
+namespace Cpctl.Recovery.Objects;
+
+/// <summary><c>cpctl backup diff</c>: the objects that differ between two moments, or between a moment and the running cluster.</summary>
+/// <param name="From">Describes the first moment.</param>
+/// <param name="To">Describes the second.</param>
+/// <param name="Unreadable">The kinds that were not compared, each with the reason.</param>
+public sealed record MomentComparison(string From, string To, IReadOnlyList<ObjectChange> Changes, IReadOnlyList<string> Unreadable)
+{
+    /// <param name="sources">One moment to compare with the running cluster, or two.</param>
+    /// <param name="connect">Connects to the running cluster.</param>
+    /// <exception cref="CpctlException">As <see cref="PastCluster.OpenAsync"/>; also unreachable (4): the cluster does not answer.</exception>
+    public static async Task<MomentComparison> ReadAsync(
+        PastCluster past,
+        IReadOnlyList<BackupSource> sources,
+        Func<KubernetesClient> connect,
+        ObjectSelection selection,
+        bool showsSecrets,
+        CancellationToken cancellationToken
+    )
+    {
+        var (from, before) = await MomentAsync(sources[0]);
+        var (to, after) = sources.Count > 1 ? await MomentAsync(sources[1]) : await ClusterErrors.ExplainAsync(LiveAsync);
+        selection.RequireKnown([.. before.Reader.Kinds, .. after.Reader.Kinds]);
+        return new(
+            from,
+            to,
+            [.. before.ChangesTo(after, showsSecrets)],
+            [
+                .. before
+                    .Reader.Unreadable.Concat(after.Reader.Unreadable)
+                    .DistinctBy(kind => kind.Key)
+                    .Select(kind => $"{kind.Key}: {kind.Value}"),
+            ]
+        );
+
+        Task<(string, ObjectInventory)> MomentAsync(BackupSource source) =>
+            past.ReadAsync(
+                source,
+                async served => (served.Display, await ObjectInventory.ReadAsync(served.Client, selection, cancellationToken)),
+                cancellationToken
+            );
+
+        async Task<(string, ObjectInventory)> LiveAsync()
+        {
+            using var client = connect();
+            return ("the running cluster", await ObjectInventory.ReadAsync(client, selection, cancellationToken));
+        }
+    }
+}

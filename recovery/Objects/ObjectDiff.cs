@@ -1,0 +1,78 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.Revisions.History;
+using DiffPlex.Renderer;
+
+namespace Cpctl.Recovery.Objects;
+
+/// <summary>Compares two states of an object as YAML. Pure.</summary>
+internal static class ObjectDiff
+{
+    /// <summary>A copy of the object without the fields that change although nobody edits it.</summary>
+    public static JsonObject Content(ApiObject obj)
+    {
+        var copy = obj.Copy();
+        foreach (var field in (string[])["resourceVersion", "generation", "managedFields", "selfLink"])
+            copy.Metadata.Remove(field);
+        if (obj.Kind.HasStatus)
+            copy.Json.Remove("status");
+        return copy.Json;
+    }
+
+    /// <param name="from">The <see cref="Content"/> before; null if the object did not exist.</param>
+    /// <param name="to">The <see cref="Content"/> afterwards; null if the object no longer exists.</param>
+    /// <returns>A unified diff; empty if both are equal.</returns>
+    public static string Between(ObjectName name, JsonObject? from, JsonObject? to, bool showsSecrets)
+    {
+        if (JsonNode.DeepEquals(from, to))
+            return "";
+        if (name.Kind == ObjectKind.Secrets && !showsSecrets)
+            (from, to) = (Masked(from, null), Masked(to, from));
+        var title = VisibleText.OfLine(name.ToString());
+        return UnidiffRenderer
+            .GenerateUnidiff(
+                Lines(from),
+                Lines(to),
+                from is null ? "/dev/null" : title,
+                to is null ? "/dev/null" : title,
+                ignoreWhitespace: false
+            )
+            .ReplaceLineEndings("\n");
+    }
+
+    /// <summary>Annotations are masked too, because kubectl and other tools keep a copy of the whole Secret in one.</summary>
+    private static JsonObject? Masked(JsonObject? secret, JsonObject? earlier)
+    {
+        var masked = secret?.DeepClone().AsObject();
+        foreach (
+            var path in (string[][])
+                [
+                    ["data"],
+                    ["metadata", "annotations"],
+                ]
+        )
+        {
+            foreach (var (key, value) in ObjectJson.At(secret, path) as JsonObject ?? [])
+            {
+                var isChanged = ObjectJson.At(earlier, [.. path, key]) is { } before && !JsonNode.DeepEquals(before, value);
+                ObjectJson.At(masked, path)![key] = isChanged ? SensitiveValues.HiddenAndChanged : SensitiveValues.Hidden;
+            }
+        }
+
+        return masked;
+    }
+
+    private static string Lines(JsonObject? obj) => obj is null ? "" : Yaml.Write(Sorted(obj))[..^1];
+
+    /// <summary>Sorts the keys as kubectl does, so that their order is no difference.</summary>
+    private static JsonNode? Sorted(JsonNode? node) =>
+        node switch
+        {
+            JsonObject map => new JsonObject(
+                map.OrderBy(field => field.Key, StringComparer.Ordinal).Select(field => KeyValuePair.Create(field.Key, Sorted(field.Value)))
+            ),
+            JsonArray list => new JsonArray([.. list.Select(Sorted)]),
+            _ => node?.DeepClone(),
+        };
+}

@@ -1,0 +1,60 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+
+namespace Cpctl.Recovery.Objects;
+
+/// <summary>The objects of one side of a comparison. They are kept as UTF-8, which takes a fraction of the memory of JSON nodes.</summary>
+internal sealed class ObjectInventory(ObjectReader reader)
+{
+    private readonly Dictionary<ObjectName, byte[]> _contents = [];
+    private readonly HashSet<ObjectName> _selected = [];
+
+    public ObjectReader Reader => reader;
+
+    /// <summary>Objects outside the label selector are read too: one that lost its label has changed, and was not deleted.</summary>
+    public static async Task<ObjectInventory> ReadAsync(
+        IKubernetesClient client,
+        ObjectSelection selection,
+        CancellationToken cancellationToken
+    )
+    {
+        var inventory = new ObjectInventory(await ObjectReader.OpenAsync(client, cancellationToken));
+        if (selection.Selector is not null)
+            await inventory.Reader.VisitAsync(selection, obj => inventory._selected.Add(obj.Name), cancellationToken);
+        await inventory.Reader.VisitAsync(
+            selection with
+            {
+                Selector = null,
+            },
+            obj => inventory._contents[obj.Name] = JsonSerializer.SerializeToUtf8Bytes(ObjectDiff.Content(obj), ApiJson.Default.JsonObject),
+            cancellationToken
+        );
+        if (selection.Selector is null)
+            inventory._selected.UnionWith(inventory._contents.Keys);
+        return inventory;
+    }
+
+    /// <summary>The objects that differ, ordered by name. Kinds that one side can't list are left out.</summary>
+    public IEnumerable<ObjectChange> ChangesTo(ObjectInventory later, bool showsSecrets) =>
+        from name in _selected.Union(later._selected).OrderBy(name => name.ToString(), StringComparer.Ordinal)
+        where !reader.Unreadable.ContainsKey(name.Kind) && !later.Reader.Unreadable.ContainsKey(name.Kind)
+        let before = Find(name)
+        let after = later.Find(name)
+        let diff = ObjectDiff.Between(name, before, after, showsSecrets)
+        where diff.Length > 0
+        select new ObjectChange(
+            name,
+            before is null ? "created"
+                : after is null ? "deleted"
+                : "changed",
+            diff
+        );
+
+    private JsonObject? Find(ObjectName name) => _contents.TryGetValue(name, out var json) ? StrictJson.Parse(json)!.AsObject() : null;
+}
+
+/// <param name="Change">"created", "changed" or "deleted".</param>
+/// <param name="Diff">In the unified format.</param>
+public sealed record ObjectChange(ObjectName Name, string Change, string Diff);

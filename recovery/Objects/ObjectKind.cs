@@ -1,0 +1,84 @@
+using System.Text.Json.Nodes;
+
+namespace Cpctl.Recovery.Objects;
+
+/// <summary>A kind of object, in the version in which cpctl reads it.</summary>
+/// <param name="Group">Empty for the core group.</param>
+internal sealed record ObjectKind(string Group, string Version, string Kind, string Plural, bool IsNamespaced)
+{
+    public const string Namespaces = "namespaces";
+    public const string Definitions = "customresourcedefinitions.apiextensions.k8s.io";
+    public const string Secrets = "secrets";
+    public const string Services = "services";
+    public const string Volumes = "persistentvolumes";
+    public const string Claims = "persistentvolumeclaims";
+
+    /// <summary>Whether the status is a subresource. Otherwise it is part of the object, as every other field is.</summary>
+    public bool HasStatus { get; init; }
+
+    public bool IsCustom { get; init; }
+
+    public IReadOnlyList<string> ShortNames { get; init; } = [];
+
+    /// <summary>The name that kubectl accepts and that a CustomResourceDefinition has, such as deployments.apps.</summary>
+    public string Id => Group.Length == 0 ? Plural : $"{Plural}.{Group}";
+
+    public string ApiVersion => Group.Length == 0 ? Version : $"{Group}/{Version}";
+
+    /// <summary>The API path of the kind's objects in one namespace, or in all.</summary>
+    public string Path(string? ns) =>
+        $"/{(Group.Length == 0 ? "api" : "apis")}/{ApiVersion}"
+        + $"{(IsNamespaced && ns is not null ? $"/namespaces/{Uri.EscapeDataString(ns)}" : "")}/{Plural}";
+
+    public string Path(string? ns, string name) => $"{Path(ns)}/{Uri.EscapeDataString(name)}";
+
+    /// <summary>Whether the user means this kind: by its plural, singular or short name, with or without the group.</summary>
+    public bool IsCalled(string text) =>
+        ShortNames
+            .Append(Plural)
+            .Append(Kind)
+            .Any(name =>
+                text.Equals(name, StringComparison.OrdinalIgnoreCase) || text.Equals($"{name}.{Group}", StringComparison.OrdinalIgnoreCase)
+            );
+
+    /// <summary>The kinds of an APIResourceList whose objects are stored.</summary>
+    public static IEnumerable<ObjectKind> OfResources(string apiGroup, string version, JsonObject list)
+    {
+        var resources = ObjectJson.Items(list["resources"]).ToList();
+        return from resource in resources
+            let name = (string)resource["name"]!
+            where
+                !name.Contains('/', StringComparison.Ordinal)
+                && ObjectJson.Texts(resource["verbs"]).Count(verb => verb is "list" or "create") == 2
+            select new ObjectKind(apiGroup, version, (string)resource["kind"]!, name, (bool?)resource["namespaced"] == true)
+            {
+                HasStatus = resources.Exists(other => (string?)other["name"] == $"{name}/status"),
+                ShortNames = ObjectJson.Texts(resource["shortNames"]),
+            };
+    }
+
+    /// <summary>
+    /// The kind of a CustomResourceDefinition, in its storage version if that is served: no conversion webhook is called for an object
+    /// that is read and written in the version in which it is stored.
+    /// </summary>
+    /// <returns>Null if no version is served.</returns>
+    public static ObjectKind? OfDefinition(JsonObject definition)
+    {
+        var (spec, names) = (definition["spec"]!, definition["spec"]!["names"]!);
+        var served = ObjectJson.Items(spec["versions"]).Where(version => (bool?)version["served"] == true);
+        return served.MaxBy(version => (bool?)version["storage"] == true) is { } chosen
+            ? new(
+                (string)spec["group"]!,
+                (string)chosen["name"]!,
+                (string)names["kind"]!,
+                (string)names["plural"]!,
+                (string?)spec["scope"] == "Namespaced"
+            )
+            {
+                IsCustom = true,
+                HasStatus = chosen["subresources"]?["status"] is not null,
+                ShortNames = ObjectJson.Texts(names["shortNames"]),
+            }
+            : null;
+    }
+}

@@ -1,0 +1,136 @@
+using System.Net;
+using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes;
+
+namespace Cpctl.Recovery.Objects;
+
+/// <summary>Reads the objects of every kind from one API server.</summary>
+internal sealed class ObjectReader
+{
+    private const int PageSize = 250;
+
+    /// <summary>Kinds that Kubernetes rewrites all the time, and APIServices, which are removed from a served backup.</summary>
+    private static readonly string[] Unread =
+    [
+        "events",
+        "events.events.k8s.io",
+        "leases.coordination.k8s.io",
+        "leasecandidates.coordination.k8s.io",
+        "ipaddresses.networking.k8s.io",
+        "apiservices.apiregistration.k8s.io",
+    ];
+
+    private readonly IKubernetesClient _client;
+
+    private ObjectReader(IKubernetesClient client, IReadOnlyList<ObjectKind> kinds) => (_client, Kinds) = (client, kinds);
+
+    public IReadOnlyList<ObjectKind> Kinds { get; }
+
+    /// <summary>The kinds that could not be listed, by id, each with the server's message.</summary>
+    public SortedDictionary<string, string> Unreadable { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Discovers the kinds that the API server stores itself. Aggregated APIs keep their objects elsewhere.</summary>
+    public static async Task<ObjectReader> OpenAsync(IKubernetesClient client, CancellationToken cancellationToken)
+    {
+        var kinds = new List<ObjectKind>();
+        await foreach (
+            var definition in ItemsAsync(client, "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", null, cancellationToken)
+        )
+        {
+            if (ObjectKind.OfDefinition(definition) is { } kind)
+                kinds.Add(kind);
+        }
+
+        // The label "onstart" marks the built-in versions, "true" those of custom resources.
+        var builtIn = await ItemsAsync(
+                client,
+                "/apis/apiregistration.k8s.io/v1/apiservices",
+                "kube-aggregator.kubernetes.io/automanaged=onstart",
+                cancellationToken
+            )
+            .Select(service => service["spec"]!)
+            .ToListAsync(cancellationToken);
+        foreach (var service in builtIn.OrderByDescending(one => (int?)one["versionPriority"]))
+        {
+            var (group, version) = ((string?)service["group"] ?? "", (string)service["version"]!);
+            var list = await client.GetObjectAsync(group.Length == 0 ? $"/api/{version}" : $"/apis/{group}/{version}", cancellationToken);
+            kinds.AddRange(ObjectKind.OfResources(group, version, list));
+        }
+
+        return new(client, [.. kinds.DistinctBy(kind => kind.Id).Where(kind => !Unread.Contains(kind.Id, StringComparer.Ordinal))]);
+    }
+
+    /// <summary>Passes on each chosen object. A kind that can't be listed is noted in <see cref="Unreadable"/>.</summary>
+    /// <exception cref="CpctlException">Bad input (2): the selector is invalid.</exception>
+    public async Task VisitAsync(ObjectSelection selection, Action<ApiObject> visit, CancellationToken cancellationToken)
+    {
+        foreach (var (kind, scope) in Kinds.SelectMany(kind => selection.Scopes(kind).Select(scope => (kind, scope))))
+        {
+            try
+            {
+                await foreach (var item in ItemsAsync(_client, kind.Path(scope), selection.Selector, cancellationToken))
+                {
+                    // Lists of built-in kinds omit both fields in their items.
+                    if (item["kind"] is null)
+                    {
+                        item.Insert(0, "apiVersion", kind.ApiVersion);
+                        item.Insert(1, "kind", kind.Kind);
+                    }
+
+                    if (new ApiObject(kind, item) is var found && selection.Includes(found.Name))
+                        visit(found);
+                }
+            }
+            catch (KubernetesApiException e) when (e.Status == HttpStatusCode.BadRequest && selection.Selector is { } selector)
+            {
+                throw new CpctlException(
+                    ExitCode.BadInput,
+                    $"--selector {selector} can't be used",
+                    e.ServerMessage,
+                    "Write it as for kubectl, such as app=web,tier!=cache.",
+                    e
+                );
+            }
+            catch (KubernetesApiException e)
+            {
+                Unreadable[kind.Id] = e.Message;
+            }
+        }
+    }
+
+    /// <returns>Null if there is no such object.</returns>
+    public async Task<ApiObject?> TryGetAsync(ObjectName name, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return Kinds.FirstOrDefault(one => one.Id == name.Kind) is { } kind
+                ? new ApiObject(kind, await _client.GetObjectAsync(kind.Path(name.Namespace, name.Name), cancellationToken))
+                : null;
+        }
+        catch (KubernetesApiException e) when (e.IsNotFound)
+        {
+            return null;
+        }
+    }
+
+    private static async IAsyncEnumerable<JsonObject> ItemsAsync(
+        IKubernetesClient client,
+        string path,
+        string? selector,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        string? page = null;
+        do
+        {
+            var query =
+                $"limit={PageSize}&labelSelector={Uri.EscapeDataString(selector ?? "")}&continue={Uri.EscapeDataString(page ?? "")}";
+            var list = await client.GetObjectAsync($"{path}?{query}", cancellationToken);
+            foreach (var item in ObjectJson.Items(list["items"]))
+                yield return item;
+            page = KubernetesClientExtensions.NextPage((string?)list["metadata"]?["continue"], page);
+        } while (!string.IsNullOrEmpty(page));
+    }
+}

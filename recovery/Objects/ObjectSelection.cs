@@ -1,0 +1,44 @@
+using Cpctl.Api.Contract;
+
+namespace Cpctl.Recovery.Objects;
+
+/// <summary>The objects that the user chose. An object must match each part that is not empty.</summary>
+/// <param name="Selector">A label selector, which the API server evaluates.</param>
+public sealed record ObjectSelection(
+    IReadOnlyList<string> Namespaces,
+    IReadOnlyList<string> Kinds,
+    IReadOnlyList<string> Names,
+    string? Selector
+)
+{
+    public bool IsEverything => Namespaces.Count + Kinds.Count + Names.Count == 0 && string.IsNullOrEmpty(Selector);
+
+    /// <summary>
+    /// The namespaces in which to list a kind, where null stands for all. Namespaces exclude cluster-scoped kinds, except the Namespace
+    /// itself and kinds that the user names.
+    /// </summary>
+    internal IReadOnlyList<string?> Scopes(ObjectKind kind) =>
+        Kinds.Count > 0 && !Kinds.Any(kind.IsCalled) ? []
+        : Namespaces.Count > 0 && kind.IsNamespaced ? [.. Namespaces.Distinct(StringComparer.Ordinal)]
+        : Namespaces.Count == 0 || Kinds.Count > 0 || kind.Id == ObjectKind.Namespaces ? [null]
+        : [];
+
+    /// <summary>Whether an object that was listed in one of the <see cref="Scopes"/> is chosen.</summary>
+    internal bool Includes(ObjectName name) =>
+        (Names.Count == 0 || Names.Contains(name.Name, StringComparer.Ordinal))
+        && (name.Kind != ObjectKind.Namespaces || Namespaces.Count == 0 || Namespaces.Contains(name.Name, StringComparer.Ordinal));
+
+    /// <exception cref="CpctlException">Bad input (2): a kind that the user names is not among these.</exception>
+    internal void RequireKnown(IReadOnlyList<ObjectKind> known)
+    {
+        if (Kinds.FirstOrDefault(text => !known.Any(kind => kind.IsCalled(text))) is { } unknown)
+        {
+            throw new CpctlException(
+                ExitCode.BadInput,
+                $"--kind {unknown} can't be used",
+                "the backup has no such kind. Events, Leases, IPAddresses, APIServices and the kinds of aggregated APIs are never read",
+                "Use a name that `kubectl api-resources` lists, such as configmaps or deployments.apps."
+            );
+        }
+    }
+}

@@ -1,0 +1,188 @@
+using System.Net;
+using Cpctl.Api.Contract;
+using Cpctl.Recovery.ObjectRestore;
+using Cpctl.Recovery.Objects;
+using Cpctl.Recovery.Past;
+using Cpctl.Recovery.Tests.Objects;
+
+namespace Cpctl.Recovery.Tests.ObjectRestore;
+
+/// <summary>Restores from one simulated API server into another.</summary>
+[Trait("Category", "Unit")]
+public sealed class ObjectRestoreTests : IDisposable
+{
+    private readonly ApiObject _widget = Sample.Object("Widget shop/w", metadata: "uid: old");
+    private readonly ApiObject _settings = Sample.Object("ConfigMap shop/settings", "data: {colour: blue}");
+    private readonly ApiObject _secret = Sample.Object(
+        "Secret shop/password",
+        metadata: "managedFields: [{manager: helm}], ownerReferences: [{apiVersion: example.com/v1, kind: Widget, name: w, uid: old, controller: true}]"
+    );
+
+    private readonly ObjectServer _past;
+    private readonly ObjectServer _live = new();
+
+    public ObjectRestoreTests() => _past = new(Sample.Object("Namespace shop"), Sample.WidgetDefinition, _widget, _secret, _settings);
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public void Dispose()
+    {
+        _past.Dispose();
+        _live.Dispose();
+    }
+
+    [Fact]
+    public async Task Restore_Namespace_CreatesTheSecretBeforeItsOwnerAndLinksItAfterwards()
+    {
+        Assert.Equal("Done: 5 created.\n", await RestoreAsync());
+
+        string[] order =
+        [
+            "POST namespaces shop",
+            "POST secrets shop/password",
+            "POST widgets.example.com shop/w",
+            "PATCH secrets shop/password",
+        ];
+        Assert.Equal(order, _live.Writes.Intersect(order, StringComparer.Ordinal));
+        Assert.Equal("new-w", (string?)Assert.Single(_live[_secret].Owners)["uid"]);
+        Assert.True(_live[_secret].IsWrittenBy("helm"));
+        Assert.All(await PlanAsync(), step => Assert.Equal(StepAction.Same, step.Action));
+    }
+
+    [Fact]
+    public async Task Restore_OwnerIsRefused_TheRestIsCreatedAndARepetitionLinksIt()
+    {
+        _live.Refuse = (method, path, _) =>
+            (method, path) == ("POST", _widget.Kind.Path("shop")) ? (HttpStatusCode.Forbidden, "denied") : null;
+        Assert.Contains("refused    widgets.example.com shop/w: denied", await RestoreAsync(), StringComparison.Ordinal);
+        Assert.Empty(_live[_secret].Owners);
+        _live.Refuse = (_, _, _) => null;
+
+        Assert.Equal("Done: 1 created, 1 linked.\n", await RestoreAsync());
+
+        Assert.Single(_live[_secret].Owners);
+    }
+
+    [Fact]
+    public async Task Restore_OwnerIsNotSelected_ItsReferenceIsDropped()
+    {
+        Assert.Contains("its owner Widget w is gone", await RestoreAsync(Sample.Selection("shop", "secret")), StringComparison.Ordinal);
+
+        Assert.Empty(_live[_secret].Owners);
+    }
+
+    [Fact]
+    public async Task Restore_NamespaceIsRefused_ItsObjectsAreNotTried()
+    {
+        _live.Refuse = (method, path, _) => (method, path) == ("POST", "/api/v1/namespaces") ? (HttpStatusCode.Forbidden, "denied") : null;
+
+        Assert.Contains("configmaps shop/settings: it needs namespaces shop", await RestoreAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Restore_AddressIsTaken_TheServiceKeepsItsNodePort()
+    {
+        var service = Sample.Object("Service shop/web", "spec: {clusterIP: 10.0.0.5, ports: [{nodePort: 30080}]}");
+        _past.Put(service);
+        _live.Refuse = (_, _, body) =>
+            body?["spec"]?["clusterIP"] is null
+                ? null
+                : (HttpStatusCode.UnprocessableEntity, "spec.clusterIPs: provided IP is already allocated");
+
+        Assert.Contains("its address 10.0.0.5 is not free", await RestoreAsync(), StringComparison.Ordinal);
+
+        Assert.Equal("""{"ports":[{"nodePort":30080}]}""", _live[service].Json["spec"]!.ToJsonString());
+    }
+
+    [Fact]
+    public async Task Restore_ObjectsAppearAfterThePlan_OnlyTheDefaultAccountIsReplaced()
+    {
+        var account = Sample.Object("ServiceAccount shop/default", "imagePullSecrets: [{name: registry}]");
+        _past.Put(account);
+        var plan = await PlanAsync();
+        _live.Put(Sample.Object("ServiceAccount shop/default"));
+        _live.Put(Sample.Object("ConfigMap shop/settings", "data: {colour: red}"));
+
+        await RunAsync(plan);
+
+        Assert.NotNull(_live[account].Json["imagePullSecrets"]);
+        Assert.Equal("red", _live[_settings].Text("data", "colour"));
+    }
+
+    [Theory]
+    [InlineData("red", "blue")]
+    [InlineData("green", "green")]
+    public async Task Overwrite_ObjectAfterThePlan_IsReplacedOnlyAsItWasShown(string meanwhile, string expected)
+    {
+        _live.Put(Sample.Object("ConfigMap shop/settings", "data: {colour: red}"));
+        var plan = await PlanAsync(overwrites: true);
+        _live.Put(Sample.Object("ConfigMap shop/settings", $"data: {{colour: {meanwhile}}}", "resourceVersion: '9'"));
+
+        await RunAsync(plan);
+
+        Assert.Contains(
+            "-  colour: red\n+  colour: blue\n",
+            ObjectPlanText.Diffs(plan, showsCreated: false, showsSecrets: false),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(expected, _live[_settings].Text("data", "colour"));
+    }
+
+    [Fact]
+    public async Task Plan_IntoAnotherNamespace_CreatesItAndLeavesHelmsRecordsOut()
+    {
+        _past.Put(Sample.Object("Secret shop/release", "type: helm.sh/release.v1"));
+
+        var plan = ObjectPlanText.Plan("the backup", "blue:6443", await PlanAsync(Sample.Selection("shop", "secrets"), into: "copy"), []);
+
+        Assert.Equal(
+            $"""
+            Objects from the backup
+            The backup comes from ANOTHER cluster: blue:6443. Volumes that it names may still be in use there.
+              create     namespaces copy
+              create     secrets copy/password
+            Left out, because {LeftAlone.OfHelm}: secrets (1)
+
+            """,
+            plan
+        );
+    }
+
+    [Fact]
+    public async Task Plan_IntoCpctlsNamespace_WritesNothingThere() =>
+        Assert.DoesNotContain(await PlanAsync(into: "cpctl-system"), step => step.Writes);
+
+    [Theory]
+    [InlineData("absent", "", "nothing to restore")]
+    [InlineData("shop", "events", "--kind events can't be used")]
+    public async Task Plan_SelectionIsWrong_IsBadInput(string namespaces, string kinds, string expected)
+    {
+        var error = await Assert.ThrowsAsync<CpctlException>(() => PlanAsync(Sample.Selection(namespaces, kinds)));
+
+        Assert.Equal((ExitCode.BadInput, expected), (error.Code, error.What));
+    }
+
+    private async Task<string> RestoreAsync(ObjectSelection? selection = null) => await RunAsync(await PlanAsync(selection));
+
+    private async Task<IReadOnlyList<ObjectStep>> PlanAsync(ObjectSelection? selection = null, string? into = null, bool overwrites = false)
+    {
+        using var past = _past.Connect();
+        using var live = _live.Connect();
+        var objects = await BackupObjects.ReadAsync(
+            new ServedMoment(past, "the backup", null),
+            selection ?? Sample.Selection("shop"),
+            into,
+            Cancellation
+        );
+        return ObjectPlan.Of(
+            await new ObjectWriter(live, objects.Kinds, TimeProvider.System).ObserveAsync(objects.Candidates, Cancellation),
+            overwrites
+        );
+    }
+
+    private async Task<string> RunAsync(IReadOnlyList<ObjectStep> plan)
+    {
+        using var live = _live.Connect();
+        return ObjectPlanText.Result(plan, await new ObjectWriter(live, Sample.Kinds, TimeProvider.System).RunAsync(plan, Cancellation));
+    }
+}
