@@ -10,6 +10,8 @@ namespace Cpctl.Recovery.Drills;
 /// <param name="Directories">Host directories and their mount paths in the container.</param>
 internal sealed record DrillPod(string Name, string Container, IReadOnlyList<(string OnNode, string Seen)> Directories)
 {
+    public const string Label = "cpctl.dev/drill";
+
     /// <summary>
     /// The time after which the kubelet stops the pod, in case the test restore's process dies. A test restore takes minutes.
     /// </summary>
@@ -34,7 +36,7 @@ internal sealed record DrillPod(string Name, string Container, IReadOnlyList<(st
         {
             Name = Name,
             Container = Container,
-            Labels = new Dictionary<string, string>(StringComparer.Ordinal) { ["cpctl.dev/drill"] = Container },
+            Labels = new Dictionary<string, string>(StringComparer.Ordinal) { [Label] = Container },
             Image = (string)container!["image"]!,
             Command = [program, .. own, .. command.Skip(start + 1).Where(flag => kept.Contains(NameOf(flag), StringComparer.Ordinal))],
             Capabilities = Strings(container["securityContext"]?["capabilities"]?["add"]),

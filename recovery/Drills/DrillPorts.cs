@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Drills;
 /// <param name="ApiServer">Used by the drill.</param>
 internal sealed record DrillPorts(int EtcdClient, int EtcdPeer, int ApiServer)
 {
-    /// <summary>The distance between the first ports of two uses, which may start at the same time and would see the same ports free.</summary>
+    /// <summary>Each use begins at another port, because two that start at the same time would see the same ports free.</summary>
     private const int UseDistance = 30;
 
     /// <returns>Null if fewer than three ports are free.</returns>

@@ -5,7 +5,7 @@ namespace Cpctl.Recovery.ObjectRestore;
 /// <summary>Turns an object of a backup into the body of a request to the running cluster. Pure.</summary>
 internal static class RestoredBody
 {
-    /// <summary>Owners and field managers are among these, because they are set in a second request: see <see cref="ObjectLinks"/>.</summary>
+    /// <summary>Owners and field managers are among these, because <see cref="ObjectLinks"/> sets them later.</summary>
     private static readonly string[] AssignedMetadata =
     [
         "uid",

@@ -14,7 +14,7 @@ public sealed record MomentComparison(string From, string To, IReadOnlyList<Obje
 {
     /// <param name="sources">One moment to compare with the running cluster, or two.</param>
     /// <param name="connect">Connects to the running cluster.</param>
-    /// <exception cref="CpctlException">As <see cref="PastCluster.OpenAsync"/>; also unreachable (4): the cluster does not answer.</exception>
+    /// <exception cref="CpctlException">As <see cref="PastCluster.OpenAsync"/>, or the cluster is unreachable (4).</exception>
     public static async Task<MomentComparison> ReadAsync(
         PastCluster past,
         IReadOnlyList<BackupSource> sources,

@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Recovery.Drills;
 
 namespace Cpctl.Recovery.Objects;
 
@@ -79,7 +80,9 @@ internal sealed class ObjectReader
                         item.Insert(1, "kind", kind.Kind);
                     }
 
-                    if (new ApiObject(kind, item) is var found && selection.Includes(found.Name))
+                    // The pods that serve a backup are no part of the cluster.
+                    var found = new ApiObject(kind, item);
+                    if (selection.Includes(found.Name) && found.Text("metadata", "labels", DrillPod.Label) is null)
                         visit(found);
                 }
             }

@@ -15,7 +15,8 @@ public sealed class ObjectRestoreTests : IDisposable
     private readonly ApiObject _settings = Sample.Object("ConfigMap shop/settings", "data: {colour: blue}");
     private readonly ApiObject _secret = Sample.Object(
         "Secret shop/password",
-        metadata: "managedFields: [{manager: helm}], ownerReferences: [{apiVersion: example.com/v1, kind: Widget, name: w, uid: old, controller: true}]"
+        metadata: "managedFields: [{manager: helm}], "
+            + "ownerReferences: [{apiVersion: example.com/v1, kind: Widget, name: w, uid: old, controller: true}]"
     );
 
     private readonly ObjectServer _past;

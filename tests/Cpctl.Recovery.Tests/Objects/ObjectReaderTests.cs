@@ -33,6 +33,7 @@ public sealed class ObjectReaderTests
             Sample.Object("ConfigMap shop/c"),
             Sample.Object("ConfigMap other/d", metadata: "labels: {app: web}"),
             Sample.Object("Event shop/e"),
+            Sample.Object("Pod shop/drill", metadata: "labels: {cpctl.dev/drill: drill-etcd}"),
             Sample.Object("ClusterRole r"),
             Sample.WidgetDefinition,
             Sample.Object("Widget shop/w")
