@@ -10,10 +10,15 @@ namespace Cpctl.Recovery.Drills;
 /// <param name="Directories">Host directories and their mount paths in the container.</param>
 internal sealed record DrillPod(string Name, string Container, IReadOnlyList<(string OnNode, string Seen)> Directories)
 {
+    public const string Label = "cpctl.dev/drill";
+
     /// <summary>
     /// The time after which the kubelet stops the pod, in case the test restore's process dies. A test restore takes minutes.
     /// </summary>
     private const int DeadlineSeconds = 1800;
+
+    /// <summary>How long the pod serves the user; this time is added to the deadline.</summary>
+    public TimeSpan ServesFor { get; init; }
 
     /// <param name="manifest">The component's manifest.</param>
     /// <param name="program">The word in the command after which the component's flags begin.</param>
@@ -31,12 +36,12 @@ internal sealed record DrillPod(string Name, string Container, IReadOnlyList<(st
         {
             Name = Name,
             Container = Container,
-            Labels = new Dictionary<string, string>(StringComparer.Ordinal) { ["cpctl.dev/drill"] = Container },
+            Labels = new Dictionary<string, string>(StringComparer.Ordinal) { [Label] = Container },
             Image = (string)container!["image"]!,
             Command = [program, .. own, .. command.Skip(start + 1).Where(flag => kept.Contains(NameOf(flag), StringComparer.Ordinal))],
             Capabilities = Strings(container["securityContext"]?["capabilities"]?["add"]),
             Directories = Directories,
-            DeadlineSeconds = DeadlineSeconds,
+            DeadlineSeconds = DeadlineSeconds + (int)ServesFor.TotalSeconds,
         }.Manifest();
     }
 

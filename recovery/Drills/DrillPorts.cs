@@ -8,10 +8,14 @@ namespace Cpctl.Recovery.Drills;
 /// <param name="ApiServer">Used by the drill.</param>
 internal sealed record DrillPorts(int EtcdClient, int EtcdPeer, int ApiServer)
 {
+    /// <summary>Each use begins at another port, because two that start at the same time would see the same ports free.</summary>
+    private const int UseDistance = 30;
+
     /// <returns>Null if fewer than three ports are free.</returns>
-    public static DrillPorts? Choose(Func<int, bool> isFree) =>
+    public static DrillPorts? Choose(Func<int, bool> isFree, DrillUse use = DrillUse.Test) =>
         Enumerable
             .Range(ComponentPorts.FirstOfDrills, ComponentPorts.LastOfDrills - ComponentPorts.FirstOfDrills + 1)
+            .Skip((int)use * UseDistance)
             .Where(isFree)
             .Take(3)
             .ToList()
