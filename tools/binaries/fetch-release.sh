@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Puts the programs of a release of Kubernetes or CoreDNS into a folder, which appears at once, when complete.
-#   fetch-release.sh kubernetes|coredns VERSION TARGET_DIR
+# Puts the programs of a release of Kubernetes, CoreDNS or Helm into a folder, which appears at once, when complete.
+#   fetch-release.sh kubernetes|coredns|helm VERSION TARGET_DIR
 # VERSION is like v1.34.3; for Kubernetes, v1.34 is the newest patch release that the source has.
 # The source is conda-forge when micromamba is on PATH, else the project's own downloads, checked against their SHA-256.
 # KUBE_RELEASE_URL and COREDNS_RELEASE_URL name a mirror of those downloads, which is then used in any case.
 set -euo pipefail
-[ $# -eq 3 ] || { echo "usage: fetch-release.sh kubernetes|coredns VERSION TARGET_DIR" >&2; exit 2; }
+[ $# -eq 3 ] || { echo "usage: fetch-release.sh kubernetes|coredns|helm VERSION TARGET_DIR" >&2; exit 2; }
 project=$1 version=$2 target=$3
 here=$(dirname "$(readlink -f "$0")")
 # shellcheck source=/dev/null
@@ -20,7 +20,8 @@ case $project in
     mirror=${KUBE_RELEASE_URL:-}
     ;;
   coredns) programs=(coredns) packages=("coredns=${version#v}") mirror=${COREDNS_RELEASE_URL:-} ;;
-  *) echo "fetch-release.sh knows kubernetes and coredns, not $project" >&2; exit 2 ;;
+  helm) programs=(helm) packages=("kubernetes-helm=${version#v}") mirror= ;;
+  *) echo "fetch-release.sh knows kubernetes, coredns and helm, not $project" >&2; exit 2 ;;
 esac
 
 fail() { echo "$project $version: $1" >&2; exit 1; }
@@ -55,6 +56,11 @@ download_coredns() {
   tar -xzf "$work/coredns.tgz" -C "$work/bin" coredns
 }
 
+download_helm() {
+  download "https://get.helm.sh/helm-$version-linux-$architecture.tar.gz" "$work/helm.tgz"
+  tar -xzf "$work/helm.tgz" -C "$work/bin" --strip-components 1 "linux-$architecture/helm"
+}
+
 # A development cluster and tests may both want it: the second waits for the first.
 mkdir -p "$(dirname "$target")"
 exec 9> "$target.lock"
@@ -68,7 +74,7 @@ if [ -z "$mirror" ] && command -v micromamba > /dev/null; then
   from_conda_forge
 else
   need_tools curl
-  if [ "$project" = kubernetes ]; then download_kubernetes; else download_coredns; fi
+  "download_$project"
 fi
 chmod 755 "$work/bin" "$work"/bin/*
 mv "$work/bin" "$target"
