@@ -27,7 +27,11 @@ internal static class ObjectPlanText
         List<string> lines = [$"Objects from {moment}"];
         if (otherCluster is not null)
             lines.Add($"The backup comes from ANOTHER cluster: {otherCluster}. Volumes that it names may still be in use there.");
-        lines.AddRange(steps.Where(step => step.Action is not (StepAction.Leave or StepAction.Same)).Select(Line));
+        lines.AddRange(
+            steps
+                .Where(step => step.Action is not (StepAction.Leave or StepAction.Same))
+                .Select(step => Line(Words(step.Action).Planned, step))
+        );
         lines.AddRange(unreadable.Select(kind => $"  {"unreadable", -10} {kind}"));
         foreach (var reason in steps.Where(step => step.Action == StepAction.Leave).GroupBy(step => step.Note, StringComparer.Ordinal))
         {
@@ -45,7 +49,8 @@ internal static class ObjectPlanText
     /// <summary>Lists the refused objects and what turned out otherwise than planned, and counts the rest.</summary>
     public static string Result(IReadOnlyList<ObjectStep> plan, IReadOnlyList<ObjectStep> done) =>
         Joined([
-            .. done.Where((step, index) => step.Action == StepAction.Refuse || step.Note != plan[index].Note).Select(Line),
+            .. done.Where((step, index) => step.Action == StepAction.Refuse || step.Note != plan[index].Note)
+                .Select(step => Line(Words(step.Action).Done, step)),
             "Done: "
                 + string.Join(
                     ", ",
@@ -57,8 +62,8 @@ internal static class ObjectPlanText
                 + ".",
         ]);
 
-    private static string Line(ObjectStep step) =>
-        $"  {Words(step.Action).Planned, -10} {step.Past.Name}{(step.Note is null ? "" : $": {step.Note}")}";
+    private static string Line(string action, ObjectStep step) =>
+        $"  {action, -10} {step.Past.Name}{(step.Note is null ? "" : $": {step.Note}")}";
 
     private static (string Planned, string Done) Words(StepAction action) =>
         action switch
