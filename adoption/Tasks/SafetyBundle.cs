@@ -4,6 +4,7 @@ using Cpctl.Bootstrap.Sequence;
 using Cpctl.Recovery.Creation;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Drills;
+using Cpctl.Recovery.Moments;
 
 namespace Cpctl.Adoption.Tasks;
 
@@ -28,7 +29,7 @@ internal static class SafetyBundle
         progress.Report($"writing {file}");
         await new RequestedBackup(access.Services, TextWriter.Null).RunAsync(file, [], plaintext: true, dryRun: false, cancellationToken);
         progress.Report("restoring it on trial");
-        await new RequestedDrill(access, TextWriter.Null, TextWriter.Null).RunAsync(file, [], cancellationToken);
+        await new RequestedDrill(access, TextWriter.Null, TextWriter.Null).RunAsync(new BackupSource(file, null, []), cancellationToken);
         return file;
     }
 }

@@ -38,8 +38,7 @@ internal static class AgentProcess
             Failures = new FailureTracker(services.Time, loggers.CreateLogger("Cpctl.Agent")),
             Version = BuildInfo.Version,
             PodName = podName,
-            Duties = context =>
-                [new BackupAgent(context, Reaches, services.Paths, services.Time, loggers, BuildInfo.Version, cri), .. OwnNode(context)],
+            Duties = Duties,
         };
         try
         {
@@ -52,14 +51,14 @@ internal static class AgentProcess
 
         return (int)ExitCode.Done;
 
-        IEnumerable<IController> OwnNode(AgentDutyContext context) =>
-            context.Node.Role == NodeRole.ControlPlane
-                ?
-                [
-                    KeepingOf(context.Client, context.Node, members, services, loggers),
-                    new ContinuousBackup(context, Reaches, services.Paths, services.Time),
-                ]
-                : [];
+        IReadOnlyList<IController> Duties(AgentDutyContext context)
+        {
+            var continuous = new ContinuousBackup(context, Reaches, services.Paths, services.Time);
+            var backups = new BackupAgent(context, Reaches, services.Paths, services.Time, loggers, BuildInfo.Version, cri, continuous);
+            return context.Node.Role == NodeRole.ControlPlane
+                ? [backups, continuous, KeepingOf(context.Client, context.Node, members, services, loggers)]
+                : [backups];
+        }
 
         // Outside a pod, every directory of the host is reachable.
         bool Reaches(string directory) => podName is null || HostMounts.Reach(directory);

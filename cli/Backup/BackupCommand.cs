@@ -3,6 +3,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
+using Cpctl.Recovery.Moments;
 
 namespace Cpctl.Cli.Backup;
 
@@ -42,6 +43,7 @@ internal static class BackupCommand
         {
             Description = "Do not encrypt the backup. Whoever reads the file controls the cluster.",
         };
+        var compress = new Option<bool>("--compress") { Description = "Compress the backup with zstd." };
         var dryRun = CommonOptions.DryRun("Show which member would be read and what would be written. Changes nothing.");
         var command = new DetailedCommand(
             "create",
@@ -65,6 +67,7 @@ internal static class BackupCommand
             recipients,
             output,
             plaintext,
+            compress,
             dryRun,
         };
         command.SetAction(
@@ -73,6 +76,7 @@ internal static class BackupCommand
                     parsed.GetValue(output),
                     parsed.GetValue(recipients) ?? [],
                     parsed.GetValue(plaintext),
+                    parsed.GetValue(compress),
                     parsed.GetValue(dryRun),
                     cancellationToken
                 )
@@ -118,6 +122,7 @@ internal static class BackupCommand
     private static DetailedCommand CreateVerify(CliServices services)
     {
         var (file, identity) = (File(), MomentOptions.Identity());
+        var at = MomentOptions.At();
         var drill = new Option<bool>("--drill")
         {
             Description = "Also restore the backup beside the running cluster and compare the result. Run as root on a control-plane node.",
@@ -130,7 +135,7 @@ internal static class BackupCommand
             etcd and an API server from the bundle's data and keys, on loopback only, and compares their answers with what the
             bundle contains. This needs memory for an API server, and space for the data in /var/lib/cpctl. It does not touch the
             running cluster, and it removes everything afterwards. If the cluster has an EtcdBackup for the bundle, the result is
-            recorded there.
+            recorded there. With --at and a directory or a bucket, the drill restores that moment of a continuous backup.
             Exit codes: 0 good, 1 damaged, encrypted for other keys or restored with a wrong result, 2 unreadable or no key given,
             3 no space or another drill is running.
 
@@ -143,11 +148,20 @@ internal static class BackupCommand
             file,
             identity,
             drill,
+            at,
         };
+        command.Validators.Add(parsed =>
+        {
+            if (parsed.GetValue(at) is not null && !parsed.GetValue(drill))
+                parsed.AddError("--at works only with --drill. `cpctl backup log` verifies the segments without restoring them.");
+        });
         command.SetAction(
             (parsed, cancellationToken) =>
                 parsed.GetValue(drill)
-                    ? new DrillHandler(services).RunAsync(parsed.GetValue(file)!, parsed.GetValue(identity) ?? [], cancellationToken)
+                    ? new DrillHandler(services).RunAsync(
+                        new BackupSource(parsed.GetValue(file)!, parsed.GetValue(at), parsed.GetValue(identity) ?? []),
+                        cancellationToken
+                    )
                     : new InspectHandler(services).VerifyAsync(parsed.GetValue(file)!, parsed.GetValue(identity) ?? [], cancellationToken)
         );
         return command;

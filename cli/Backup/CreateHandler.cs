@@ -12,11 +12,12 @@ internal sealed class CreateHandler(CliServices services)
         string? output,
         IReadOnlyList<string> recipients,
         bool plaintext,
+        bool compress,
         bool dryRun,
         CancellationToken cancellationToken
     )
     {
-        var backup = new RequestedBackup(services, services.Console.Error);
+        var backup = new RequestedBackup(services, services.Console.Error) { Compress = compress };
         var file = await backup.RunAsync(output, recipients, plaintext, dryRun, cancellationToken);
         if (!dryRun)
             await services.Console.Out.WriteLineAsync(file);

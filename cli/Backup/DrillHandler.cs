@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract;
 using Cpctl.Cli.Services;
 using Cpctl.Recovery.Drills;
+using Cpctl.Recovery.Moments;
 
 namespace Cpctl.Cli.Backup;
 
@@ -8,10 +9,10 @@ namespace Cpctl.Cli.Backup;
 internal sealed class DrillHandler(CliServices services)
 {
     /// <returns>0 when restoring the bundle reproduces the cluster.</returns>
-    public async Task<int> RunAsync(string backup, IReadOnlyList<string> identities, CancellationToken cancellationToken)
+    public async Task<int> RunAsync(BackupSource source, CancellationToken cancellationToken)
     {
         var drill = new RequestedDrill(services.Backups, services.Console.Out, services.Console.Error);
-        await drill.RunAsync(backup, identities, cancellationToken);
+        await drill.RunAsync(source, cancellationToken);
         return (int)ExitCode.Done;
     }
 }

@@ -7,6 +7,7 @@ using Cpctl.Api.Node.Cri;
 using Cpctl.Etcd.Client;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Continuous;
 using Cpctl.Recovery.Creation;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Drills;
@@ -50,6 +51,7 @@ public sealed partial class BackupAgent : KeyedController<string>
     /// <param name="reaches">Whether writes to a directory reach the host's file system.</param>
     /// <param name="version">The cpctl version, recorded in bundle manifests.</param>
     /// <param name="cri">The node's container runtime. The caller keeps ownership.</param>
+    /// <param name="continuous">Its segments let a drill restore a moment after the bundle.</param>
     public BackupAgent(
         AgentDutyContext context,
         Func<string, bool> reaches,
@@ -57,7 +59,8 @@ public sealed partial class BackupAgent : KeyedController<string>
         TimeProvider time,
         ILoggerFactory loggers,
         string version,
-        ICri cri
+        ICri cri,
+        ContinuousBackup? continuous = null
     )
         : base(Declaration.Name, time, loggers.CreateLogger<BackupAgent>())
     {
@@ -66,6 +69,7 @@ public sealed partial class BackupAgent : KeyedController<string>
         _drill = new BundleDrill(
             new Drill(paths, (context.Node.Name, context.Node.Ip), cri, time, loggers.CreateLogger<Drill>()),
             ReportDrillAsync,
+            (store, record) => continuous?.Writer is { } writer ? new DrilledMoment(writer, store, record, time) : null,
             _logger
         );
         _backups = new Informer<EtcdBackup>(
@@ -218,13 +222,12 @@ public sealed partial class BackupAgent : KeyedController<string>
         CancellationToken cancellationToken
     )
     {
-        var recipients = IdentityFiles.Recipients(spec);
         await BundleDelivery.EachAsync(deliveries, one => one.OpenAsync(_context.Client, _time, cancellationToken), cancellationToken);
         using var pool = new EtcdMemberPool(EtcdCredentialFiles.Agent(_paths));
         var endpoints = SnapshotSource.Endpoints(_context.Node.Ip, _context.ControlPlane);
         return await new NodeBackup(_paths, _context.Node, pool, _time, _version).MakeAsync(
             deliveries,
-            recipients,
+            spec,
             endpoints,
             began,
             cancellationToken

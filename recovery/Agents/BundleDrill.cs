@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Api.Node.Cri;
+using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Drills;
 using Microsoft.Extensions.Logging;
@@ -8,7 +9,13 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Recovery.Agents;
 
 /// <summary>Test-restores a backup bundle that this node has just created.</summary>
-internal sealed partial class BundleDrill(Drill drill, ReportDrill reportAsync, ILogger logger)
+/// <param name="moments">Returns null if this node writes no segments.</param>
+internal sealed partial class BundleDrill(
+    Drill drill,
+    ReportDrill reportAsync,
+    Func<BundleStore, BundleRecord, DrilledMoment?> moments,
+    ILogger logger
+)
 {
     /// <summary>
     /// Test-restores a new backup and reports the result. The backup is fetched from its destination, so that the stored copy is what is
@@ -19,7 +26,7 @@ internal sealed partial class BundleDrill(Drill drill, ReportDrill reportAsync, 
         LogBegun(logger, backup);
         try
         {
-            var report = await drill.RunAsync(store, made.Record, made.FileKey, _ => { }, cancellationToken);
+            var report = await drill.RunAsync(store, made.Record, made.FileKey, AdvanceAsync, cancellationToken);
             LogPassed(logger, backup, report.Text);
             await reportAsync(backup, passed: true, report.Text, cancellationToken);
         }
@@ -28,6 +35,9 @@ internal sealed partial class BundleDrill(Drill drill, ReportDrill reportAsync, 
             LogFailed(logger, backup, why);
             await reportAsync(backup, passed: false, why, cancellationToken);
         }
+
+        Task AdvanceAsync(OpenedBundle bundle) =>
+            moments(store, made.Record)?.AdvanceAsync(bundle, cancellationToken) ?? Task.CompletedTask;
     }
 
     /// <summary>Removes the leftovers of an interrupted test restore.</summary>

@@ -28,7 +28,7 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     /// <returns>The age file key, known only to this process and the recipients. A drill opens the bundle with it.</returns>
     public async Task<byte[]> MakeAsync(
         IReadOnlyList<BundleDelivery> deliveries,
-        IReadOnlyList<AgeRecipient> recipients,
+        BackupSpec spec,
         IReadOnlyCollection<string> endpoints,
         DateTimeOffset began,
         CancellationToken cancellationToken
@@ -40,8 +40,13 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
             var view = await new ClusterObserver(pool).ObserveAsync(endpoints, cancellationToken);
             var source = SnapshotSource.Choose(view, node.Name)
                 ?? throw new IOException($"no etcd voter answers: {view.Problem ?? "none could be reached"}");
+            var recipients = IdentityFiles.Recipients(spec);
             var isEncrypted = recipients.Count > 0;
-            var name = await FreeNameAsync(deliveries, began, isEncrypted, cancellationToken);
+            var name = await FreeNameAsync(
+                deliveries,
+                second => BundleRecord.NameOf(began.AddSeconds(second), node.Name, isEncrypted, spec.Compress),
+                cancellationToken
+            );
             if (deliveries.All(delivery => delivery.Failure is not null))
                 return [];
 
@@ -50,6 +55,7 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
             var request = new BackupRequest(file, recipients, view, source, pool.At(source.Info.ClientUrl!).SnapshotAsync)
             {
                 Began = began,
+                Compress = spec.Compress,
                 CopiedTo = deliveries[0].Failure is null ? deliveries[0].Store.LocalDirectory : null,
             };
             var made = await new BackupMaker(paths, time, cpctlVersion).MakeAsync(request, cancellationToken);
@@ -107,16 +113,15 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
     /// Picks a file name for the backup that is unused at every destination. The name consists of the start time and the node's name, so an
     /// interrupted attempt or an equally named node of another cluster may already have used it.
     /// </summary>
-    private async Task<string> FreeNameAsync(
+    private static async Task<string> FreeNameAsync(
         IReadOnlyList<BundleDelivery> deliveries,
-        DateTimeOffset began,
-        bool isEncrypted,
+        Func<int, string> nameAfter,
         CancellationToken cancellationToken
     )
     {
         for (var second = 0; ; second++)
         {
-            var (name, isUsed) = (BundleRecord.NameOf(began.AddSeconds(second), node.Name, isEncrypted), false);
+            var (name, isUsed) = (nameAfter(second), false);
             await BundleDelivery.EachAsync(
                 deliveries,
                 async delivery =>

@@ -6,6 +6,7 @@ using Cpctl.Api.Node;
 using Cpctl.Etcd.Database;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
+using Cpctl.Recovery.Creation;
 
 namespace Cpctl.Recovery.Bundles;
 
@@ -51,13 +52,8 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
         DatabaseReport? inspected = null
     )
     {
-        using var file = new FileBytes(path);
-        if (unwrap is null)
-            return await new BundleReader(file, file, inspected).ReadAsync(cancellationToken);
-
-        using var payload = AgePayload.Open(file, unwrap);
-        using var beside = payload.CreateReader();
-        return await new BundleReader(payload, beside, inspected).ReadAsync(cancellationToken);
+        using var archive = new BundleArchive(path, unwrap);
+        return await new BundleReader(archive.Content, archive.Beside, inspected).ReadAsync(cancellationToken);
     }
 
     /// <exception cref="BundleException">The file is not a bundle, or has a newer format.</exception>

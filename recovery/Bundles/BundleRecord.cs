@@ -23,6 +23,9 @@ public sealed record BundleRecord
 
     public required long SizeBytes { get; init; }
 
+    /// <summary>The size of the etcd snapshot, which may exceed that of a compressed bundle. Null in older records.</summary>
+    public long? SnapshotBytes { get; init; }
+
     /// <summary>The SHA-256 of the backup bundle's file, in lower-case hexadecimal.</summary>
     public required string Sha256 { get; init; }
 
@@ -59,13 +62,15 @@ public sealed record BundleRecord
         Cluster == other.Cluster && EtcdClusterId is { } id && id == other.EtcdClusterId && Epoch == other.Epoch;
 
     /// <summary>Builds the file name of a backup bundle, which sorts by time and includes the node's name.</summary>
-    internal static string NameOf(DateTimeOffset moment, string node, bool encrypted) =>
-        $"{Prefix}{CompactTime.Seconds(moment)}-{node}.tar{(encrypted ? ".age" : "")}";
+    internal static string NameOf(DateTimeOffset moment, string node, bool encrypted, bool compressed = false) =>
+        $"{Prefix}{CompactTime.Seconds(moment)}-{node}{ExtensionOf(encrypted, compressed)}";
+
+    internal static string ExtensionOf(bool encrypted, bool compressed) => $".tar{(compressed ? ".zst" : "")}{(encrypted ? ".age" : "")}";
 
     /// <summary>Whether the name has the form that cpctl generates for bundles.</summary>
     internal static bool IsBundleName(string name) =>
         name.StartsWith(Prefix, StringComparison.Ordinal)
-        && (name.EndsWith(".tar.age", StringComparison.Ordinal) || name.EndsWith(".tar", StringComparison.Ordinal));
+        && name.Split('.') is [.., "tar"] or [.., "tar", "age" or "zst"] or [.., "tar", "zst", "age"];
 
     internal byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, BundleJson.Default.BundleRecord);
 

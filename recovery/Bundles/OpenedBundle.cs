@@ -79,34 +79,20 @@ internal sealed class OpenedBundle : IDisposable
         CancellationToken cancellationToken
     )
     {
-        List<IDisposable> held = [];
+        var archive = new BundleArchive(path, BackupFile.KindOf(path) == BackupKind.EncryptedBundle ? unwrap : null);
         try
         {
-            var file = new FileBytes(path);
-            held.Add(file);
-            IByteSource content = file;
-            IByteSource beside = file;
-            if (BackupFile.KindOf(path) == BackupKind.EncryptedBundle)
-            {
-                var payload = AgePayload.Open(file, unwrap);
-                held.Add(payload);
-                content = payload;
-                var again = payload.CreateReader();
-                held.Add(again);
-                beside = again;
-            }
-
-            var reader = new BundleReader(content, beside);
+            var reader = new BundleReader(archive.Content, archive.Beside);
             var report = await reader.ReadAsync(cancellationToken);
             if (report.Snapshot?.Database is { IsIntact: true } database && RevisionLimit.IsNear(database.LastRevision))
                 throw new BundleException(database.Notes[^1]);
             return report.IsGood && reader.Signers is { } signers && reader.SnapshotSource is { } snapshot
-                ? new OpenedBundle(report, signers, reader.Kept, snapshot, held)
+                ? new OpenedBundle(report, signers, reader.Kept, snapshot, [archive])
                 : throw new BundleException($"it is damaged: {report.ProblemsAndDamage.FirstOrDefault() ?? "its signers are missing"}");
         }
         catch
         {
-            Close(held);
+            archive.Dispose();
             throw;
         }
     }
@@ -118,20 +104,14 @@ internal sealed class OpenedBundle : IDisposable
     public T Own<T>(T part)
         where T : IDisposable
     {
-        _held.Insert(0, part);
+        _held.Add(part);
         return part;
     }
 
     public void Advance(IndexedSnapshot snapshot, SignerSet signers, ReachedMoment moment) =>
         (Snapshot, Signers, Moment) = (snapshot, signers, moment);
 
-    public void Dispose() => Close(_held);
-
-    private static void Close(IReadOnlyList<IDisposable> held)
-    {
-        foreach (var one in held.Reverse())
-            one.Dispose();
-    }
+    public void Dispose() => _held.ForEach(one => one.Dispose());
 }
 
 /// <summary>A moment after a bundle that segments led to.</summary>

@@ -154,15 +154,12 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
                     file,
                     BackupDiskSpace.Watch(Path.GetDirectoryName(Path.GetFullPath(request.Output))!, Reserved(request), SpaceOf)
                 );
-                if (request.Recipients.Count == 0)
-                {
-                    await BundleWriter.WriteAsync(output, manifest, parts, signers, cancellationToken);
-                    return;
-                }
-
-                await using var age = new AgeWriter(output, request.FileKey, request.Recipients);
-                await BundleWriter.WriteAsync(age, manifest, parts, signers, cancellationToken);
-                age.Complete();
+                await using var age = request.Recipients.Count == 0 ? null : new AgeWriter(output, request.FileKey, request.Recipients);
+                var stored = (Stream?)age ?? output;
+                await using var zstd = request.Compress ? new SeekableZstdWriter(stored) : null;
+                await BundleWriter.WriteAsync(zstd ?? stored, manifest, parts, signers, cancellationToken);
+                zstd?.Complete();
+                age?.Complete();
             },
             async temporary =>
             {
@@ -221,6 +218,8 @@ internal sealed record BackupRequest(
 {
     /// <summary>The local directory that the bundle is copied to next; null if there is no copy or it is remote.</summary>
     public string? CopiedTo { get; init; }
+
+    public bool Compress { get; init; }
 
     /// <summary>Null on a node of cpctl.</summary>
     public KubeadmBackup? Kubeadm { get; init; }

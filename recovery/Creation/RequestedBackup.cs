@@ -16,6 +16,8 @@ namespace Cpctl.Recovery.Creation;
 /// <param name="news">Receives progress: the source member, the target file and the result.</param>
 public sealed class RequestedBackup(NodeServices services, TextWriter news)
 {
+    public bool Compress { get; init; }
+
     /// <param name="output">Null for a generated name in the current directory.</param>
     /// <param name="recipients">The age recipients to encrypt to.</param>
     /// <param name="plaintext">Creates an unencrypted bundle.</param>
@@ -44,7 +46,9 @@ public sealed class RequestedBackup(NodeServices services, TextWriter news)
                 view.Problem ?? "none could be reached",
                 "Start at least one control-plane node; `cpctl doctor` lists the members that are down."
             );
-        var target = Path.GetFullPath(output ?? $"cpctl-{CompactTime.Seconds(services.Time.GetUtcNow())}.tar{(plaintext ? "" : ".age")}");
+        var target = Path.GetFullPath(
+            output ?? $"cpctl-{CompactTime.Seconds(services.Time.GetUtcNow())}{BundleRecord.ExtensionOf(!plaintext, Compress)}"
+        );
         if (Path.Exists(target))
         {
             throw new CpctlException(
@@ -67,7 +71,11 @@ public sealed class RequestedBackup(NodeServices services, TextWriter news)
         var maker = new BackupMaker(services.Paths, services.Time, BuildInfo.Version);
         var report = await BackupErrors.ExplainAsync(target, () =>
             maker.MakeAsync(
-                new BackupRequest(target, readers, view, source, etcd.Pool.At(source.Info.ClientUrl!).SnapshotAsync) { Kubeadm = kubeadm },
+                new BackupRequest(target, readers, view, source, etcd.Pool.At(source.Info.ClientUrl!).SnapshotAsync)
+                {
+                    Kubeadm = kubeadm,
+                    Compress = Compress,
+                },
                 cancellationToken
             )
         );

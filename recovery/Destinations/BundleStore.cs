@@ -81,6 +81,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         {
             File = name,
             SizeBytes = size,
+            SnapshotBytes = manifest.Files.FirstOrDefault(part => part.Path == BundleLayout.Snapshot)?.SizeBytes,
             Sha256 = hash,
             CreatedAt = manifest.CreatedAt,
             VerifiedAt = time.GetUtcNow(),

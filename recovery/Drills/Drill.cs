@@ -42,26 +42,26 @@ internal sealed class Drill(
     /// Failed (1): the bundle does not restore the cluster. Refused (3): another drill is running, or space is short.
     /// </exception>
     public Task<DrillReport> RunAsync(OpenedBundle bundle, Action<string> say, CancellationToken cancellationToken) =>
-        WithinAsync(bundle.Snapshot.Length, ports => RunAsync(bundle, ports, say, cancellationToken), cancellationToken);
+        WithinAsync(bundle.DataBytes, ports => RunAsync(bundle, ports, say, cancellationToken), cancellationToken);
 
     /// <summary>Fetches a backup bundle from its destination and test-restores it.</summary>
     /// <param name="fileKey">The file key from the bundle's creation; this node has no recipient's private key.</param>
-    /// <param name="say">Receives progress messages.</param>
+    /// <param name="advance">May advance the open bundle to a later moment.</param>
     /// <exception cref="CpctlException">As <see cref="RunAsync(OpenedBundle, Action{string}, CancellationToken)"/>.</exception>
     internal Task<DrillReport> RunAsync(
         BundleStore store,
         BundleRecord record,
         byte[] fileKey,
-        Action<string> say,
+        Func<OpenedBundle, Task> advance,
         CancellationToken cancellationToken
     ) =>
         WithinAsync(
-            2 * record.SizeBytes,
+            record.SizeBytes + (record.SnapshotBytes ?? record.SizeBytes),
             async ports =>
             {
-                say($"fetching {record.File} from {store.Location}");
                 using var bundle = await FetchAsync(store, record, fileKey, cancellationToken);
-                return await RunAsync(bundle, ports, say, cancellationToken);
+                await advance(bundle);
+                return await RunAsync(bundle, ports, _ => { }, cancellationToken);
             },
             cancellationToken
         );
@@ -77,7 +77,7 @@ internal sealed class Drill(
         Func<IKubernetesClient, string, Task<T>> work,
         Action<string> say,
         CancellationToken cancellationToken
-    ) => WithinAsync(bundle.Snapshot.Length, ports => ExplainAsync(bundle, ports, async run =>
+    ) => WithinAsync(bundle.DataBytes, ports => ExplainAsync(bundle, ports, async run =>
                 {
                     var access = new ReadOnlyAccess(_files.Access, servesFor);
                     using var client = await run.ServeAsync(access, say, cancellationToken);

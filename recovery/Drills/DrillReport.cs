@@ -1,4 +1,6 @@
 using System.Globalization;
+using Cpctl.Recovery.Moments;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Drills;
 
@@ -20,11 +22,14 @@ internal sealed record DrillReport(
     int ReadSecrets
 )
 {
+    /// <summary>Says which moment after the bundle was restored; null for the bundle itself.</summary>
+    public string? Moment { get; init; }
+
     /// <summary>A one-sentence summary of what the test restore verified.</summary>
     public string Text =>
         string.Create(
             CultureInfo.InvariantCulture,
             $"revision {Revision} restored, {Keys} keys with hash {Hash} as in the bundle, "
-                + $"{ReadSecrets} of {Secrets} Secrets read through an API server"
+                + $"{ReadSecrets} of {Secrets} Secrets read through an API server{(Moment is null ? "" : $"; {Moment}")}"
         );
 }

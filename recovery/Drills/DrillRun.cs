@@ -59,14 +59,17 @@ internal sealed class DrillRun(
         if (!bundle.IsOfKubeadm)
             await ReadControlPlaneAsync(client, cancellationToken);
         return new DrillReport(
-            bundle.Report.Manifest.Snapshot.Revision,
+            bundle.Revision,
             expected.Content.Keys,
             expected.Content.LeasedKeys,
             Hex(expected.Content.Hash),
             expected.Secrets.Count,
             expected.Secrets.Count(secret => secret.EncryptedBy is not null),
             read
-        );
+        )
+        {
+            Moment = bundle.Moment?.Derivation,
+        };
     }
 
     /// <summary>Serves the restored data read-only.</summary>

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;
@@ -7,6 +8,7 @@ using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Moments;
 using Cpctl.Recovery.Reading;
 using Cpctl.Recovery.Status;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -20,22 +22,26 @@ public sealed class RequestedDrill(BackupAccess access, TextWriter results, Text
 {
     private readonly NodeServices _services = access.Services;
 
-    /// <param name="backup">A path, "-" (standard input), or s3://BUCKET/NAME.</param>
-    /// <param name="identities">The key files to try.</param>
     /// <param name="cancellationToken">Cancellation leaves nothing behind.</param>
     /// <exception cref="CpctlException">
     /// Failed (1): the bundle does not restore the cluster. Bad input (2): not a bundle, no key, or not a control-plane node. Refused (3):
     /// a drill can't run now.
     /// </exception>
-    public async Task RunAsync(string backup, IReadOnlyList<string> identities, CancellationToken cancellationToken)
+    public async Task RunAsync(BackupSource source, CancellationToken cancellationToken)
     {
         var kubeadm = KubeadmNode.TryRead(_services.Paths, _services.Host);
         var node = kubeadm is null ? Node() : (kubeadm.Name, kubeadm.ApiUrl?.IdnHost ?? $"{HostAddresses.Primary}");
-        using var local = await LocalBundle.OpenAsync(access, backup, cancellationToken);
-        using var bundle = await OpenAsync(backup, local.Path, identities, cancellationToken);
-        var database = bundle.Report.Snapshot!.Database;
+
+        // The result is noted for a bundle as it is, by the hash of its file.
+        using var local = source.At is null ? await LocalBundle.OpenAsync(access, source.Location, cancellationToken) : null;
+        using var bundle = local is null
+            ? await MomentReader.OpenAsync(access, source, cancellationToken)
+            : await ReadableBackup.OpenAsync(local.Path, source.Identities, cancellationToken, source.Location);
+        var (backup, database) = (source.Location, bundle.Report.Snapshot!.Database);
         await results.WriteLineAsync(
-            TerminalLine.Of($"{backup} is good: revision {database.Revision}, {database.Keys} keys, hash {database.HashText ?? "-"}")
+            TerminalLine.Of(
+                $"{backup} is good: {bundle.Moment?.Derivation ?? $"revision {database.Revision}, {database.Keys} keys, hash {database.HashText ?? "-"}"}"
+            )
         );
         using var cri = new CriClient(
             (kubeadm is null ? _services.Paths : _services.Paths.WithRuntime(kubeadm.RuntimeSocket)).RuntimeSocket,
@@ -47,10 +53,10 @@ public sealed class RequestedDrill(BackupAccess access, TextWriter results, Text
             var drill = new Drill(_services.Paths, node, cri, _services.Time, NullLogger.Instance);
             var report = await drill.RunAsync(bundle, news.WriteLine, cancellationToken);
             await WriteAsync(report, bundle.IsOfKubeadm, _services.Time.GetElapsedTime(started));
-            if (kubeadm is null)
+            if (kubeadm is null && local is not null)
                 await NoteAsync(local.Path, node.Name, passed: true, report.Text, cancellationToken);
         }
-        catch (CpctlException e) when (e.Code == ExitCode.Failed && kubeadm is null)
+        catch (CpctlException e) when (e.Code == ExitCode.Failed && kubeadm is null && local is not null)
         {
             await NoteAsync(local.Path, node.Name, passed: false, $"{e.What}: {e.Why}", cancellationToken);
             throw;
@@ -68,27 +74,6 @@ public sealed class RequestedDrill(BackupAccess access, TextWriter results, Text
                     : "not running as root",
                 "Run the command as root on a control-plane node. Without --drill it works anywhere."
             );
-
-    private static async Task<OpenedBundle> OpenAsync(
-        string backup,
-        string path,
-        IReadOnlyList<string> identities,
-        CancellationToken cancellationToken
-    )
-    {
-        if (!await ReadableBackup.IsBundleAsync(path, identities))
-        {
-            throw new CpctlException(
-                ExitCode.BadInput,
-                $"{backup} is a plain etcd snapshot",
-                "it does not contain the keys that decrypt its Secrets",
-                "Use a bundle from `cpctl backup create`."
-            );
-        }
-
-        var keys = IdentityFiles.Read(identities);
-        return await BackupErrors.ExplainAsync(backup, () => OpenedBundle.OpenAsync(path, keys, cancellationToken));
-    }
 
     private async Task WriteAsync(DrillReport report, bool isOfKubeadm, TimeSpan took)
     {

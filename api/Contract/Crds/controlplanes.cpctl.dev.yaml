@@ -1333,6 +1333,10 @@ spec:
                     type: boolean
                     description: If true, bundles are not encrypted. Whoever reads such a bundle controls the cluster.
                     default: false
+                  compress:
+                    type: boolean
+                    description: If true, bundles are compressed with zstd, which takes CPU time. Segments always are.
+                    default: false
                   destination:
                     type: object
                     description: Where bundles and segments are stored.

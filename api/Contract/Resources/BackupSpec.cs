@@ -21,6 +21,9 @@ public sealed record BackupSpec
     /// <summary>Whether backups are unencrypted, in which case there must be no recipients.</summary>
     public bool Plaintext { get; set; }
 
+    /// <summary>Whether bundles are compressed with zstd.</summary>
+    public bool Compress { get; set; }
+
     public BackupDestination Destination { get; set; } = new();
 
     /// <summary>Further places that get every bundle and every segment; null for none.</summary>

@@ -10,6 +10,7 @@ using Cpctl.Recovery.Drills;
 using Cpctl.Recovery.Reading;
 using Cpctl.Recovery.Restore;
 using Cpctl.Recovery.Restore.Foreign;
+using Cpctl.Recovery.Tests.Moments;
 
 namespace Cpctl.Recovery.Tests.Kubeadm;
 
@@ -81,7 +82,9 @@ public sealed class KubeadmBundleTests : IDisposable
     [Fact]
     public async Task Open_ForARunningCluster_SaysWhereItBelongs()
     {
-        var refused = await Assert.ThrowsAsync<CpctlException>(() => OpenedBackup.OpenAsync(_node.Bundle, [], Cancellation));
+        var refused = await Assert.ThrowsAsync<CpctlException>(() =>
+            OpenedBackup.OpenAsync(StoredChain.Access, new(_node.Bundle, null, []), Cancellation)
+        );
 
         Assert.Equal((ExitCode.BadInput, "it is a bundle of a cluster of kubeadm"), (refused.Code, refused.Why));
     }

@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Restore;
+using Cpctl.Recovery.Tests.Moments;
 using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Recovery.Tests.Restore;
@@ -19,7 +20,7 @@ public sealed class ReleasedBundleTests
         using var release = new ReleaseFixture(commit);
         var signers = SignerSet.TryLoad(release.Paths)!;
 
-        using var backup = await OpenedBackup.OpenAsync(release.Bundle, [], Cancellation);
+        using var backup = await OpenedBackup.OpenAsync(StoredChain.Access, new(release.Bundle, null, []), Cancellation);
         var spec = new RestoredSpec("192.0.2.1:6443", "cpctl:test", backup.Facts.LatestRevision, backup.Facts.Epoch + 1);
         backup.Build(spec, release.Paths.EtcdDataDirectory, new FirstMember("new", "https://192.0.2.1:2380", "token"), Cancellation);
 

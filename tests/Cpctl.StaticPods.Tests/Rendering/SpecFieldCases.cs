@@ -263,6 +263,7 @@ internal static class SpecFieldCases
             ["backup.paused"] = Backup(backup => backup.Paused = true),
             ["backup.timeZone"] = Backup(backup => backup.TimeZone = "Europe/Berlin"),
             ["backup.recipients"] = Backup(backup => backup.Recipients = ["age1"]),
+            ["backup.compress"] = Backup(backup => backup.Compress = true),
             ["backup.plaintext"] = Backup(backup => backup.Plaintext = true),
             ["backup.destination"] = new(
                 s => s.Backup = new BackupSpec { Destination = new BackupDestination { Directory = "/srv/cluster/backups" } },

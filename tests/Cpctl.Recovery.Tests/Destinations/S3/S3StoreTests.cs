@@ -5,6 +5,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Destinations.S3;
+using Cpctl.Recovery.Retention;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Recovery.Tests.Destinations.S3;

@@ -1,0 +1,114 @@
+using System.Security.Cryptography;
+using Cpctl.Api.Node;
+using Cpctl.Bootstrap.Tests.Host;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Age;
+using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.Segments;
+using Cpctl.Recovery.Tests.Bundles;
+using Google.Protobuf;
+using Mvccpb;
+
+namespace Cpctl.Recovery.Tests.Moments;
+
+/// <summary>A directory with the sample bundle at revision 8, and segments that each have two revisions, ten seconds apart.</summary>
+internal sealed class StoredChain : IDisposable
+{
+    private readonly SampleBundle _sample = new();
+    private readonly AgeIdentity _identity = AgeIdentity.Create();
+
+    public static DateTimeOffset Start { get; } = new(2026, 1, 2, 3, 5, 0, TimeSpan.Zero);
+
+    public List<Segment> Segments { get; } = [];
+
+    public string Place => _sample.At("backups");
+
+    public string KeyFile => _sample.At("key");
+
+    public SignerSet Signers => _sample.Signers;
+
+    public EtcdHistory History => new(Signers.ClusterId, "6e3bd23ae5f1eae0", 1);
+
+    public static BackupAccess Access { get; } =
+        new(
+            new(TimeProvider.System, new FakeHost(), new NodePaths("/nonexistent")),
+            () => throw new InvalidOperationException("no cluster"),
+            null
+        );
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public static Task<OpenedBundle> OpenAsync(string place, string at, string keyFile) =>
+        MomentReader.OpenAsync(Access, new BackupSource(place, at, [keyFile]), Cancellation);
+
+    public static async Task<StoredChain> CreateAsync(int segments = 3)
+    {
+        var chain = new StoredChain();
+        await File.WriteAllTextAsync(chain.KeyFile, chain._identity.ToKeyFile(Start), Cancellation);
+        BundleManifest? manifest = null;
+        var bundle = await chain._sample.BuildAsync(made => manifest = made with { Cluster = made.Cluster with { Epoch = 1 } });
+        await File.WriteAllBytesAsync(chain._sample.At("bundle"), bundle, Cancellation);
+        using var store = new BundleStore(new DirectoryDestination(chain.Place));
+        var name = BundleRecord.NameOf(manifest!.CreatedAt, "cp1", encrypted: false);
+        var clock = new Microsoft.Extensions.Time.Testing.FakeTimeProvider(Start);
+        await store.AddAsync(chain._sample.At("bundle"), name, manifest, encrypted: false, chain.Signers, clock, Cancellation);
+        Directory.CreateDirectory(Path.Combine(chain.Place, chain.History.Folder));
+        for (var index = 0; index < segments; index++)
+            chain.Segments.Add(chain.Store(chain.Seal(index)));
+        return chain;
+    }
+
+    /// <summary>Odd revisions create a ConfigMap in the namespace shop, and even ones delete it and create a Secret in another.</summary>
+    public Segment Seal(int index, Func<SegmentHeader, SegmentHeader>? change = null, SignerSet? by = null)
+    {
+        var (body, after) = (new ProtoWriter(), 8 + (2 * index));
+        Add(after + 1, $"/registry/configmaps/shop/c{after + 1}", isDeletion: false);
+        Add(after + 2, $"/registry/configmaps/shop/c{after + 1}", isDeletion: true);
+        Add(after + 2, $"/registry/secrets/other/s{after + 2}", isDeletion: false);
+        var header = new SegmentHeader
+        {
+            FormatVersion = 1,
+            History = History,
+            Node = "cp1",
+            After = after,
+            Last = after + 2,
+            Until = TimeOf(after + 2),
+            Previous = index == 0 ? null : Segments[index - 1].Hash,
+            LeftOut = [],
+        };
+        return Segment.Seal(
+            change?.Invoke(header) ?? header,
+            body.Written,
+            by ?? Signers,
+            [_identity.Recipient],
+            RandomNumberGenerator.GetBytes(16)
+        );
+
+        void Add(long revision, string key, bool isDeletion)
+        {
+            var pair = new KeyValue
+            {
+                Key = ByteString.CopyFromUtf8(key),
+                ModRevision = revision,
+                Version = isDeletion ? 0 : 1,
+            };
+            SegmentBody.Add(body, new EtcdChange(revision, isDeletion, pair.Key.Memory, pair.ToByteArray()), TimeOf(revision));
+        }
+    }
+
+    public static DateTimeOffset TimeOf(long revision) => Start.AddSeconds(10 * (revision - 8));
+
+    public string FileOf(Segment segment) => Path.Combine(Place, History.Folder, segment.Name.ToString());
+
+    public Segment Store(Segment segment)
+    {
+        File.WriteAllBytes(FileOf(segment), segment.Content);
+        return segment;
+    }
+
+    public void Dispose() => _sample.Dispose();
+}
