@@ -143,6 +143,7 @@ internal static class BackupListText
 
         var moments = new TextTable("ANY MOMENT FROM", "UNTIL", "REVISIONS", "SEGMENTS", "SIZE MB");
         foreach (var span in spans)
+        {
             moments.Add(
                 Time(span.From),
                 Time(span.Until),
@@ -150,6 +151,8 @@ internal static class BackupListText
                 Number(span.Segments),
                 Megabytes(span.SizeBytes)
             );
+        }
+
         output.WriteLine("");
         moments.Write(output);
     }

@@ -16,7 +16,8 @@ internal static class RestoreCommand
         var file = new Argument<string>("file")
         {
             Description =
-                "Bundle from `cpctl backup create`; also s3://BUCKET/NAME. With --at: a directory or a bucket. With --pki: an etcd snapshot.",
+                "Bundle from `cpctl backup create`; also s3://BUCKET/NAME. With --at: a directory or a bucket. "
+                + "With --pki: an etcd snapshot.",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var (identity, at) = (MomentOptions.Identity(), MomentOptions.At());

@@ -65,7 +65,9 @@ public sealed partial class EtcdMember
 
 /// <summary>One message of a watch.</summary>
 /// <param name="IsPartial">The next message may continue the transaction of the last change.</param>
-/// <param name="MemberRevision">The member's revision when it sent the message; higher than the changes' while the watch catches up.</param>
+/// <param name="MemberRevision">
+/// The member's revision when it sent the message; higher than the changes' while the watch catches up.
+/// </param>
 public sealed record EtcdChanges(IReadOnlyList<EtcdChange> Changes, bool IsPartial, long MemberRevision);
 
 /// <summary>The write or the deletion of one key. The changes of a transaction have the same revision.</summary>

@@ -181,11 +181,13 @@ public sealed partial class BackupAgent : KeyedController<string>
                 cancellationToken
             );
             if (deliveries.Count > 1)
+            {
                 await ReportAsync(
                     name,
                     BackupStatusPatch.Copies(deliveries.Skip(1).Select(one => (one.Location, one.Failure)), began),
                     cancellationToken
                 );
+            }
 
             if (deliveries[0] is { Record: { } record, Store: var store })
             {

@@ -82,7 +82,9 @@ internal sealed class SeekableZstd : IByteSource, IDisposable
             || BinaryPrimitives.ReadUInt32LittleEndian(footer[5..]) != FooterMagic
             || size > Math.Min(file.Length - FooterBytes, 1 << 24)
         )
+        {
             throw NotSeekable();
+        }
 
         var table = new byte[size];
         file.Read(table, file.Length - FooterBytes - size);

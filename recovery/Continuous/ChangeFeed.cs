@@ -3,7 +3,9 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Continuous;
 
-/// <summary>A watch of all keys that is read for a limited time at once, and that moves to the next member when it fails or is silent.</summary>
+/// <summary>
+/// A watch of all keys that is read for a limited time at once, and that moves to the next member when it fails or is silent.
+/// </summary>
 internal sealed class ChangeFeed(WriterSetup setup) : IAsyncDisposable
 {
     /// <summary>Kubernetes renews some Lease every two seconds, so a member that sends nothing for this long has stopped.</summary>

@@ -16,7 +16,9 @@ using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Continuous;
 
-/// <summary>Runs a <see cref="SegmentWriter"/> for each destination while the operator has assigned this node, and reports their state.</summary>
+/// <summary>
+/// Runs a <see cref="SegmentWriter"/> for each destination while the operator has assigned this node, and reports their state.
+/// </summary>
 /// <param name="reaches">Whether writes to a directory reach the host's file system.</param>
 public sealed class ContinuousBackup(AgentDutyContext context, Func<string, bool> reaches, NodePaths paths, TimeProvider time) : IController
 {
@@ -52,7 +54,9 @@ public sealed class ContinuousBackup(AgentDutyContext context, Func<string, bool
         }
     }
 
-    /// <summary>The prefixes of the keys whose changes are not stored. The holder of the virtual address renews its key every second.</summary>
+    /// <summary>
+    /// The prefixes of the keys whose changes are not stored. The holder of the virtual address renews its key every second.
+    /// </summary>
     internal static IReadOnlyList<string> LeftOut(ContinuousBackupSpec spec) =>
         [
             RegistryKeys.VirtualAddress,

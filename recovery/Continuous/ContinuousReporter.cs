@@ -7,7 +7,9 @@ using Cpctl.Recovery.Status;
 
 namespace Cpctl.Recovery.Continuous;
 
-/// <summary>Writes status.continuousBackup: at once when something begins or ends, and otherwise seldom, because every write is stored.</summary>
+/// <summary>
+/// Writes status.continuousBackup: at once when something begins or ends, and otherwise seldom, because every write is stored.
+/// </summary>
 internal sealed class ContinuousReporter(AgentDutyContext context, TimeProvider time)
 {
     private (long At, string Outline)? _reported;

@@ -4,7 +4,9 @@ using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Continuous;
 
-/// <summary>Collects the changes of a watch for the next segment. It takes only whole transactions, and no revision may be missing.</summary>
+/// <summary>
+/// Collects the changes of a watch for the next segment. It takes only whole transactions, and no revision may be missing.
+/// </summary>
 /// <param name="after">The last revision that is in an earlier segment or in a bundle.</param>
 /// <param name="notBefore">The time of the previous segment. Times never go back, even if a clock does.</param>
 /// <param name="leftOut">The prefixes of the keys whose changes are not kept.</param>

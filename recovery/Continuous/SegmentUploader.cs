@@ -69,7 +69,9 @@ internal sealed class SegmentUploader(WriterSetup setup, SegmentSpool spool) : I
             (_listed.News, _listed.Generation) != (setup.BundleNews(), signers.Generation)
             || setup.Time.GetElapsedTime(_listed.At) > ListEvery
         )
+        {
             await ListBundlesAsync(Chain.Head, await segments.ListAsync(cancellationToken), signers, cancellationToken);
+        }
 
         _hasFailed = false;
     }

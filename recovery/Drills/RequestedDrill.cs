@@ -38,11 +38,8 @@ public sealed class RequestedDrill(BackupAccess access, TextWriter results, Text
             ? await MomentReader.OpenAsync(access, source, cancellationToken)
             : await ReadableBackup.OpenAsync(local.Path, source.Identities, cancellationToken, source.Location);
         var (backup, database) = (source.Location, bundle.Report.Snapshot!.Database);
-        await results.WriteLineAsync(
-            TerminalLine.Of(
-                $"{backup} is good: {bundle.Moment?.Derivation ?? $"revision {database.Revision}, {database.Keys} keys, hash {database.HashText ?? "-"}"}"
-            )
-        );
+        var content = bundle.Moment?.Derivation ?? $"revision {database.Revision}, {database.Keys} keys, hash {database.HashText ?? "-"}";
+        await results.WriteLineAsync(TerminalLine.Of($"{backup} is good: {content}"));
         using var cri = new CriClient(
             (kubeadm is null ? _services.Paths : _services.Paths.WithRuntime(kubeadm.RuntimeSocket)).RuntimeSocket,
             _services.Time

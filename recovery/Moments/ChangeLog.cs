@@ -9,7 +9,9 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Moments;
 
-/// <summary><c>cpctl backup log</c>: lists which object was created, changed or deleted when. It reads the segments alone, and no cluster.</summary>
+/// <summary>
+/// <c>cpctl backup log</c>: lists which object was created, changed or deleted when. It reads the segments alone, and no cluster.
+/// </summary>
 /// <param name="note">Receives what the list itself can't show, such as a time without segments.</param>
 public sealed class ChangeLog(BackupAccess access, Action<string> note)
 {
@@ -111,7 +113,9 @@ public sealed record ChangeFilter(IReadOnlyList<string> Namespaces, IReadOnlyLis
         change.Type == ResourceKey.Other
         || change is { Change: ObjectChange.Changed, Type: "leases" or "controlplanes.cpctl.dev" or "controlplanenodes.cpctl.dev" };
 
-    /// <summary>Compares as kubectl does for most resources: in any case, singular or plural. etcd's keys lack the built-in groups.</summary>
+    /// <summary>
+    /// Compares as kubectl does for most resources: in any case, singular or plural. etcd's keys lack the built-in groups.
+    /// </summary>
     private static bool Is(string stored, string asked)
     {
         var (have, want) = (stored.Split('.', 2), asked.ToLowerInvariant().Split('.', 2));

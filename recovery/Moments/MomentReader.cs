@@ -35,7 +35,9 @@ internal static class MomentReader
         }
     }
 
-    /// <summary>Returns the moment for a restore that may be unfinished. "latest" and "10m ago" then mean what they meant at first.</summary>
+    /// <summary>
+    /// Returns the moment for a restore that may be unfinished. "latest" and "10m ago" then mean what they meant at first.
+    /// </summary>
     /// <param name="begun">The <see cref="OpenedBundle.Display"/> of the unfinished restore; null if there is none.</param>
     public static string Resumed(string at, string? begun) =>
         Moment.IsMoving(at) && begun?.Split(' ') is ["revision", var revision, ..] ? revision : at;

@@ -65,7 +65,9 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, SnapshotFacts Facts) : 
         }
     }
 
-    /// <summary>Opens a bundle of any cluster. A directory needs a moment, so that an empty file name in a script restores nothing.</summary>
+    /// <summary>
+    /// Opens a bundle of any cluster. A directory needs a moment, so that an empty file name in a script restores nothing.
+    /// </summary>
     /// <exception cref="CpctlException">As <see cref="OpenAsync"/>.</exception>
     public static Task<OpenedBundle> OpenBundleAsync(BackupAccess access, BackupSource source, CancellationToken cancellationToken) =>
         source.At is not null || PastLocation.IsBundle(source.Location)

@@ -13,7 +13,9 @@ internal sealed class WindowPlan(StoredPast past, DateTimeOffset? start, Func<Bu
     public IReadOnlyList<Anchor> Needed { get; } =
         start is null ? [] : [.. past.Spans.Where(span => span[0].End!.Until >= start).SelectMany(span => Bases(span, start, isTrusted))];
 
-    /// <summary>Selects the segments to delete. Those after the newest bundle stay: their chain may be waiting for its first bundle.</summary>
+    /// <summary>
+    /// Selects the segments to delete. Those after the newest bundle stay: their chain may be waiting for its first bundle.
+    /// </summary>
     /// <param name="removed">The file names of the bundles that are deleted.</param>
     public IEnumerable<StoredSegment> Expired(IReadOnlySet<string> removed)
     {

@@ -4,7 +4,9 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Recovery.Segments;
 
-/// <summary>The first line of a segment: signed by the cluster CA, and not encrypted, so that the next writer can continue from it.</summary>
+/// <summary>
+/// The first line of a segment: signed by the cluster CA, and not encrypted, so that the next writer can continue from it.
+/// </summary>
 internal sealed record SegmentHeader
 {
     /// <summary>Segments of a newer format are refused.</summary>

@@ -61,7 +61,9 @@ internal sealed class ContinuousBackupRule : IConditionRule
             controlPlane.Status?.Backup?.Writer is not { Since: var since }
             || !GoDuration.TryParse(controlPlane.Spec.Backup?.Continuous?.Interval, out var interval)
         )
+        {
             return null;
+        }
 
         return state is { StoredAt: null, Message: null }
             ? since + FirstWithin

@@ -7,7 +7,8 @@ public sealed record BackupSpec
     public string? Schedule { get; set; }
 
     /// <summary>
-    /// Suspends scheduled and continuous backups and test restores. A restore onto other machines sets it, because the original cluster may still write to
+    /// Suspends scheduled and continuous backups and test restores. A restore onto other machines sets it, because the original cluster may
+    /// still write to
     /// the same destination.
     /// </summary>
     public bool Paused { get; set; }

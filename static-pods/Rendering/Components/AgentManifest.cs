@@ -73,10 +73,12 @@ internal static class AgentManifest
             // starting.
             var parents = (spec.Backup?.Destinations() ?? []).Select(destination => Path.GetDirectoryName(destination.Directory));
             foreach (var (index, parent) in parents.OfType<string>().Distinct(StringComparer.Ordinal).Index())
+            {
                 yield return HostMount.Writable(index == 0 ? "backups" : $"backups-{index}", parent) with
                 {
                     FollowsHost = true,
                 };
+            }
 
             if (UsesAwsProfile(spec, role))
                 yield return new HostMount("aws", $"{RootHome}/.aws", "DirectoryOrCreate");

@@ -6,7 +6,9 @@ using Cpctl.Etcd.Client;
 
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
-/// <summary>A continuous backup of three nodes through a lost writer, a rotation, a restore in place, and the loss of every machine.</summary>
+/// <summary>
+/// A continuous backup of three nodes through a lost writer, a rotation, a restore in place, and the loss of every machine.
+/// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
 public sealed class ContinuousDisasterTests(FreshNodes nodes)

@@ -130,9 +130,11 @@ public sealed class RandomHistoryTests
         private async Task LeaseAsync(string key)
         {
             if (_lease == 0)
+            {
                 _lease = (
                     await cluster.Etcd.Leases.LeaseGrantAsync(new LeaseGrantRequest { TTL = 3600 }, cancellationToken: Cancellation)
                 ).ID;
+            }
 
             await WriteAsync(RealEtcd.Put(key, Value(), _lease));
         }
@@ -166,7 +168,9 @@ public sealed class RandomHistoryTests
             _writer = cluster.Writer($"cp{1 + (_writers += random.Next(2))}");
         }
 
-        /// <summary>Replaces the CA and the encryption key. The last step comes before the writer has seen the rewrites before it.</summary>
+        /// <summary>
+        /// Replaces the CA and the encryption key. The last step comes before the writer has seen the rewrites before it.
+        /// </summary>
         private async Task RotateAsync()
         {
             var old = cluster.Signers;

@@ -148,6 +148,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
     {
         var (data, peer) = (At($"restored-{Guid.NewGuid():N}"), $"http://127.0.0.1:{Ports.Free()}");
         using (var bundle = await OpenAsync(at))
+        {
             RestoredDirectory.Build(
                 bundle.Snapshot,
                 data,
@@ -156,6 +157,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
                 (_, _) => KeyEdit.Keep,
                 Cancellation
             );
+        }
 
         await using var restored = await RealEtcd.StartAsync(_suite, data, _certificates, peer, flags);
         return (await restored.AllAsync()).Pairs;

@@ -127,7 +127,9 @@ public sealed class MomentReaderTests
         Assert.Equal(10, (long)JsonNode.Parse(await Tool.RunAsync("head", "-n", "1", file))!["last"]!);
     }
 
-    /// <summary>The archive has a compressed bundle and two segments of format 1 from a real etcd, and a key that opens nothing else.</summary>
+    /// <summary>
+    /// The archive has a compressed bundle and two segments of format 1 from a real etcd, and a key that opens nothing else.
+    /// </summary>
     [Fact]
     public async Task Open_StoredSegmentsOfFormat1_HasTheirKeys()
     {
@@ -138,7 +140,9 @@ public sealed class MomentReaderTests
                 CompressionMode.Decompress
             )
         )
+        {
             await TarFile.ExtractToDirectoryAsync(archive, folder.FullName, overwriteFiles: false, Cancellation);
+        }
 
         using var bundle = await StoredChain.OpenAsync(
             Path.Combine(folder.FullName, "backups"),
