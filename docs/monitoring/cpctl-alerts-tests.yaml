@@ -290,6 +290,20 @@ tests:
     - {labels: '{alertname="CpctlDrillFails", severity="critical"}', value: 1}
     - {labels: '{alertname="CpctlDrillOverdue", severity="warning"}', value: 1}
 
+- name: changes are no longer stored, and an additional destination fails
+  interval: 1m
+  input_series:
+  - {series: 'cpctl_operator_leader{instance="cp1"}', values: '1x60'}
+  - {series: 'cpctl_backup_changes_stale_timestamp_seconds', values: '95+60x15 995x45'}
+  - {series: 'cpctl_backup_copies_failed', values: '0x15 1x45'}
+  promql_expr_test:
+  - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 15m, exp_samples: []}
+  - expr: 'count by (alertname, severity) (ALERTS{alertstate="firing"})'
+    eval_time: 40m
+    exp_samples:
+    - {labels: '{alertname="CpctlChangesNotStored", severity="critical"}', value: 1}
+    - {labels: '{alertname="CpctlBackupCopyFails", severity="warning"}', value: 1}
+
 - name: no index of releases for a week, and a vulnerability that a later release corrects
   interval: 4m
   input_series:

@@ -1,4 +1,5 @@
 using System.Text;
+using Cpctl.Api.Node;
 using Cpctl.Etcd.Database;
 
 namespace Cpctl.Etcd.Restoration;
@@ -14,11 +15,20 @@ public sealed class LaterChanges : IDisposable
     private readonly BinaryWriter _writer;
     private StoredKey _newest;
 
-    /// <exception cref="IOException">The directory for temporary files is not writable.</exception>
-    public LaterChanges()
+    /// <exception cref="IOException">The directory is not writable.</exception>
+    public LaterChanges(string directory)
     {
-        var path = Path.GetTempFileName();
-        _file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Delete, bufferSize: 1 << 16);
+        var path = Path.Combine(directory, $"cpctl-changes-{Guid.NewGuid():N}");
+        _file = new FileStream(
+            path,
+            new FileStreamOptions
+            {
+                Mode = FileMode.CreateNew,
+                Access = FileAccess.ReadWrite,
+                UnixCreateMode = FileModes.Secret,
+                BufferSize = 1 << 16,
+            }
+        );
         _writer = new BinaryWriter(_file);
         File.Delete(path);
     }

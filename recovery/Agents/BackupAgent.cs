@@ -69,7 +69,7 @@ public sealed partial class BackupAgent : KeyedController<string>
         _drill = new BundleDrill(
             new Drill(paths, (context.Node.Name, context.Node.Ip), cri, time, loggers.CreateLogger<Drill>()),
             ReportDrillAsync,
-            (store, record) => continuous?.Writer is { } writer ? new DrilledMoment(writer, store, record, time) : null,
+            (store, record) => continuous?.Writer is { } writer ? new DrilledMoment(writer, store, record, paths, time) : null,
             _logger
         );
         _backups = new Informer<EtcdBackup>(

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.Api.Node;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Continuous;
 using Cpctl.Recovery.Destinations;
@@ -10,7 +11,7 @@ namespace Cpctl.Recovery.Agents;
 /// Advances the bundle of a drill to a random moment of the segments that this node has written since. Only those can be read here: a
 /// node has no recipient's key, and remembers the keys of its newest files alone.
 /// </summary>
-internal sealed class DrilledMoment(SegmentWriter writer, BundleStore store, BundleRecord record, TimeProvider time)
+internal sealed class DrilledMoment(SegmentWriter writer, BundleStore store, BundleRecord record, NodePaths paths, TimeProvider time)
 {
     /// <summary>How long to wait for two segments, at the longest interval. If none come, the condition ChangesStored says so.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
@@ -36,6 +37,6 @@ internal sealed class DrilledMoment(SegmentWriter writer, BundleStore store, Bun
 
         var moment = new Moment(null, Random.Shared.NextInt64(record.Revision, keys.Keys.Max(name => name.Last)) + 1);
         var chain = new ChainReader(store, anchor, bundle, (name, _) => keys[name]);
-        await MomentFold.RunAsync(bundle, chain, moment, "a random moment", cancellationToken);
+        await MomentFold.RunAsync(bundle, chain, moment, "a random moment", paths.DrillDirectory, cancellationToken);
     }
 }

@@ -77,7 +77,8 @@ internal sealed class NodeBackup(NodePaths paths, NodeIdentity node, EtcdMemberP
                     signers,
                     time,
                     cancellationToken,
-                    watch
+                    watch,
+                    BundleRecord.DigestOf(recipients)
                 );
             }
         }

@@ -1,6 +1,9 @@
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Age;
 
 namespace Cpctl.Recovery.Bundles;
 
@@ -56,6 +59,17 @@ public sealed record BundleRecord
     public required long TotalKeys { get; init; }
 
     public required bool Encrypted { get; init; }
+
+    /// <summary>The <see cref="DigestOf"/> the bundle's recipients. Null in older records.</summary>
+    public string? Recipients { get; init; }
+
+    /// <summary>A hash that shows whether two sets of recipients are the same, without naming them.</summary>
+    internal static string DigestOf(IEnumerable<AgeRecipient> recipients) =>
+        Convert.ToHexStringLower(
+            SHA256.HashData(
+                Encoding.UTF8.GetBytes(string.Join(' ', recipients.Select(one => one.ToString()).Order(StringComparer.Ordinal)))
+            )
+        );
 
     /// <summary>Whether both records come from the same etcd cluster. A restored cluster counts as a different one.</summary>
     internal bool IsOfTheSameEtcd(BundleRecord other) =>

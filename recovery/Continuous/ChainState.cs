@@ -13,6 +13,9 @@ internal sealed record ChainState(SegmentName? Head, BundleRecord? Bundle, long 
     /// <summary>A restore fetches this many segments from a bucket in about a minute.</summary>
     internal const int MostSegments = 20_000;
 
+    /// <summary>No segment that begins before this revision matters to the writer any more.</summary>
+    public long First { get; private init; }
+
     /// <summary>Why the chain needs a new bundle; null if it does not.</summary>
     public string? Need =>
         Bundle is null ? "no bundle precedes the segments"
@@ -22,19 +25,27 @@ internal sealed record ChainState(SegmentName? Head, BundleRecord? Bundle, long 
     /// <param name="bundles">The cluster's own verified bundles of this etcd.</param>
     public static ChainState Of(SegmentName? head, IEnumerable<BundleRecord> bundles, SegmentChains chains)
     {
-        foreach (var bundle in bundles.OrderByDescending(bundle => bundle.Revision))
-        {
-            var since = chains.After(bundle.Revision).ToList();
-            if (head is null || head.Last <= bundle.Revision || since.Any(segment => segment.Name == head))
-                return new ChainState(head, bundle, since.Sum(segment => segment.SizeBytes), since.Count);
-        }
+        // The head is verified, so a forged name can't lead the search astray.
+        List<StoredSegment> chain = head is null ? [] : [.. chains.Behind(head)];
+        var begins = chain is [.., var first] ? first.Name.After : head?.Last ?? 0;
+        if (bundles.Where(bundle => bundle.Revision >= begins).MaxBy(bundle => bundle.Revision) is not { } newest)
+            return new ChainState(head, null, 0, 0);
 
-        return new ChainState(head, null, 0, 0);
+        var since = chain.FindAll(segment => segment.Name.Last > newest.Revision);
+        return new ChainState(head, newest, since.Sum(segment => segment.SizeBytes), since.Count)
+        {
+            First = since is [.., var oldest] ? oldest.Name.After : head?.After ?? 0,
+        };
     }
 
     /// <summary>The state after one more segment is stored.</summary>
     public ChainState With(SegmentName next, long bytes) =>
         (Head is not null && next.Follows(Head)) || next.After <= Bundle?.Revision
-            ? new ChainState(next, Bundle, Bytes + bytes, Count + 1)
-            : new ChainState(next, null, 0, 0);
+            ? this with
+            {
+                Head = next,
+                Bytes = Bytes + bytes,
+                Count = Count + 1,
+            }
+            : new ChainState(next, null, 0, 0) { First = next.After };
 }

@@ -91,7 +91,11 @@ public sealed class ContinuousBackup(AgentDutyContext context, Func<string, bool
             _writing = writing = Start(spec, history);
         }
 
-        await _reporter.ReportAsync([.. writing.Writers.Select(one => (one.Location, one.Writer.State))], cancellationToken);
+        await _reporter.ReportAsync(
+            [.. writing.Writers.Select(one => (one.Location, one.Writer.State))],
+            writing.Writers.Any(one => one.Writer.LacksRoom),
+            cancellationToken
+        );
     }
 
     private static bool IsSame(BackupSpec one, BackupSpec other) =>

@@ -14,7 +14,11 @@ internal sealed class ContinuousReporter(AgentDutyContext context, TimeProvider 
 {
     private (long At, string Outline)? _reported;
 
-    public async Task ReportAsync(IReadOnlyList<(string Location, WriterState State)> writers, CancellationToken cancellationToken)
+    public async Task ReportAsync(
+        IReadOnlyList<(string Location, WriterState State)> writers,
+        bool lacksRoom,
+        CancellationToken cancellationToken
+    )
     {
         var outline = string.Join(
             ' ',
@@ -28,6 +32,7 @@ internal sealed class ContinuousReporter(AgentDutyContext context, TimeProvider 
         var status = new ContinuousBackupStatus
         {
             Node = context.Node.Name,
+            DiskFull = lacksRoom,
             Destinations =
             [
                 .. from one in writers

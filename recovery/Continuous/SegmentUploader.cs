@@ -18,7 +18,9 @@ internal sealed class SegmentUploader(WriterSetup setup, SegmentSpool spool) : I
 
     public ChainState Chain { get; private set; } = new(null, null, 0, 0);
 
-    /// <summary>The newest of the cluster's bundles of this etcd, whether the chain leads on from it or not.</summary>
+    /// <summary>
+    /// The newest of the cluster's bundles of this etcd that the segments' recipients can open, whether the chain leads on from it or not.
+    /// </summary>
     public BundleRecord? NewestBundle { get; private set; }
 
     /// <summary>Finds where an earlier writer stopped.</summary>
@@ -70,7 +72,7 @@ internal sealed class SegmentUploader(WriterSetup setup, SegmentSpool spool) : I
             || setup.Time.GetElapsedTime(_listed.At) > ListEvery
         )
         {
-            await ListBundlesAsync(Chain.Head, await segments.ListAsync(cancellationToken), signers, cancellationToken);
+            await ListBundlesAsync(Chain.Head, await segments.ListAsync(cancellationToken, Chain.First), signers, cancellationToken);
         }
 
         _hasFailed = false;
@@ -86,6 +88,7 @@ internal sealed class SegmentUploader(WriterSetup setup, SegmentSpool spool) : I
         [
             .. from bundle in isMissing ? [] : await _store.ListAsync(cancellationToken)
             where bundle.IsVerified && EtcdHistory.Of(bundle.Record!) == setup.History && bundle.IsSignedBy(signers)
+            where bundle.Record!.Recipients == BundleRecord.DigestOf(setup.Recipients)
             select bundle.Record!,
         ];
         (Chain, NewestBundle, _listed) = (ChainState.Of(head, own, chains), own.MaxBy(bundle => bundle.Revision), listed);

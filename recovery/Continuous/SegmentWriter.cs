@@ -24,6 +24,7 @@ internal sealed class SegmentWriter : IAsyncDisposable
     /// <summary>Changes that are all left out are sealed this often, so that a successor can continue before etcd compacts them.</summary>
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
 
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Retry = TimeSpan.FromSeconds(1);
 
     private readonly WriterSetup _setup;
@@ -54,6 +55,9 @@ internal sealed class SegmentWriter : IAsyncDisposable
         _uploader.Chain is var chain && _draft is not null
             ? new(chain.Head, chain.Bundle is null ? null : _stored?.At, _storeFailure ?? _readFailure, chain.Need)
             : new(null, null, _readFailure, null);
+
+    /// <summary>Whether the node's disk is too full for a spool, so that another node should write.</summary>
+    public bool LacksRoom { get; private set; }
 
     /// <returns>Null if this process has not written the segment, or has forgotten its key.</returns>
     public byte[]? FileKeyOf(SegmentName name) => _fileKeys.FirstOrDefault(kept => kept.Name == name).Key;
@@ -116,8 +120,18 @@ internal sealed class SegmentWriter : IAsyncDisposable
 
     private async Task ReadAsync(CancellationToken cancellationToken)
     {
-        if ((_spool.IsFull ? "the spool is full" : _setup.RoomProblem(_setup.SpoolDirectory)) is { } full)
+        var noRoom = _setup.RoomProblem(_setup.SpoolDirectory);
+        LacksRoom = noRoom is not null;
+        if ((_spool.IsFull ? "the spool is full" : noRoom) is { } full)
             throw new IOException($"changes are not read: {full}");
+
+        if (_draft!.Until > _setup.Time.GetUtcNow() + ClockTolerance)
+        {
+            // A clock was ahead. Times in a chain never go back, so this one would date every change in the future.
+            Seal();
+            (_previous, _carried, _draft) = (null, null, new SegmentDraft(_draft.After, default, _setup.LeftOut));
+            await _feed.CloseAsync();
+        }
 
         var deadline = Task.Delay(_setup.Interval, _setup.Time, cancellationToken);
         try

@@ -54,6 +54,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
     /// <param name="signers">Sign the record.</param>
     /// <param name="cancellationToken">Cancellation leaves either no bundle or one without a record.</param>
     /// <param name="watch">Called repeatedly while writing to a local destination; throws when space runs out.</param>
+    /// <param name="recipients">See <see cref="BundleRecord.Recipients"/>.</param>
     /// <exception cref="IOException">The bundle could not be stored, or differs when read back.</exception>
     public async Task<BundleRecord> AddAsync(
         string file,
@@ -63,7 +64,8 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         SignerSet signers,
         TimeProvider time,
         CancellationToken cancellationToken,
-        Action<ReadOnlySpan<byte>>? watch = null
+        Action<ReadOnlySpan<byte>>? watch = null,
+        string? recipients = null
     )
     {
         var (size, hash) = await DescribeAsync(file, cancellationToken);
@@ -93,6 +95,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
             Hash = manifest.Snapshot.Hash,
             TotalKeys = manifest.Snapshot.TotalKeys,
             Encrypted = encrypted,
+            Recipients = recipients,
         };
         await RecordAsync(record.File, SignedJson.Sign(record.ToJson(), BundleRecord.SignedAs, signers), cancellationToken);
         return record;

@@ -12,6 +12,10 @@ public interface IBackupDestination : IDisposable
     /// <exception cref="IOException">The destination is missing or inaccessible. The other methods fail the same way.</exception>
     Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken);
 
+    /// <summary>Lists the files whose names sort after a text.</summary>
+    async Task<IReadOnlyList<StoredFile>> ListAsync(string after, CancellationToken cancellationToken) =>
+        [.. (await ListAsync(cancellationToken)).Where(file => string.CompareOrdinal(file.Name, after) > 0)];
+
     /// <summary>Returns a folder of the destination, which is empty if it does not exist. It is disposed with the destination.</summary>
     IBackupDestination Folder(string name);
 

@@ -55,6 +55,13 @@ public sealed class ChangeLog(BackupAccess access, Action<string> note)
             read = anchor.End;
         }
 
+        // A gap that no later bundle bridges.
+        foreach (var end in location.Past.Anchors.GroupBy(anchor => anchor.History, (_, some) => some.MaxBy(anchor => anchor.Last)!))
+        {
+            if (end.Beyond is { } next && !end.Reaches(until))
+                note($"the changes after revision {end.Last} are not listed: no segment continues there, and the next one is {next}");
+        }
+
         void Visit(StoredChange change)
         {
             if (!(change.Revision < from.Revision || change.Seen < from.Time) && Describe(change) is var found && filter.Selects(found))

@@ -11,6 +11,7 @@ namespace Cpctl.Recovery.Moments;
 internal static class MomentFold
 {
     /// <param name="asked">The moment as the user wrote it.</param>
+    /// <param name="directory">Where the changes are kept until the bundle is disposed.</param>
     /// <exception cref="CpctlException">Failed (1): a segment is damaged, foreign or out of order.</exception>
     /// <exception cref="IOException">The destination can't be read, or there is no room for temporary files.</exception>
     public static async Task RunAsync(
@@ -18,10 +19,11 @@ internal static class MomentFold
         ChainReader chain,
         Moment moment,
         string asked,
+        string directory,
         CancellationToken cancellationToken
     )
     {
-        var changes = bundle.Own(new LaterChanges());
+        var changes = bundle.Own(new LaterChanges(directory));
         await chain.ReadAsync(moment, change => changes.Add(change.Revision, change.IsDeletion, change.Pair), cancellationToken);
         var snapshot = new IndexedSnapshot(bundle.Snapshot, changes);
         var derivation =

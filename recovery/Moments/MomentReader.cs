@@ -24,7 +24,7 @@ internal static class MomentReader
         {
             return await BackupErrors.ExplainAsync(location.NameOf(anchor), async () =>
             {
-                await MomentFold.RunAsync(bundle, chain, moment, source.At ?? "latest", cancellationToken);
+                await MomentFold.RunAsync(bundle, chain, moment, source.At ?? "latest", Path.GetTempPath(), cancellationToken);
                 return bundle;
             });
         }

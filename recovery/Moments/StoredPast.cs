@@ -44,8 +44,10 @@ internal sealed class StoredPast(IReadOnlyList<Anchor> anchors)
         var best = anchors
             .Where(anchor => moment.Includes(anchor.Record.Revision, anchor.Record.VerifiedAt))
             .OrderByDescending(anchor => anchor.Reaches(moment))
-            .ThenByDescending(anchor => anchor.Reaches(moment) ? default : anchor.End?.Until ?? anchor.Record.CreatedAt)
-            .ThenByDescending(anchor => anchor.Record.CreatedAt)
+            .ThenByDescending(anchor => anchor.Record.Epoch)
+            .ThenByDescending(anchor => anchors.Where(other => other.History == anchor.History).Max(other => other.Record.CreatedAt))
+            .ThenByDescending(anchor => anchor.Reaches(moment) ? 0 : anchor.Last)
+            .ThenByDescending(anchor => anchor.Record.Revision)
             .FirstOrDefault();
         if (best is null)
         {
@@ -58,9 +60,7 @@ internal sealed class StoredPast(IReadOnlyList<Anchor> anchors)
             );
         }
 
-        var (last, until) = (best.End?.Last ?? best.Record.Revision, best.End?.Until ?? best.Record.CreatedAt);
-        var later = best.Chains.All.FirstOrDefault(segment => segment.Name.Last > last && segment.Name.After >= last)?.Name
-            ?? best.Chains.All.FirstOrDefault(segment => segment.Name.Last > last)?.Name;
+        var (last, until, later) = (best.Last, best.End?.Until ?? best.Record.CreatedAt, best.Beyond);
         return best.Reaches(moment) || (moment == Moment.Latest && later is null) ? best
             : later is null ? throw Short(ExitCode.BadInput, moment, "nothing later is stored", last, until)
             : throw Short(ExitCode.Failed, moment, $"no segment continues after revision {last}; the next one is {later}", last, until);
@@ -92,6 +92,12 @@ internal sealed record Anchor(BundleRecord Record, SegmentChains Chains)
 
     /// <summary>The last segment of the chain that follows the bundle; null if none does.</summary>
     public SegmentName? End { get; } = Chains.EndAfter(Record.Revision);
+
+    /// <summary>The last revision that can be reached from the bundle.</summary>
+    public long Last => End?.Last ?? Record.Revision;
+
+    /// <summary>The first segment after a gap at the end of the chain; null if nothing later is stored.</summary>
+    public SegmentName? Beyond => Chains.All.Select(segment => segment.Name).Where(name => name.Last > Last).MinBy(name => name.After);
 
     public bool Reaches(Moment moment) =>
         moment.Revision == Record.Revision || (End is { } end && (moment.IsReachedBy(end) || moment.Time == end.Until));

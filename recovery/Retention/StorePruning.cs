@@ -30,17 +30,20 @@ internal sealed class StorePruning(BundleStore store, BackupRetention rules, Tim
     {
         var past = await StoredPast.ReadAsync(store, bundles, cancellationToken);
         var trusted = bundles.Where(bundle => own is null || bundle.IsSignedBy(own)).Select(bundle => bundle.Record).ToHashSet();
-        var start = keepFor > now - DateTimeOffset.UnixEpoch ? DateTimeOffset.UnixEpoch : now - keepFor;
+
+        // Two clocks must agree before the window moves: the caller's, and that of the node that verified the newest bundle.
+        var end = trusted.Max(record => record?.VerifiedAt) is { } verified && verified < now ? verified : now;
+        var start = keepFor > end - DateTimeOffset.UnixEpoch ? DateTimeOffset.UnixEpoch : end - keepFor;
         var window = new WindowPlan(past, start, trusted.Contains);
         var expired = own is null ? RetentionPlan.Remove(bundles, rules, now) : RetentionPlan.Remove(bundles, own, rules, now);
+        var needed = window.Needed.Select(anchor => anchor.Record.File).ToHashSet(StringComparer.Ordinal);
         var outcomes = new List<(string Name, Deletion Outcome)>();
-        foreach (var bundle in expired.Where(bundle => window.Needed.All(anchor => anchor.Record.File != bundle.Name)))
+        foreach (var bundle in expired.Where(bundle => !needed.Contains(bundle.Name)))
             outcomes.Add((bundle.Name, IsDryRun ? Deletion.Done : await store.RemoveAsync(bundle, cancellationToken)));
 
         var segments = window.Expired(outcomes.Select(one => one.Name).ToHashSet(StringComparer.Ordinal)).ToList();
-        if (segments.Count > 0 && !IsDryRun)
-            await new SegmentStore(store, past.Anchors[0].History!).RemoveAsync(segments, cancellationToken);
-
-        return (outcomes, segments.Count);
+        return segments.Count == 0 || IsDryRun
+            ? (outcomes, segments.Count)
+            : (outcomes, await new SegmentStore(store, past.Anchors[0].History!).RemoveAsync(segments, cancellationToken));
     }
 }

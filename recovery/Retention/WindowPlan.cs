@@ -9,31 +9,31 @@ namespace Cpctl.Recovery.Retention;
 /// <param name="isTrusted">Whether a bundle is known to be the cluster's. Any other makes nothing expire.</param>
 internal sealed class WindowPlan(StoredPast past, DateTimeOffset? start, Func<BundleRecord, bool> isTrusted)
 {
-    /// <summary>The bundles at which the window's chains begin, and which therefore stay whatever the other rules say.</summary>
-    public IReadOnlyList<Anchor> Needed { get; } =
-        start is null ? [] : [.. past.Spans.Where(span => span[0].End!.Until >= start).SelectMany(span => Bases(span, start, isTrusted))];
+    /// <summary>The newest bundle from before the window; null if the window begins before all of them.</summary>
+    private readonly long? _base = past
+        .Anchors.Where(anchor => isTrusted(anchor.Record) && anchor.Record.VerifiedAt <= start)
+        .Max(anchor => (long?)anchor.Record.Revision);
 
     /// <summary>
-    /// Selects the segments to delete. Those after the newest bundle stay: their chain may be waiting for its first bundle.
+    /// The bundles at which the window's chains begin, and which therefore stay whatever the other rules say. Bundles from before a
+    /// rotation
+    /// of the CA can't be told from forged ones, so each of them stays as well.
+    /// </summary>
+    public IEnumerable<Anchor> Needed =>
+        from span in start is null ? [] : past.Spans
+        let within = span.Where(anchor => !(anchor.Record.Revision < _base)).ToList()
+        from anchor in within
+        where !isTrusted(anchor.Record) || anchor == within.Find(one => isTrusted(one.Record))
+        select anchor;
+
+    /// <summary>
+    /// Selects the segments to delete, by revisions alone: the name of a forged segment can change which chains there seem to be.
     /// </summary>
     /// <param name="removed">The file names of the bundles that are deleted.</param>
     public IEnumerable<StoredSegment> Expired(IReadOnlySet<string> removed)
     {
         var left = past.Anchors.Where(anchor => !removed.Contains(anchor.Record.File)).ToList();
-        if (left.Where(anchor => isTrusted(anchor.Record)).MaxBy(anchor => anchor.Record.Revision) is not { } newest)
-            return [];
-
-        var kept = (start is null ? left : Needed).SelectMany(anchor => anchor.Chains.After(anchor.Record.Revision));
-        return newest.Chains.All.Where(segment => segment.Name.Last < newest.Record.Revision).Except(kept);
-    }
-
-    private static IEnumerable<Anchor> Bases(IReadOnlyList<Anchor> span, DateTimeOffset? start, Func<BundleRecord, bool> isTrusted)
-    {
-        var trusted = span.Where(anchor => isTrusted(anchor.Record)).ToList();
-
-        // The bundles from before a rotation of the CA can't be told from forged ones, so all of them stay.
-        return trusted.LastOrDefault(anchor => anchor.Record.VerifiedAt <= start) is { } before
-            ? [before]
-            : [.. span.Except(trusted), .. trusted.Take(1)];
+        var oldest = left.Exists(anchor => isTrusted(anchor.Record)) ? Math.Max(_base ?? 0, left.Min(anchor => anchor.Record.Revision)) : 0;
+        return left.Take(1).SelectMany(anchor => anchor.Chains.All).Where(segment => segment.Name.Last <= oldest);
     }
 }

@@ -12,7 +12,8 @@ internal static class ContinuousPlan
     private static readonly TimeSpan Spacing = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Keeps the writer as long as its agent reports: it can read from any etcd member, and its spool may hold changes that etcd has
+    /// Keeps the writer as long as its agent reports and has room: it can read from any etcd member, and its spool may hold changes that
+    /// etcd has
     /// compacted. A destination that fails is therefore no reason to move it.
     /// </summary>
     /// <returns>Null if no changes are to be stored, or no node has been able to yet.</returns>
@@ -27,7 +28,9 @@ internal static class ContinuousPlan
             return null;
 
         var present = controlPlane.Status?.Backup?.Writer;
+        var full = controlPlane.Status?.ContinuousBackup is { DiskFull: true } state ? state.Node : null;
         var reporting = nodes
+            .Where(node => node.Metadata.Name != full)
             .Where(node => !AgentLiveness.IsLate(node, now) && node.Spec.Leave != true && node.Metadata.DeletionTimestamp is null)
             .ToList();
         if (reporting.Exists(node => node.Metadata.Name == present?.Node))

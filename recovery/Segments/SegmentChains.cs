@@ -30,6 +30,17 @@ internal sealed class SegmentChains
             yield return segment;
     }
 
+    /// <summary>The chain that leads to a segment, from that segment backwards; empty if it is not stored.</summary>
+    public IEnumerable<StoredSegment> Behind(SegmentName last)
+    {
+        SegmentName? later = null;
+        foreach (var segment in All.Reverse().Where(segment => later?.Follows(segment.Name) ?? segment.Name == last))
+        {
+            later = segment.Name;
+            yield return segment;
+        }
+    }
+
     /// <summary>The last segment of <see cref="After"/>; null if there is none.</summary>
     public SegmentName? EndAfter(long revision) => First(revision) is { } first ? _links[first].End.Name : null;
 

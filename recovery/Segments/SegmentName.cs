@@ -27,6 +27,9 @@ internal sealed partial record SegmentName(long After, long Last, DateTimeOffset
             ? name
             : null;
 
+    /// <summary>A text that sorts before the names of the segments that begin at a revision or later.</summary>
+    public static string Before(long revision) => revision.ToString("D12", CultureInfo.InvariantCulture);
+
     public static string Short(string? sha256) => sha256?[..Math.Min(sha256.Length, NoHash.Length)] ?? NoHash;
 
     /// <summary>Whether this segment continues the chain of the other.</summary>

@@ -10,9 +10,10 @@ internal sealed class SegmentStore(BundleStore bundles, EtcdHistory history)
 
     private readonly IBackupDestination _folder = bundles.Folder(history.Folder);
 
-    public async Task<SegmentChains> ListAsync(CancellationToken cancellationToken) =>
+    /// <param name="first">Leaves out the segments that begin before this revision.</param>
+    public async Task<SegmentChains> ListAsync(CancellationToken cancellationToken, long first = 0) =>
         new(
-            from file in await _folder.ListAsync(cancellationToken)
+            from file in await _folder.ListAsync(SegmentName.Before(first), cancellationToken)
             let name = SegmentName.TryParse(file.Name)
             where name is not null
             select new StoredSegment(name, file.SizeBytes)
@@ -30,11 +31,19 @@ internal sealed class SegmentStore(BundleStore bundles, EtcdHistory history)
     public Task AddAsync(Segment segment, CancellationToken cancellationToken) =>
         _folder.StoreAsync(segment.Name.ToString(), new MemoryStream(segment.Content), cancellationToken);
 
-    /// <summary>Deletes segments. Those under Object Lock stay.</summary>
-    public Task RemoveAsync(IEnumerable<StoredSegment> segments, CancellationToken cancellationToken) =>
-        Parallel.ForEachAsync(
-            segments,
-            new ParallelOptions { MaxDegreeOfParallelism = Parallelism, CancellationToken = cancellationToken },
-            async (segment, token) => await _folder.DeleteAsync(segment.Name.ToString(), token)
-        );
+    /// <summary>Deletes segments, oldest first, until one is under Object Lock: the later ones are locked for even longer.</summary>
+    /// <returns>How many were deleted.</returns>
+    public async Task<int> RemoveAsync(IEnumerable<StoredSegment> segments, CancellationToken cancellationToken)
+    {
+        var removed = 0;
+        foreach (var some in segments.Chunk(Parallelism))
+        {
+            var outcomes = await Task.WhenAll(some.Select(segment => _folder.DeleteAsync(segment.Name.ToString(), cancellationToken)));
+            removed += outcomes.Count(outcome => outcome != Deletion.Locked);
+            if (outcomes.Contains(Deletion.Locked))
+                break;
+        }
+
+        return removed;
+    }
 }

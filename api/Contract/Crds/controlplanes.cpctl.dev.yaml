@@ -2103,6 +2103,9 @@ spec:
                   node:
                     type: string
                     description: Node that reports.
+                  diskFull:
+                    type: boolean
+                    description: If true, that node has no room for segments, and the operator assigns another.
                   destinations:
                     type: array
                     description: State of the segments at each destination.

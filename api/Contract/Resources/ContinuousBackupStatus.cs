@@ -6,6 +6,9 @@ public sealed record ContinuousBackupStatus
     /// <summary>The node that reports.</summary>
     public string Node { get; set; } = "";
 
+    /// <summary>Whether that node has no room for segments, so that the operator assigns another.</summary>
+    public bool DiskFull { get; set; }
+
     public IReadOnlyList<SegmentsStatus> Destinations { get; set; } = [];
 }
 

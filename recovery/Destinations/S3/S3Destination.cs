@@ -25,7 +25,9 @@ internal sealed class S3Destination : IBackupDestination
 
     private S3Location Place => _connection.Location;
 
-    public async Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken)
+    public Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken) => ListAsync("", cancellationToken);
+
+    public async Task<IReadOnlyList<StoredFile>> ListAsync(string after, CancellationToken cancellationToken)
     {
         var files = new List<StoredFile>();
         string? token = null;
@@ -36,6 +38,7 @@ internal sealed class S3Destination : IBackupDestination
                 BucketName = Place.Bucket,
                 Prefix = Place.KeyPrefix,
                 Delimiter = "/",
+                StartAfter = after.Length > 0 && token is null ? Place.KeyOf(after) : null,
                 ContinuationToken = token,
             };
             var page = await _connection.CallAsync(

@@ -25,7 +25,12 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
 
     public async Task StoreAsync(string name, Stream content, CancellationToken cancellationToken)
     {
-        var part = new byte[PartSize(content.CanSeek ? content.Length - content.Position : (content as ObservedStream)?.ExpectedLength)];
+        // A small file, such as a segment, needs no buffer of a whole part.
+        var part = new byte[
+            content.CanSeek
+                ? Math.Min(PartSize(content.Length - content.Position), content.Length - content.Position + 1)
+                : PartSize((content as ObservedStream)?.ExpectedLength)
+        ];
         var filled = await content.ReadAtLeastAsync(part, part.Length, throwOnEndOfStream: false, cancellationToken);
         if (filled < part.Length)
         {

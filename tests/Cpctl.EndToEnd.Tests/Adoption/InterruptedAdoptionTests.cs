@@ -1,4 +1,5 @@
 using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Processes;
 using Cpctl.EndToEnd.Tests.Rollouts;
 using static Cpctl.EndToEnd.Tests.Adoption.KubeadmNodes;
 
@@ -10,6 +11,8 @@ namespace Cpctl.EndToEnd.Tests.Adoption;
 public sealed class InterruptedAdoptionTests(FreshNodes nodes)
 {
     private const string Manifests = "/etc/kubernetes/manifests";
+
+    private const string BeforeAnyNode = "grep -q \"cpctl's objects\" /root/adopt.log";
 
     /// <summary>Shell conditions on a node, each of which begins to hold at one step of its adoption.</summary>
     private static readonly string[] Steps =
@@ -31,11 +34,7 @@ public sealed class InterruptedAdoptionTests(FreshNodes nodes)
             var node = added[0];
             await InstallAsync(nodes.Toolchain, $"{node.Address}:6443", added, []);
             var (files, objects, containers) = (await FilesAsync(added), await ObjectsAsync(node), await ContainersAsync(node));
-            foreach (
-                var step in Steps
-                    .Prepend("grep -q 'backup: writing' /root/adopt.log")
-                    .Prepend("grep -q \"cpctl's objects\" /root/adopt.log")
-            )
+            foreach (var step in Steps.Prepend("grep -q 'backup: writing' /root/adopt.log").Prepend(BeforeAnyNode))
             {
                 await KillAtAsync(node, node, step);
                 await RunAsync(node, "adopt", "abort", "--yes");
@@ -87,7 +86,16 @@ public sealed class InterruptedAdoptionTests(FreshNodes nodes)
             {
                 await nodes.AddLoadBalancerAsync();
                 await InstallAsync(nodes.Toolchain, nodes.Endpoint, members, []);
+                var files = await FilesAsync(members);
+
+                // kubeadm stops by itself once an etcd pod lacks its annotation.
                 await KillAtAsync(members[0], members[0], Steps[^1]);
+                var stopped = await Assert.ThrowsAsync<CommandException>(() => UpgradeAsync(nodes, next, members[1], []));
+                Assert.Contains("could not retrieve the list of etcd endpoints", stopped.Message, StringComparison.Ordinal);
+                await RunAsync(members[0], "adopt", "abort", "--yes");
+                Assert.Equal(files, await FilesAsync(members));
+
+                await KillAtAsync(members[0], members[0], BeforeAnyNode);
                 await UpgradeAsync(nodes, next, members[1], []);
 
                 var refused = await members[0].CpctlAsync("adopt", "start", "--yes");

@@ -94,7 +94,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
     }
 
     /// <summary>Creates the writer of a node. Writers with the same name share a spool, as an agent does with its successor.</summary>
-    public SegmentWriter Writer(string node, long spoolBytes = 64 << 20)
+    public SegmentWriter Writer(string node, long spoolBytes = 64 << 20, TimeProvider? time = null, AgeRecipient? recipient = null)
     {
         _writers.Add(
             new SegmentWriter(
@@ -104,7 +104,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
                     Node = node,
                     Interval = TimeSpan.FromMilliseconds(15),
                     LeftOut = ContinuousBackup.LeftOut(new ContinuousBackupSpec()),
-                    Recipients = [_identity.Recipient],
+                    Recipients = [recipient ?? _identity.Recipient],
                     SpoolDirectory = At($"spool-{node}"),
                     SpoolBytes = spoolBytes,
                     Credentials = _certificates.Client,
@@ -113,7 +113,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
                     OpenStore = _ => Task.FromResult(new BundleStore(new DirectoryDestination(Place))),
                     BundleNews = () => $"{_bundles}",
                     RoomProblem = directory => directory == Place ? Outage : null,
-                    Time = TimeProvider.System,
+                    Time = time ?? TimeProvider.System,
                 }
             )
         );

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Cpctl.Api.Contract;
+using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Continuous;
 using Cpctl.Recovery.Segments;
 using Etcdserverpb;
@@ -160,6 +161,34 @@ public sealed class SegmentWriterTests
     }
 
     [Fact]
+    public async Task Clock_WasADayAhead_ANewChainHasTrueTimes()
+    {
+        await using var cluster = await RecordedCluster.StartAsync();
+        await cluster.BundleAsync();
+        var wrong = cluster.Writer("cp1", time: new DayAhead());
+        await cluster.StoreAsync(wrong);
+        await cluster.StopAsync(wrong);
+        var right = cluster.Writer("cp2");
+
+        await cluster.StoreAsync(right);
+
+        Assert.Equal((SegmentName.NoHash, "no bundle precedes the segments"), (right.State.Head!.Previous, right.State.Need));
+        Assert.True(right.State.Head.Until < Names(cluster)[0].Until.AddHours(-23));
+    }
+
+    [Fact]
+    public async Task Recipients_Changed_TheChainNeedsABundleForThem()
+    {
+        await using var cluster = await RecordedCluster.StartAsync();
+        await cluster.BundleAsync();
+        var writer = cluster.Writer("cp1", recipient: AgeIdentity.Create().Recipient);
+
+        await RecordedCluster.RunUntilAsync(writer, "a bundle is requested", state => state.Need is not null);
+
+        Assert.Null(writer.State.StoredAt);
+    }
+
+    [Fact]
     public async Task Bundle_OneDestinationFails_ReachesTheOthers()
     {
         await using var cluster = await RecordedCluster.StartAsync();
@@ -179,4 +208,9 @@ public sealed class SegmentWriterTests
                 .Order(StringComparer.Ordinal)
                 .Select(file => SegmentName.TryParse(Path.GetFileName(file))!),
         ];
+
+    private sealed class DayAhead : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddDays(1);
+    }
 }

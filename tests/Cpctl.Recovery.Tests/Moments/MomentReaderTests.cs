@@ -181,6 +181,24 @@ public sealed class MomentReaderTests
         Assert.Equal(expected, string.Join('|', lines));
     }
 
+    [Fact]
+    public async Task Log_SegmentIsMissing_SaysWhereTheListEnds()
+    {
+        using var chain = await StoredChain.CreateAsync();
+        File.Delete(chain.FileOf(chain.Segments[1]));
+        var notes = new List<string>();
+
+        await new ChangeLog(StoredChain.Access, notes.Add).ListAsync(
+            new(chain.Place, null, [chain.KeyFile]),
+            null,
+            new([], [], []),
+            _ => { },
+            Cancellation
+        );
+
+        Assert.StartsWith("the changes after revision 10 are not listed", Assert.Single(notes), StringComparison.Ordinal);
+    }
+
     /// <summary>The names of the objects that the segments have added to the bundle.</summary>
     private static string Later(OpenedBundle bundle)
     {

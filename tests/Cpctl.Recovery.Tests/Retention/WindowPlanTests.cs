@@ -15,12 +15,14 @@ public sealed class WindowPlanTests
     [InlineData("5 25 45 58", "10 20 30 40 50 60", 3, "5", "")]
     // Each chain that reaches into the window keeps its own bundle.
     [InlineData("5 45 58", "10 20 50 60", 15, "5 45", "")]
-    [InlineData("5 45 58", "10 20 50 60", 21, "45", "10 20")]
+    [InlineData("5 45 58", "10 20 50 60", 46, "45", "10 20")]
     // A chain that waits for its first bundle stays.
-    [InlineData("5", "10 40 50", 100, "", "")]
+    [InlineData("5", "10 40 50", 100, "5", "")]
     // A bundle that the CA did not sign makes nothing expire.
-    [InlineData("5 45? 55?", "10 20 30 40 50 60", 58, "5", "")]
+    [InlineData("5 45? 55?", "10 20 30 40 50 60", 58, "5 45 55", "")]
     [InlineData("5? 25? 45", "10 20 30 40 50 60", 30, "5 25 45", "")]
+    // Nor does a segment whose name claims every revision.
+    [InlineData("5 25 45 58", "10 20 30 40 50 60 9990", 30, "25", "10 20")]
     public void Window_KeepsWhatItsMomentsNeed(string bundles, string segments, int start, string needed, string expired)
     {
         var plan = Plan(bundles, segments, start);
@@ -50,7 +52,7 @@ public sealed class WindowPlanTests
             segments
                 .Split(' ')
                 .Select(long.Parse)
-                .Select(last => new StoredSegment(new(last - 10, last, At(last), $"{last - 10:D8}", $"{last:D8}"), 1))
+                .Select(last => new StoredSegment(new(last > 1000 ? 1 : last - 10, last, At(last), $"{last - 10:D8}", $"{last:D8}"), 1))
         );
         var anchors =
             from file in bundles.Split(' ')

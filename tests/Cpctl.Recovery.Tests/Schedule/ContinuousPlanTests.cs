@@ -26,6 +26,15 @@ public sealed class ContinuousPlanTests
     }
 
     [Fact]
+    public void Writer_WithAFullDisk_IsReplaced()
+    {
+        var cluster = Cluster("cp2", "");
+        cluster.Status!.ContinuousBackup = new() { Node = "cp2", DiskFull = true };
+
+        Assert.Equal("cp3", ContinuousPlan.Writer(cluster, Nodes(""), new BackupHistory([], Now), Now)!.Node);
+    }
+
+    [Fact]
     public void Writer_Paused_IsNone()
     {
         var cluster = Cluster("cp1", "");
