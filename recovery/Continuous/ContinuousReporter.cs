@@ -7,12 +7,18 @@ using Cpctl.Recovery.Status;
 
 namespace Cpctl.Recovery.Continuous;
 
-/// <summary>Writes status.continuousBackup: at once when something begins or ends, and otherwise seldom, because every write is stored.</summary>
+/// <summary>
+/// Writes status.continuousBackup: at once when something begins or ends, and otherwise seldom, because every write is stored.
+/// </summary>
 internal sealed class ContinuousReporter(AgentDutyContext context, TimeProvider time)
 {
     private (long At, string Outline)? _reported;
 
-    public async Task ReportAsync(IReadOnlyList<(string Location, WriterState State)> writers, CancellationToken cancellationToken)
+    public async Task ReportAsync(
+        IReadOnlyList<(string Location, WriterState State)> writers,
+        bool lacksRoom,
+        CancellationToken cancellationToken
+    )
     {
         var outline = string.Join(
             ' ',
@@ -26,6 +32,7 @@ internal sealed class ContinuousReporter(AgentDutyContext context, TimeProvider 
         var status = new ContinuousBackupStatus
         {
             Node = context.Node.Name,
+            DiskFull = lacksRoom,
             Destinations =
             [
                 .. from one in writers

@@ -7,7 +7,8 @@ public sealed record BackupSpec
     public string? Schedule { get; set; }
 
     /// <summary>
-    /// Suspends scheduled and continuous backups and test restores. A restore onto other machines sets it, because the original cluster may still write to
+    /// Suspends scheduled and continuous backups and test restores. A restore onto other machines sets it, because the original cluster may
+    /// still write to
     /// the same destination.
     /// </summary>
     public bool Paused { get; set; }
@@ -20,6 +21,9 @@ public sealed record BackupSpec
 
     /// <summary>Whether backups are unencrypted, in which case there must be no recipients.</summary>
     public bool Plaintext { get; set; }
+
+    /// <summary>Whether bundles are compressed with zstd.</summary>
+    public bool Compress { get; set; }
 
     public BackupDestination Destination { get; set; } = new();
 
