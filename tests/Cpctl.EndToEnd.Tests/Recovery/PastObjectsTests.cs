@@ -1,0 +1,117 @@
+using System.Text.Json.Nodes;
+using Cpctl.DevCluster.Nodes;
+
+namespace Cpctl.EndToEnd.Tests.Recovery;
+
+/// <summary>A deleted namespace comes back from a backup while the cluster runs, and the backup can be read and compared.</summary>
+[Collection(SingleNodeCluster.Collection)]
+[Trait("Category", "Nodes")]
+public sealed class PastObjectsTests(SharedCluster cluster)
+{
+    private const string Address = "kubectl -n shop get service web -o jsonpath='{.spec.clusterIP} {.spec.ports[0].nodePort}'";
+    private const string Leftovers = "ls -d /var/lib/cpctl/drill* /etc/kubernetes/manifests/drill-* 2> /dev/null || true";
+
+    private Node Node => cluster.Nodes[0];
+
+    [Fact]
+    public async Task RestoreObjects_NamespaceWasDeleted_ItWorksAgain()
+    {
+        await using var shop = new Shop(Node);
+        await shop.InstallAsync();
+        await shop.RunAsync($"cpctl backup create -r {await shop.CreateKeyAsync()} -o before.tar.age");
+        var address = await shop.RunAsync(Address);
+        await shop.RunAsync("kubectl delete namespace shop");
+
+        var result = await shop.RunAsync($"cpctl restore objects before.tar.age -i {Shop.Key} -n shop --yes");
+
+        Assert.Contains("bind       persistentvolumes shop-data", result, StringComparison.Ordinal);
+        await WorksAgainAsync(shop, address);
+    }
+
+    [Fact]
+    [Trait("Category", "Full")]
+    public async Task ContinuousBackup_NamespaceWasDeleted_IsFoundReadAndRestoredAndNothingElseChanges()
+    {
+        await using var shop = new Shop(Node);
+        await shop.BackUpContinuouslyAsync();
+        await shop.InstallAsync();
+        var address = await shop.RunAsync(Address);
+        await shop.RunAsync("kubectl delete namespace shop");
+        var source = $"{Shop.Backups} -i {Shop.Key} --at {await DeletionAsync(shop) - 1}";
+        var before = await ClusterObjects.ReadAsync(Node);
+
+        await OpenAndCompareAsync(shop, source);
+        await shop.RunAsync($"cpctl restore objects {source} -n shop --yes");
+
+        Assert.All(before.DifferencesTo(await ClusterObjects.ReadAsync(Node)), change =>
+            Assert.Matches("^[a-z]+ shop(/|:|-data:)", change)
+        );
+        await WorksAgainAsync(shop, address);
+        var again = await shop.RunAsync($"cpctl restore objects {source} -n shop --overwrite --yes");
+        Assert.Contains("-  colour: red\n+  colour: blue\n", again, StringComparison.Ordinal);
+        Assert.DoesNotContain("  create ", again, StringComparison.Ordinal);
+        Assert.Equal("blue", await shop.RunAsync("kubectl -n shop get configmap settings -o jsonpath='{.data.colour}'"));
+        await shop.RunAsync($"cpctl restore objects {source} -n shop --into shop-copy --yes");
+        Assert.NotEqual(address, await shop.RunAsync(Address.Replace("-n shop", "-n shop-copy", StringComparison.Ordinal)));
+        await shop.IsWholeAsync();
+    }
+
+    /// <returns>The revision at which the namespace was marked for deletion.</returns>
+    private static async Task<long> DeletionAsync(Shop shop)
+    {
+        var (command, log) = ($"cpctl backup log {Shop.Backups} -i {Shop.Key} --kind namespaces --name shop -o json", new JsonArray());
+        await Eventually.HoldsAsync("the deletion is stored", TimeSpan.FromMinutes(2), async () =>
+        {
+            log = JsonNode.Parse(await shop.RunAsync(command))!["items"]!.AsArray();
+            return log is [.., { } last] && (string?)last["change"] == "deleted" ? null : log.ToJsonString();
+        });
+        return (long)log.First(change => (string?)change!["change"] == "changed")!["revision"]!;
+    }
+
+    /// <summary>Reads the backup with kubectl and helm, compares it with the cluster meanwhile, and then hangs up.</summary>
+    private static async Task OpenAndCompareAsync(Shop shop, string source)
+    {
+        var process = await shop.RunAsync($"cpctl backup open {source} > open.env 2> open.log & echo $!");
+        try
+        {
+            await Eventually.HoldsAsync("the backup is open", TimeSpan.FromMinutes(5), async () =>
+                await shop.RunAsync("test -s open.env || cat open.log - <<< waiting") is { Length: > 0 } log ? log : null
+            );
+            var past = await shop.RunAsync(
+                """
+                . ./open.env
+                helm -n shop list -q
+                kubectl -n shop get tills -o name
+                kubectl auth can-i list secrets
+                kubectl -n shop delete configmap settings 2>&1 | grep -o Forbidden
+                """
+            );
+            Assert.Equal("web\ntill.shop.example.com/front\nyes\nForbidden", past);
+            var diff = await shop.RunAsync($". ./open.env; cpctl backup diff {source} -n shop");
+            Assert.Contains("--- secrets shop/till\n+++ /dev/null\n", diff, StringComparison.Ordinal);
+            Assert.DoesNotMatch("hunter2|aHVudGVyMg", diff);
+        }
+        finally
+        {
+            await shop.RunAsync($"kill -HUP {process} || true");
+        }
+
+        await Eventually.HoldsAsync("nothing is left", TimeSpan.FromMinutes(2), async () =>
+            await shop.RunAsync(Leftovers) is { Length: > 0 } left ? left : null
+        );
+    }
+
+    private static async Task WorksAgainAsync(Shop shop, string address)
+    {
+        await shop.IsWholeAsync();
+        Assert.Equal(address, await shop.RunAsync(Address));
+        Assert.Equal(
+            await shop.RunAsync("kubectl -n shop get till front -o jsonpath='{.metadata.uid} aHVudGVyMg=='"),
+            await shop.RunAsync("kubectl -n shop get secret till -o jsonpath='{.metadata.ownerReferences[0].uid} {.data.password}'")
+        );
+
+        // Helm applies on the server, which reports a conflict if the restore owns the field.
+        Assert.Contains("REVISION: 2", await shop.RunAsync("helm upgrade web ./chart -n shop --set colour=red"), StringComparison.Ordinal);
+        Assert.Equal("", await shop.RunAsync(Leftovers));
+    }
+}
