@@ -99,10 +99,17 @@ public sealed class CriClient : ICri, IDisposable
         return answer?.Status is { } status ? CriMapping.ToStatus(status) : null;
     }
 
-    public Task StopContainerAsync(string id, TimeSpan grace, CancellationToken cancellationToken)
+    public async Task StopContainerAsync(string id, TimeSpan grace, CancellationToken cancellationToken)
     {
         var request = new StopContainerRequest { ContainerId = id, Timeout = (long)Math.Ceiling(grace.TotalSeconds) };
-        return TryAsk("StopContainer", grace + StopMargin, o => _runtime.StopContainerAsync(request, o), cancellationToken);
+        try
+        {
+            await TryAsk("StopContainer", grace + StopMargin, o => _runtime.StopContainerAsync(request, o), cancellationToken);
+        }
+        catch (CriException e) when (e.Message.Contains("ttrpc: closed", StringComparison.Ordinal))
+        {
+            // The kubelet has stopped it at the same time, and containerd's shim has exited with it.
+        }
     }
 
     public Task RemoveContainerAsync(string id, CancellationToken cancellationToken) =>

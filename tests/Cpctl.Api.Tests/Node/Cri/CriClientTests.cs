@@ -126,6 +126,18 @@ public sealed class CriClientTests : IAsyncLifetime
         Assert.Equal(seconds, asked);
     }
 
+    [Theory]
+    [InlineData("failed to kill container: ttrpc: closed: unknown", false)]
+    [InlineData("failed to kill container: permission denied", true)]
+    public async Task StopContainer_Refused_FailsUnlessItsShimHasExited(string refusal, bool fails)
+    {
+        (_runtime.RefusalsAtStart, _runtime.Refusal) = (1, refusal);
+
+        var failure = await Record.ExceptionAsync(() => _client.StopContainerAsync("c1", TimeSpan.Zero, Token));
+
+        Assert.Equal((fails, fails), (failure is not null, failure is CriException));
+    }
+
     [Fact]
     public async Task PullImage_Credentials_AreHandedOn()
     {

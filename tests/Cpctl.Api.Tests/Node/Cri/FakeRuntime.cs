@@ -28,6 +28,8 @@ internal sealed class FakeRuntime : IAsyncDisposable
     /// <summary>How many calls are still refused, as containerd refuses them right after its start.</summary>
     internal int RefusalsAtStart { get; set; }
 
+    internal string Refusal { get; set; } = "server is not initialized yet";
+
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
     internal Task StartAsync() => _app.StartAsync(TestContext.Current.CancellationToken);
@@ -45,7 +47,7 @@ internal sealed class FakeRuntime : IAsyncDisposable
         {
             RefusalsAtStart--;
             context.Response.Headers["grpc-status"] = UnknownStatus;
-            context.Response.Headers["grpc-message"] = "server is not initialized yet";
+            context.Response.Headers["grpc-message"] = Refusal;
             return;
         }
 
