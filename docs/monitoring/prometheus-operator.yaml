@@ -374,6 +374,22 @@ spec:
         summary: "{{ $value }} backups have failed in a row"
         description: cpctl keeps trying. Existing backups stay.
         runbook: The condition Degraded and `kubectl get etcdbackups -o wide` show the node and the cause. Repair the destination's disk, share or address, or free space.
+    - alert: CpctlBackupCopyFails
+      expr: max(cpctl_backup_copies_failed) > 0
+      for: 10m
+      labels: {severity: warning}
+      annotations:
+        summary: The newest backup did not reach an additional destination
+        description: The other destinations are not affected.
+        runbook: The condition Degraded names the destination and the cause. Repair it, then create an EtcdBackup.
+    - alert: CpctlChangesNotStored
+      expr: time() > max(cpctl_backup_changes_stale_timestamp_seconds)
+      for: 2m
+      labels: {severity: critical}
+      annotations:
+        summary: The continuous backup does not keep up
+        description: A disaster now would lose every write since cpctl_backup_changes_stored_timestamp_seconds.
+        runbook: The condition ChangesStored names the destination and the cause. The writer keeps up to 256 MiB of changes on its node, and stores them when the destination works again.
     - alert: CpctlDrillFails
       expr: max(cpctl_backup_drill_failures) >= 2
       for: 1m
