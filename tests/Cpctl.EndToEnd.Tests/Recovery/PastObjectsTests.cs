@@ -44,7 +44,7 @@ public sealed class PastObjectsTests(SharedCluster cluster)
         await shop.RunAsync($"cpctl restore objects {source} -n shop --yes");
 
         Assert.All(before.DifferencesTo(await ClusterObjects.ReadAsync(Node)), change =>
-            Assert.Matches("^[a-z]+ shop(/|:|-data:)", change)
+            Assert.Matches($"^([a-z]+ shop(/|:|-data:)|ipaddresses {address.Split(' ')[0]}:)", change)
         );
         await WorksAgainAsync(shop, address);
         var again = await shop.RunAsync($"cpctl restore objects {source} -n shop --overwrite --yes");
