@@ -100,7 +100,9 @@ public sealed class InterruptedAdoptionTests(FreshNodes nodes)
 
                 var refused = await members[0].CpctlAsync("adopt", "start", "--yes");
 
-                Assert.Contains($"overtaken2: the node runs Kubernetes {next.Version}", refused.Error, StringComparison.Ordinal);
+                Log.Progress.Say(refused.Error);
+                Assert.Equal(3, refused.ExitCode);
+                Assert.Contains($"overtaken2: the node runs Kubernetes {next.Version[1..]}", refused.Error, StringComparison.Ordinal);
                 await RunAsync(members[0], "adopt", "abort", "--yes");
                 await UpgradeAsync(nodes, next, first: null, [members[0], members[2]]);
                 await IsKubeadmsAsync(members);
