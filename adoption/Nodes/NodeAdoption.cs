@@ -251,12 +251,11 @@ internal sealed class NodeAdoption(NodeWork work)
     /// </summary>
     private bool KeepsFailing(ComponentStatus component)
     {
-        var fewest = _fewestRestarts[component.Name] = Math.Min(
-            component.Restarts,
-            _fewestRestarts.GetValueOrDefault(component.Name, int.MaxValue)
-        );
+        // Its restarts are still reported for a moment after its manifest is gone, so they count as the baseline.
         var isKubeadms =
             component.Name is ComponentNames.Scheduler or ComponentNames.ControllerManager && _originals.IsPlaced(component.Name);
-        return !component.Ready && !isKubeadms && component.Restarts - fewest >= CrashLoop;
+        var before = isKubeadms ? int.MaxValue : _fewestRestarts.GetValueOrDefault(component.Name, int.MaxValue);
+        var fewest = _fewestRestarts[component.Name] = Math.Min(component.Restarts, before);
+        return !component.Ready && component.Restarts - fewest >= CrashLoop;
     }
 }
