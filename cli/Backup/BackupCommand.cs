@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;

@@ -1,5 +1,4 @@
 using System.Text;
-using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Etcd.Database;
 

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 
 namespace Cpctl.Pki.Signers;

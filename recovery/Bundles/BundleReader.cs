@@ -6,7 +6,6 @@ using Cpctl.Api.Node;
 using Cpctl.Etcd.Database;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
-using Cpctl.Recovery.Creation;
 
 namespace Cpctl.Recovery.Bundles;
 

@@ -4,7 +4,6 @@ using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Bundles;
 

@@ -1,6 +1,4 @@
 using System.Globalization;
-using Cpctl.Recovery.Moments;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Drills;
 

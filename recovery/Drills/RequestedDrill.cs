@@ -1,5 +1,4 @@
 using Cpctl.Api.Contract;
-using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;

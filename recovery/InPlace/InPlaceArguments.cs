@@ -1,4 +1,3 @@
-using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Quorum;
 

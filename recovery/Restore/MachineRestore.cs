@@ -5,7 +5,6 @@ using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Sequence;
-using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Moments;

@@ -1,4 +1,3 @@
-using Cpctl.Api.Node;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Restore.Foreign;
 

@@ -4,7 +4,6 @@ using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Recovery.Bundles;
-using Cpctl.Recovery.Drills;
 using Cpctl.Recovery.Restore.Foreign;
 
 namespace Cpctl.Recovery.Restore;

@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
-using Cpctl.Api.Kubernetes.Runtime;
 
 namespace Cpctl.Recovery.Schedule;
 

@@ -3,7 +3,6 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Recovery.Bundles;
-using Cpctl.Recovery.Drills;
 
 namespace Cpctl.Recovery.Status;
 

@@ -44,7 +44,7 @@ internal sealed class EtcdImage
 
     public void Delete(string key)
     {
-        byte[] revision = [.. new StoredKey(_revision++, 0, true).ToBytes(), (byte)'t'];
+        var revision = new StoredKey(_revision++, 0, true).ToBytes();
         _buckets["key"].Add((revision, new KeyValue { Key = ByteString.CopyFromUtf8(key) }.ToByteArray()));
     }
 

@@ -35,10 +35,7 @@ internal sealed class SampleDatabase
 
     public void Delete(string key, long revision) =>
         _keys.Add(
-            (
-                [.. new StoredKey(revision, 0, IsDeletion: true).ToBytes(), (byte)'t'],
-                new KeyValue { Key = ByteString.CopyFromUtf8(key) }.ToByteArray()
-            )
+            (new StoredKey(revision, 0, IsDeletion: true).ToBytes(), new KeyValue { Key = ByteString.CopyFromUtf8(key) }.ToByteArray())
         );
 
     public byte[] Build()

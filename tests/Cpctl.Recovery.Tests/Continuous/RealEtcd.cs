@@ -19,7 +19,7 @@ internal sealed class RealEtcd : IAsyncDisposable
     private RealEtcd(EtcdRelease release, string data, Certificates certificates, string peer, string[] flags)
     {
         var plain = $"http://127.0.0.1:{Ports.Free()}";
-        _process = Process.Start(
+        var start = new ProcessStartInfo(
             Path.Combine(release.Directory, "etcd"),
             [
                 "--name=cp1",
@@ -38,6 +38,10 @@ internal sealed class RealEtcd : IAsyncDisposable
                 .. flags,
             ]
         );
+
+        // etcd warns of every variable with its prefix that it does not know.
+        start.Environment.Remove("ETCD_BIN_DIR");
+        _process = Process.Start(start)!;
         _channel = GrpcChannel.ForAddress(
             plain,
             new GrpcChannelOptions
