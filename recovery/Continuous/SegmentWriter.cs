@@ -36,8 +36,12 @@ internal sealed class SegmentWriter : IAsyncDisposable
     private Task _upload = Task.CompletedTask;
     private SegmentDraft? _draft;
     private Segment? _previous;
+
+    /// <summary>The generation of the signers that this process last put into the chain; null if it has not yet.</summary>
     private long? _carried;
     private long _sealedAt;
+
+    /// <summary>When the watch last had every revision of its member.</summary>
     private DateTimeOffset? _currentAt;
     private volatile Mark? _sealed;
     private volatile Mark? _stored;

@@ -9,15 +9,14 @@ namespace Cpctl.Recovery.Retention;
 /// <param name="isTrusted">Whether a bundle is known to be the cluster's. Any other makes nothing expire.</param>
 internal sealed class WindowPlan(StoredPast past, DateTimeOffset? start, Func<BundleRecord, bool> isTrusted)
 {
-    /// <summary>The newest bundle from before the window; null if the window begins before all of them.</summary>
+    /// <summary>The revision of the newest bundle from before the window; null if the window begins before all of them.</summary>
     private readonly long? _base = past
         .Anchors.Where(anchor => isTrusted(anchor.Record) && anchor.Record.VerifiedAt <= start)
         .Max(anchor => (long?)anchor.Record.Revision);
 
     /// <summary>
     /// The bundles at which the window's chains begin, and which therefore stay whatever the other rules say. Bundles from before a
-    /// rotation
-    /// of the CA can't be told from forged ones, so each of them stays as well.
+    /// rotation of the CA can't be told from forged ones, so each of them stays as well.
     /// </summary>
     public IEnumerable<Anchor> Needed =>
         from span in start is null ? [] : past.Spans
