@@ -19,7 +19,7 @@ internal sealed class BackupGroup(SuiteOptions options) : IBenchmarkGroup
         $"backup-{options.Large}-p99",
         $"backup of {options.Large} MB: a client's write latency at p99",
         Unit.Milliseconds,
-        null,
+        Goal.TimesRival(1.2),
         "during etcdctl snapshot save"
     );
 

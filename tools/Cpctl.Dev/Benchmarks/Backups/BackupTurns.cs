@@ -25,8 +25,7 @@ internal sealed record BackupTurns(long SnapshotBytes, IReadOnlyList<BackupTurn>
         var turns = new List<BackupTurn>();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var clock = new LoadClock(TimeProvider.System);
-        PutKey put = (key, value, cancellationToken) => filled.Member.PutAsync(key, value, cancellationToken);
-        var writer = new EtcdWriter($"{EtcdFill.Namespace}-{Guid.NewGuid():N}", [put], 0, new WriteLedger(), clock);
+        var writer = filled.Writer(clock);
         var writing = Task.Run(() => writer.RunAsync(writesPerSecond, stop.Token), cancellationToken);
         try
         {

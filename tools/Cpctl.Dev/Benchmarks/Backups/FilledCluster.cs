@@ -41,6 +41,7 @@ internal sealed class FilledCluster : IDisposable
     {
         Node = node;
         Access = access;
+        Recipient = recipient;
         Create = new(
             "cpctl backup create, read back and verified",
             "make",
@@ -61,6 +62,9 @@ internal sealed class FilledCluster : IDisposable
     public LoadAccess Access { get; }
 
     public EtcdMember Member { get; }
+
+    /// <summary>The public half of <see cref="Key"/>.</summary>
+    public string Recipient { get; }
 
     /// <summary>The command that writes <see cref="Snapshot"/>.</summary>
     public Contender Save { get; } =
@@ -89,6 +93,10 @@ internal sealed class FilledCluster : IDisposable
 
     public Task GrowToAsync(long megabytes, CancellationToken cancellationToken) =>
         _progress.StepAsync($"filling etcd up to {megabytes} MB", () => _fill.GrowToAsync(megabytes * 1_000_000, cancellationToken));
+
+    /// <summary>Creates a client that writes new keys.</summary>
+    public EtcdWriter Writer(LoadClock clock) =>
+        new($"{EtcdFill.Namespace}-{Guid.NewGuid():N}", [(key, value, token) => Member.PutAsync(key, value, token)], 0, new(), clock);
 
     public void Dispose()
     {

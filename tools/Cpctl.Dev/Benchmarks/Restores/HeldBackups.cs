@@ -18,6 +18,7 @@ internal sealed class HeldBackups(FilledCluster lost, Cluster cluster, Toolchain
     private const string Key = "recovery.key";
 
     private readonly HeldFiles _files = new();
+    private readonly Dictionary<int, MeasuredCommand> _created = [];
 
     /// <summary>Fills the cluster up to each size in MB, and keeps a plain snapshot and a bundle of it.</summary>
     public async Task MakeAsync(IEnumerable<int> sizes, CancellationToken cancellationToken)
@@ -28,7 +29,8 @@ internal sealed class HeldBackups(FilledCluster lost, Cluster cluster, Toolchain
             await progress.StepAsync($"backing up {size} MB", async () =>
             {
                 await MeasuredCommand.RunAsync(lost.Node, lost.Save.Command, cancellationToken);
-                await MeasuredCommand.RunAsync(lost.Node, lost.Create.Command, cancellationToken);
+                await lost.Node.ShellAsync("sync", cancellationToken);
+                _created[size] = await MeasuredCommand.RunAsync(lost.Node, lost.Create.Command, cancellationToken);
                 await _files.KeepAsync(lost.Node, Snapshot, PlainName(size), cancellationToken);
                 await _files.KeepAsync(lost.Node, Bundle, BundleName(size), cancellationToken);
                 await lost.Node.ShellAsync($"rm -f {Snapshot} {Bundle}", cancellationToken);
@@ -36,6 +38,8 @@ internal sealed class HeldBackups(FilledCluster lost, Cluster cluster, Toolchain
         }
         await _files.KeepAsync(lost.Node, FilledCluster.Key, Key, cancellationToken);
     }
+
+    public MeasuredCommand CreationOf(int size) => _created[size];
 
     public long SnapshotBytes(int size) => _files.SizeOf(PlainName(size));
 

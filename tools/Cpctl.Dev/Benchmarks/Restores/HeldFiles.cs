@@ -5,7 +5,7 @@ using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.Dev.Benchmarks.Restores;
 
-/// <summary>Passes large files from one node to the next by hard links; the nodes' disks are folders on the host.</summary>
+/// <summary>Passes large files and folders from one node to the next by hard links; the nodes' disks are folders on the host.</summary>
 internal sealed class HeldFiles : IDisposable
 {
     private readonly string _folder = Path.Combine(DevPaths.State, $"{ClusterSettings.Benchmark.Name}-files");
@@ -30,7 +30,7 @@ internal sealed class HeldFiles : IDisposable
     private static async Task LinkAsync(string source, string target, CancellationToken cancellationToken)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(target)!);
-        (await new Command("ln", "-f", source, target).RunAsync(cancellationToken)).EnsureSuccess();
+        (await new Command("cp", "-alfT", source, target).RunAsync(cancellationToken)).EnsureSuccess();
     }
 
     private void Clear()

@@ -40,18 +40,12 @@ internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
         null,
         $"with {options.Small} MB"
     );
-    private readonly Row _linear = new(
-        $"restore-{options.Largest ?? 8000}-per-gb",
-        $"restore of {options.Largest ?? 8000} MB: etcd's data directory, for each GB",
-        Unit.Seconds,
-        Goal.TimesRival(1.2),
-        $"with {options.Large} MB",
-        options.Largest is null ? $"needs `--sizes {options.Small} {options.Large} 8000`" : null
-    );
+    private readonly Row _linear = Linear(options, "restore", "etcd's data directory, for each GB");
+    private readonly Row _linearBackup = Linear(options, "backup", "for each GB, made once");
 
     public string Name => "restore";
 
-    public IReadOnlyList<Row> Rows => [_serving, _small, _large, _data, _memory, _linear];
+    public IReadOnlyList<Row> Rows => [_serving, _small, _large, _data, _memory, _linear, _linearBackup];
 
     public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
     {
@@ -71,12 +65,15 @@ internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
             foreach (var smaller in large)
             {
                 var (run, _) = await backups.RestoreAsync(largest, cancellationToken);
-                measured.Add(_linear, PerGigabyte(run, largest), PerGigabyte(smaller, options.Large));
+                measured.Add(_linear, PerGigabyte(run.DataSeconds, largest), PerGigabyte(smaller.DataSeconds, options.Large));
+                measured.Add(_linearBackup, BackupPerGigabyte(largest), BackupPerGigabyte(options.Large));
             }
         }
         shared.Forget();
 
-        double PerGigabyte(RestoreRun run, int size) => run.DataSeconds / (backups.SnapshotBytes(size) / 1e9);
+        double PerGigabyte(double seconds, int size) => seconds / (backups.SnapshotBytes(size) / 1e9);
+
+        double BackupPerGigabyte(int size) => PerGigabyte(backups.CreationOf(size).Seconds, size);
 
         async Task<List<RestoreRun>> RoundsAsync(int size, Row whole)
         {
@@ -91,4 +88,14 @@ internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
             return runs;
         }
     }
+
+    private static Row Linear(SuiteOptions options, string work, string what) =>
+        new(
+            $"{work}-{options.Largest ?? 8000}-per-gb",
+            $"{work} of {options.Largest ?? 8000} MB: {what}",
+            Unit.Seconds,
+            Goal.TimesRival(1.2),
+            $"with {options.Large} MB",
+            options.Largest is null ? $"needs `--sizes {options.Small} {options.Large} 8000`" : null
+        );
 }

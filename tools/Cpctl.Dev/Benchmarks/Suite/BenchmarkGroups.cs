@@ -1,4 +1,5 @@
 using Cpctl.Dev.Benchmarks.Backups;
+using Cpctl.Dev.Benchmarks.Continuous;
 using Cpctl.Dev.Benchmarks.Installs;
 using Cpctl.Dev.Benchmarks.Reconciles;
 using Cpctl.Dev.Benchmarks.Restores;
@@ -24,7 +25,10 @@ internal static class BenchmarkGroups
             new RolloutGroup(options),
             OneNodeChangeGroup.Upgrade(options),
             OneNodeChangeGroup.Defragmentation(options),
+            new PastGroup(options),
+            new WriterGroup(options),
             new BackupGroup(options),
+            new FoldGroup(options),
             new RestoreGroup(options),
         ];
 

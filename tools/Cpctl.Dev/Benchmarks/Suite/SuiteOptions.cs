@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Load;
 namespace Cpctl.Dev.Benchmarks.Suite;
 
 /// <summary>How much a run measures. Sizes are of etcd's data, in MB.</summary>
-/// <param name="Largest">An optional third size that is only restored, to check that the time grows linearly.</param>
+/// <param name="Largest">An optional third size to check that the times of backup and restore grow linearly.</param>
 /// <param name="Load">What clients do during rollouts.</param>
 internal sealed record SuiteOptions(int Rounds, int Small, int Large, int? Largest, LoadOptions Load)
 {

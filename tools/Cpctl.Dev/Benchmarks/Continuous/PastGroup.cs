@@ -1,0 +1,81 @@
+using System.Globalization;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Dev.Benchmarks.Backups;
+using Cpctl.Dev.Benchmarks.Measuring;
+using Cpctl.Dev.Benchmarks.Results;
+using Cpctl.Dev.Benchmarks.Suite;
+
+namespace Cpctl.Dev.Benchmarks.Continuous;
+
+/// <summary>Measures how soon a backup is open, and how soon a deleted namespace is back from it.</summary>
+internal sealed class PastGroup(SuiteOptions options) : IBenchmarkGroup
+{
+    private const int Objects = 500;
+    private const string Kubectl = "kubectl --kubeconfig /etc/kubernetes/admin.conf";
+
+    /// <summary>Makes a hundred times five objects.</summary>
+    private const string Shop = $$$"""
+        {{{Kubectl}}} create namespace shop
+        for n in $(seq 100); do cat <<YAML
+        ---
+        {apiVersion: v1, kind: ConfigMap, metadata: {name: app$n}, data: {colour: blue}}
+        ---
+        {apiVersion: v1, kind: Secret, metadata: {name: app$n}, stringData: {word: open}}
+        ---
+        {apiVersion: v1, kind: ServiceAccount, metadata: {name: app$n}}
+        ---
+        {apiVersion: v1, kind: Service, metadata: {name: app$n}, spec: {selector: {app: app$n}, ports: [{port: 80}]}}
+        ---
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: app$n}
+        spec:
+          replicas: 0
+          selector: {matchLabels: {app: app$n}}
+          template: {metadata: {labels: {app: app$n}}, spec: {containers: [{name: app, image: app}]}}
+        YAML
+        done | {{{Kubectl}}} -n shop create -f -
+        """;
+
+    /// <summary>Prints the milliseconds until the command has printed its kubeconfig, and closes the backup.</summary>
+    private const string Open = $$"""
+        begun=$(date +%s%N)
+        coproc { exec cpctl backup open {{FilledCluster.Bundle}} -i {{FilledCluster.Key}}; }
+        opened=$COPROC_PID
+        while read -r line <&"${COPROC[0]}" || exit 1; [[ $line != export* ]]; do :; done
+        echo $((($(date +%s%N) - begun) / 1000000))
+        kill $opened; wait $opened || true
+        """;
+
+    private readonly Row _open = new($"open-{options.Small}", $"`backup open` of {options.Small} MB", Unit.Seconds, Goal.AtMost(15));
+    private readonly Row _objects = new(
+        $"objects-{options.Small}",
+        $"`restore objects` of a namespace with {Objects} objects from it",
+        Unit.Seconds,
+        Goal.AtMost(30)
+    );
+
+    public string Name => "past";
+
+    public IReadOnlyList<Row> Rows => [_open, _objects];
+
+    public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
+    {
+        var filled = await shared.FilledAsync(options.Small, cancellationToken);
+        await BashAsync(Shop);
+        await MeasuredCommand.RunAsync(filled.Node, filled.Create.Command, cancellationToken);
+        for (var round = 0; round < options.Rounds; round++)
+        {
+            await shared.Progress.StepAsync("deleting the namespace", () => BashAsync($"{Kubectl} delete namespace shop"));
+            measured.Add(_open, double.Parse(await BashAsync(Open), CultureInfo.InvariantCulture) / 1000);
+            string[] restore = ["cpctl", "restore", "objects", FilledCluster.Bundle, "-i", FilledCluster.Key, "-n", "shop", "--yes"];
+            measured.Add(_objects, (await MeasuredCommand.RunAsync(filled.Node, restore, cancellationToken)).Seconds);
+            await BashAsync($"test $({Kubectl} -n shop get cm,secret,sa,svc,deploy -o name | grep -c /app) = {Objects}");
+        }
+
+        await BashAsync($"rm {FilledCluster.Bundle}; {Kubectl} delete namespace shop");
+
+        async Task<string> BashAsync(string script) =>
+            (await filled.Node.ExecAsync(["bash", "-ec", script], cancellationToken: cancellationToken)).EnsureSuccess().Output;
+    }
+}
