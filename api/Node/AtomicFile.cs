@@ -63,7 +63,7 @@ public static class AtomicFile
     /// <param name="write">Writes the content.</param>
     /// <param name="check">Receives the temporary path; throws if the content is wrong.</param>
     /// <exception cref="IOException">The file could not be written.</exception>
-    public static async Task WriteAsync(string path, UnixFileMode mode, Func<Stream, Task> write, Func<string, Task> check)
+    public static async Task WriteAsync(string path, UnixFileMode mode, Func<WritebackStream, Task> write, Func<string, Task> check)
     {
         path = Path.GetFullPath(path);
         var temporary = PrepareTemporary(path);

@@ -10,6 +10,9 @@ public sealed class WritebackStream(FileStream file) : Stream
     private const int Part = 8 << 20;
     private long _begun;
 
+    /// <summary>The file's path.</summary>
+    public string Name => file.Name;
+
     public override bool CanRead => false;
 
     public override bool CanSeek => file.CanSeek;

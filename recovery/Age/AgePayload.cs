@@ -4,20 +4,19 @@ namespace Cpctl.Recovery.Age;
 
 /// <summary>
 /// Random access to the plaintext of an age file. Chunks are decrypted on demand, so a database inside can be inspected without a plaintext
-/// copy on disk. Up to 4 MiB of chunks are cached. Not thread-safe; <see cref="CreateReader"/> creates a reader for another thread.
+/// copy on disk. Not thread-safe; <see cref="CreateReader"/> creates a reader for another thread.
 /// </summary>
-internal sealed class AgePayload : IByteSource, IDisposable
+internal sealed class AgePayload : ChunkReader, IDisposable
 {
-    private const int Kept = 64;
     private readonly IByteSource _file;
     private readonly Func<AgeChunks> _openChunks;
     private readonly AgeChunks _chunks;
     private readonly long _start;
     private readonly long _last;
     private readonly byte[] _sealed = new byte[AgeChunks.SealedSize];
-    private readonly (long Index, byte[] Plain)[] _kept = new (long, byte[])[Kept];
 
     private AgePayload(IByteSource file, long start, Func<AgeChunks> openChunks)
+        : base(AgeChunks.PlainSize)
     {
         _file = file;
         _start = start;
@@ -26,10 +25,7 @@ internal sealed class AgePayload : IByteSource, IDisposable
         var size = file.Length - start;
         _last = (size - 1) / AgeChunks.SealedSize;
         Length = size - ((_last + 1) * AgeChunks.TagSize);
-        Array.Fill(_kept, (-1, []));
     }
-
-    public long Length { get; }
 
     /// <param name="identities">The keys to try.</param>
     /// <exception cref="AgeException">The file can't be decrypted. Truncation is detected here, before any read.</exception>
@@ -65,21 +61,6 @@ internal sealed class AgePayload : IByteSource, IDisposable
         }
     }
 
-    public int Read(Span<byte> buffer, long offset)
-    {
-        var done = 0;
-        while (done < buffer.Length && offset + done < Length)
-        {
-            var chunk = Chunk((offset + done) / AgeChunks.PlainSize);
-            var part = chunk.AsSpan((int)((offset + done) % AgeChunks.PlainSize));
-            part = part[..Math.Min(part.Length, buffer.Length - done)];
-            part.CopyTo(buffer[done..]);
-            done += part.Length;
-        }
-
-        return done;
-    }
-
     /// <summary>Creates a reader for another thread, with its own cipher and cache. The shared file must allow concurrent reads.</summary>
     public AgePayload CreateReader() => new(_file, _start, _openChunks);
 
@@ -96,17 +77,11 @@ internal sealed class AgePayload : IByteSource, IDisposable
         Chunk(_last);
     }
 
-    private byte[] Chunk(long index)
+    protected override void ReadChunk(long index, Span<byte> content)
     {
-        ref var kept = ref _kept[index % Kept];
-        if (kept.Index == index)
-            return kept.Plain;
-
         var at = _start + (index * AgeChunks.SealedSize);
         var chunk = _sealed.AsSpan(0, (int)Math.Min(AgeChunks.SealedSize, _file.Length - at));
-        var plain = kept.Plain.Length == chunk.Length - AgeChunks.TagSize ? kept.Plain : new byte[chunk.Length - AgeChunks.TagSize];
-        kept = (-1, plain);
-        if (_file.Read(chunk, at) != chunk.Length || !_chunks.TryOpen(index, index == _last, chunk, plain))
+        if (_file.Read(chunk, at) != chunk.Length || !_chunks.TryOpen(index, index == _last, chunk, content))
         {
             throw new AgeException(
                 AgeFailure.Damaged,
@@ -115,8 +90,5 @@ internal sealed class AgePayload : IByteSource, IDisposable
                     : $"the file was changed between bytes {at} and {at + chunk.Length}"
             );
         }
-
-        kept = (index, plain);
-        return plain;
     }
 }

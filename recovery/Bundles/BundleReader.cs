@@ -14,11 +14,8 @@ namespace Cpctl.Recovery.Bundles;
 /// <param name="beside">
 /// The same bytes for a second thread, which inspects the snapshot while it is hashed; null to do both in sequence.
 /// </param>
-/// <param name="inspected">
-/// The inspection result of the snapshot that was put into the bundle. If the manifest has that snapshot's SHA-256, the bundled snapshot is
-/// identical and need not be inspected again.
-/// </param>
-internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = null, DatabaseReport? inspected = null)
+/// <param name="known">What the bundle's writer has found out about the snapshot, which is not done again.</param>
+internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = null, KnownSnapshot? known = null)
 {
     private const int LargestManifest = 1 << 20;
     private const int LargestSigners = 1 << 22;
@@ -43,16 +40,15 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
 
     /// <summary>Reads the bundle in a file; fails as <see cref="ReadAsync"/> does.</summary>
     /// <param name="unwrap">Returns the file key; null for an unencrypted bundle.</param>
-    /// <param name="inspected">The inspection result of the snapshot that was put into the bundle; null to inspect it now.</param>
     public static async Task<BundleReport> ReadFileAsync(
         string path,
         Func<IReadOnlyList<AgeStanza>, byte[]?>? unwrap,
         CancellationToken cancellationToken,
-        DatabaseReport? inspected = null
+        KnownSnapshot? known = null
     )
     {
         using var archive = new BundleArchive(path, unwrap);
-        return await new BundleReader(archive.Content, archive.Beside, inspected).ReadAsync(cancellationToken);
+        return await new BundleReader(archive.Content, archive.Beside, known).ReadAsync(cancellationToken);
     }
 
     /// <exception cref="BundleException">The file is not a bundle, or has a newer format.</exception>
@@ -161,7 +157,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     {
         var (start, length) = (entry.DataOffset, entry.Length);
         var snapshot = new SourcePart(bundle, start, length);
-        if (SnapshotSource is null && beside is not null && inspected is null)
+        if (SnapshotSource is null && beside is not null && known is null)
         {
             _inspection = Task.Run(
                 () => SnapshotFile.ReadDatabase(new SourcePart(beside, start, length), cancellationToken),
@@ -170,7 +166,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
         }
 
         SnapshotSource ??= snapshot;
-        var digest = SnapshotHasher.Hash(snapshot, cancellationToken);
+        var digest = known?.Digest ?? SnapshotHasher.Hash(snapshot, cancellationToken);
         _trailerMatches = digest.TrailerMatches;
         return digest.Sha256;
     }
@@ -242,7 +238,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
 
         try
         {
-            var database = inspected
+            var database = known?.Database
                 ?? await (_inspection ?? Task.FromResult(SnapshotFile.ReadDatabase(SnapshotSource, cancellationToken)));
             var expected = manifest.Snapshot;
             var hash = database.Hash?.ToString("x", CultureInfo.InvariantCulture);
@@ -263,6 +259,10 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
         }
     }
 }
+
+/// <param name="Database">The inspection of the snapshot with the manifest's SHA-256.</param>
+/// <param name="Digest">The hash of the snapshot as it was read back from this very file; null if it was not.</param>
+internal sealed record KnownSnapshot(DatabaseReport Database, SnapshotDigest? Digest);
 
 /// <summary>The result of verifying a backup bundle: its contents and the problems found.</summary>
 /// <param name="Problems">Differences from the manifest; empty for a good bundle.</param>

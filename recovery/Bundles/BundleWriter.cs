@@ -1,44 +1,66 @@
-using System.Formats.Tar;
-using System.Text.Json;
+using Cpctl.Api.Node;
 using Cpctl.Etcd.Database;
-using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>Writes the archive of a backup bundle: its manifest, then every file that the manifest names.</summary>
-internal static class BundleWriter
+/// <summary>Writes a bundle's file. The snapshot is encrypted into its place as it arrives, and checked by reading it back from there.</summary>
+/// <param name="recipients">Empty for an unencrypted bundle.</param>
+internal sealed class BundleWriter(byte[] fileKey, IReadOnlyList<AgeRecipient> recipients)
 {
-    private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    /// <summary>Returns the file key; null for an unencrypted bundle.</summary>
+    public Func<IReadOnlyList<AgeStanza>, byte[]?>? Unwrap => recipients.Count == 0 ? null : _ => fileKey;
 
-    /// <param name="parts">In the order of the manifest's files.</param>
-    /// <param name="signers">Sign the manifest, whose hashes cover all other files; null leaves the bundle unsigned.</param>
-    /// <exception cref="IOException">A file can't be read, or the output not be written.</exception>
-    public static async Task WriteAsync(
-        Stream output,
-        BundleManifest manifest,
-        IReadOnlyList<BundlePart> parts,
-        SignerSet? signers,
-        CancellationToken cancellationToken
-    )
+    /// <param name="gap">The size of the <see cref="BundleHead"/>.</param>
+    /// <param name="fetch">Writes the snapshot.</param>
+    /// <param name="head">Receives the snapshot as the file has it, once for each of two threads, and returns the head.</param>
+    /// <exception cref="IOException">The file can't be written.</exception>
+    /// <exception cref="AgeException">The file does not have what was written.</exception>
+    public async Task WriteAsync(WritebackStream file, int gap, Func<Stream, Task> fetch, Func<IByteSource, IByteSource, Task<byte[]>> head)
     {
-        await using var tar = new TarWriter(output, TarEntryFormat.Pax, leaveOpen: true);
-        var json = JsonSerializer.SerializeToUtf8Bytes(manifest, BundleJson.Default.BundleManifest);
-        using var head = new MemoryStream(signers is null ? json : SignedJson.Sign(json, BundleManifest.SignedAs, signers));
-        await tar.WriteEntryAsync(Entry(BundleLayout.Manifest, manifest, head), cancellationToken);
-        foreach (var part in parts)
+        await using var age = Encrypting(file);
+        var output = (Stream?)age ?? file;
+        if (age is null)
+            file.Position = gap;
+        else
+            age.LeaveGap(gap);
+
+        await fetch(output);
+        var length = output.Position - gap;
+
+        // Two empty blocks end an archive.
+        await output.WriteAsync(new byte[BundleHead.Padding(length) + (2 * BundleHead.TarBlock)]);
+        age?.Complete();
+        await file.FlushAsync();
+
+        using var stored = new FileBytes(file.Name);
+        using var payload = Unwrap is null ? null : AgePayload.Open(stored, Unwrap);
+        using var beside = payload?.CreateReader();
+        var content = await head(Snapshot(payload), Snapshot(beside));
+        if (age is null)
         {
-            using var file = new FileBytes(part.Source);
-            await using var content = new SourceStream(file);
-            await tar.WriteEntryAsync(Entry(part.Path, manifest, content), cancellationToken);
+            file.Position = 0;
+            await file.WriteAsync(content);
         }
+        else
+        {
+            age.FillGap(content);
+        }
+
+        SourcePart Snapshot(IByteSource? decrypted) => new(decrypted ?? stored, gap, length);
     }
 
-    private static PaxTarEntry Entry(string path, BundleManifest manifest, Stream content) =>
-        new(TarEntryType.RegularFile, path)
-        {
-            DataStream = content,
-            Mode = Mode,
-            ModificationTime = manifest.CreatedAt,
-        };
+    /// <summary>Writes a compressed bundle from the archive of an unencrypted one.</summary>
+    /// <exception cref="IOException">The archive can't be read, or the output not be written.</exception>
+    public async Task CompressAsync(string archive, Stream output, CancellationToken cancellationToken)
+    {
+        await using var age = Encrypting(output);
+        await using var zstd = new SeekableZstdWriter(age ?? output);
+        await using (var input = File.OpenRead(archive))
+            await input.CopyToAsync(zstd, cancellationToken);
+        zstd.Complete();
+        age?.Complete();
+    }
+
+    private AgeWriter? Encrypting(Stream output) => recipients.Count == 0 ? null : new AgeWriter(output, fileKey, recipients);
 }

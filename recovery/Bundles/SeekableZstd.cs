@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using Cpctl.Etcd.Database;
+using Cpctl.Recovery.Age;
 using ZstdSharp;
 
 namespace Cpctl.Recovery.Bundles;
@@ -8,7 +9,7 @@ namespace Cpctl.Recovery.Bundles;
 /// Random access to the archive of a compressed bundle, so that its database can be read without a plaintext copy on disk. The format is
 /// zstd's seekable one (contrib/seekable_format): independent frames, then a table of their sizes that zstd itself skips. Not thread-safe.
 /// </summary>
-internal sealed class SeekableZstd : IByteSource, IDisposable
+internal sealed class SeekableZstd : ChunkReader, IDisposable
 {
     /// <summary>The content of every frame but the last. A database is read page by page, and not in the order of the file.</summary>
     public const int FrameBytes = 1 << 16;
@@ -18,21 +19,18 @@ internal sealed class SeekableZstd : IByteSource, IDisposable
     public const int EntryBytes = 8;
     public const int FooterBytes = 9;
 
-    private const int Kept = 64;
-
     private readonly IByteSource _file;
     private readonly Decompressor _decompressor = new();
     private readonly byte[] _frame = new byte[Compressor.GetCompressBound(FrameBytes)];
-    private readonly (long Index, byte[] Plain)[] _kept = new (long, byte[])[Kept];
 
     /// <summary>Where each frame begins, and then where the last one ends.</summary>
     private readonly List<long> _starts = [0];
 
     /// <exception cref="BundleException">The table is missing or damaged.</exception>
     public SeekableZstd(IByteSource file)
+        : base(FrameBytes)
     {
         _file = file;
-        Array.Fill(_kept, (-1, []));
         var table = Table(file);
         for (var at = 0; at < table.Length; at += EntryBytes)
         {
@@ -46,26 +44,10 @@ internal sealed class SeekableZstd : IByteSource, IDisposable
         }
     }
 
-    public long Length { get; }
-
     public static bool IsCompressed(IByteSource file)
     {
         Span<byte> head = stackalloc byte[FileFormat.HeadBytes];
         return FileFormat.Of(head[..file.Read(head, 0)]) == FileFormat.Zstd;
-    }
-
-    public int Read(Span<byte> buffer, long offset)
-    {
-        var done = 0;
-        while (done < buffer.Length && offset + done < Length)
-        {
-            var part = Frame((int)((offset + done) / FrameBytes)).AsSpan((int)((offset + done) % FrameBytes));
-            part = part[..Math.Min(part.Length, buffer.Length - done)];
-            part.CopyTo(buffer[done..]);
-            done += part.Length;
-        }
-
-        return done;
     }
 
     public void Dispose() => _decompressor.Dispose();
@@ -93,27 +75,18 @@ internal sealed class SeekableZstd : IByteSource, IDisposable
 
     private static BundleException NotSeekable() => new("it is compressed, and the table of its frames is missing or damaged");
 
-    private byte[] Frame(int index)
+    protected override void ReadChunk(long index, Span<byte> content)
     {
-        ref var kept = ref _kept[index % Kept];
-        if (kept.Index == index)
-            return kept.Plain;
-
-        var size = (int)Math.Min(FrameBytes, Length - ((long)index * FrameBytes));
-        var plain = kept.Plain.Length == size ? kept.Plain : new byte[size];
-        kept = (-1, plain);
-        var frame = _frame.AsSpan(0, (int)(_starts[index + 1] - _starts[index]));
+        var start = _starts[(int)index];
+        var frame = _frame.AsSpan(0, (int)(_starts[(int)index + 1] - start));
         try
         {
-            if (_decompressor.Unwrap(frame[.._file.Read(frame, _starts[index])], plain.AsSpan()) != size)
-                throw new BundleException($"its compressed frame at byte {_starts[index]} is too short");
+            if (_decompressor.Unwrap(frame[.._file.Read(frame, start)], content) != content.Length)
+                throw new BundleException($"its compressed frame at byte {start} is too short");
         }
         catch (ZstdException e)
         {
-            throw new BundleException($"its compressed frame at byte {_starts[index]} is damaged: {e.Message}", e);
+            throw new BundleException($"its compressed frame at byte {start} is damaged: {e.Message}", e);
         }
-
-        kept = (index, plain);
-        return plain;
     }
 }

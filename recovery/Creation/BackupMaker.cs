@@ -13,8 +13,8 @@ namespace Cpctl.Recovery.Creation;
 
 /// <summary>
 /// Creates a backup bundle on a control-plane node from an etcd snapshot and the node's files. The bundle is encrypted, read back, and only
-/// then renamed into place, so a killed run leaves no file under the final name. The next run deletes a killed run's snapshot. An
-/// unfinished bundle (.NAME.*.tmp) can't be opened, because its last chunk is missing.
+/// then renamed into place, so a killed run leaves no file under the final name. An unfinished bundle (.NAME.*.tmp) can't
+/// be opened, because its manifest is written last. Only a compressed bundle is staged; the next run deletes what a killed one left.
 /// </summary>
 internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpctlVersion)
 {
@@ -40,28 +40,9 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
         ClearStaging();
         try
         {
-            var started = request.Began ?? time.GetUtcNow();
-            var snapshot = Path.Combine(paths.BackupDirectory, "snapshot.db");
-            CheckRoom(request, request.Source.Status!.DbSize, snapshot: true);
-            var digest = await FetchAsync(request, snapshot, cancellationToken);
-            CheckRoom(request, digest.Length, snapshot: false);
-            var database = Check(snapshot, digest, cancellationToken);
-            var content = request.Kubeadm?.Content(snapshot, database, request.View, paths.BackupDirectory, cancellationToken)
-                ?? BundleContent.OfOwnNode(paths, request.View);
-
-            // The snapshot is last, so the keys of a large bundle can be extracted quickly.
-            BundlePart[] parts = [.. content.Parts, new(BundleLayout.Snapshot, snapshot)];
-            var manifest = new BundleManifest
-            {
-                FormatVersion = content.Kubeadm is null ? BundleManifest.OwnFormat : BundleManifest.KubeadmFormat,
-                CreatedAt = started,
-                CpctlVersion = cpctlVersion,
-                Cluster = content.Cluster,
-                Kubeadm = content.Kubeadm,
-                Snapshot = Describe(request, database),
-                Files = [.. await Task.WhenAll(parts.Select(part => DescribeAsync(part, digest, cancellationToken)))],
-            };
-            return await WriteAsync(request, manifest, parts, content.Signers, database, cancellationToken);
+            request = request with { Began = request.Began ?? time.GetUtcNow() };
+            CheckRoom(request);
+            return await WriteAsync(request, cancellationToken);
         }
         finally
         {
@@ -69,16 +50,13 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
         }
     }
 
-    /// <summary>
-    /// Checks free space. Called twice: with etcd's reported size, then with the downloaded size. A bundle is slightly larger than its
-    /// snapshot.
-    /// </summary>
-    private void CheckRoom(BackupRequest request, long size, bool snapshot)
+    /// <summary>Checks free space with etcd's reported size. A bundle is slightly larger than its snapshot.</summary>
+    private void CheckRoom(BackupRequest request)
     {
-        var bundle = (size * 11 / 10) + 1_000_000;
-        List<(string, long)> demands = [(Path.GetDirectoryName(Path.GetFullPath(request.Output))!, bundle)];
-        if (snapshot)
-            demands.Add((paths.BackupDirectory, size));
+        var bundle = (request.Source.Status!.DbSize * 11 / 10) + 1_000_000;
+        List<(string, long)> demands = [(DirectoryOf(request.Output), bundle)];
+        if (request.Compress)
+            demands.Add((paths.BackupDirectory, bundle));
         if (request.CopiedTo is { } copied)
             demands.Add((copied, bundle));
         if (BackupDiskSpace.Missing(demands, Reserved(request), SpaceOf) is { } missing)
@@ -89,87 +67,27 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
     private string[] Reserved(BackupRequest request) =>
         [request.Kubeadm?.EtcdDataDirectory ?? paths.EtcdDataDirectory, paths.StateDirectory];
 
-    /// <summary>
-    /// Downloads the etcd snapshot and hashes it as it arrives, so that later corruption on this disk can't get into the backup unnoticed.
-    /// </summary>
-    private async Task<SnapshotDigest> FetchAsync(BackupRequest request, string snapshot, CancellationToken cancellationToken)
+    private static string DirectoryOf(string file) => Path.GetDirectoryName(Path.GetFullPath(file))!;
+
+    private ObservedStream Watched(Stream output, string file, BackupRequest request) =>
+        new(output, BackupDiskSpace.Watch(DirectoryOf(file), Reserved(request), SpaceOf));
+
+    private async Task<BundleReport> WriteAsync(BackupRequest request, CancellationToken cancellationToken)
     {
-        var options = new FileStreamOptions
-        {
-            Mode = FileMode.CreateNew,
-            Access = FileAccess.Write,
-            UnixCreateMode = FileModes.Secret,
-            BufferSize = 1 << 18,
-        };
-        using var hasher = new SnapshotHasher();
-        await using (var file = new FileStream(snapshot, options))
-        await using (var early = new WritebackStream(file))
-        await using (var watched = new ObservedStream(early, BackupDiskSpace.Watch(paths.BackupDirectory, Reserved(request), SpaceOf)))
-        await using (var output = new ObservedStream(watched, hasher.Add))
-            await request.Fetch(output, cancellationToken);
-
-        return hasher.Finish();
-    }
-
-    private static DatabaseReport Check(string snapshot, SnapshotDigest digest, CancellationToken cancellationToken)
-    {
-        try
-        {
-            using var file = new FileBytes(snapshot);
-            var report = new SnapshotReport(SnapshotFile.ReadDatabase(file, cancellationToken), digest.TrailerMatches);
-            return report is { IsIntact: true, TrailerMatches: true }
-                ? report.Database
-                : throw NotGood(
-                    "the snapshot that etcd sent is damaged",
-                    report.Damage.FirstOrDefault()?.What ?? "its SHA-256 is missing: the transfer was incomplete"
-                );
-        }
-        catch (InvalidDataException e)
-        {
-            throw NotGood("the snapshot that etcd sent is damaged", e.Message);
-        }
-    }
-
-    private static async Task<BundleFile> DescribeAsync(BundlePart part, SnapshotDigest snapshot, CancellationToken cancellationToken) =>
-        part.Path == BundleLayout.Snapshot
-            ? new BundleFile(part.Path, snapshot.Length, snapshot.Sha256)
-            : await part.DescribeAsync(cancellationToken);
-
-    private async Task<BundleReport> WriteAsync(
-        BackupRequest request,
-        BundleManifest manifest,
-        IReadOnlyList<BundlePart> parts,
-        SignerSet signers,
-        DatabaseReport inspected,
-        CancellationToken cancellationToken
-    )
-    {
+        var writer = new BundleWriter(request.FileKey, request.Recipients);
+        KnownSnapshot? known = null;
         BundleReport? written = null;
         await AtomicFile.WriteAsync(
             request.Output,
             FileModes.Secret,
             async file =>
-            {
-                await using var output = new ObservedStream(
-                    file,
-                    BackupDiskSpace.Watch(Path.GetDirectoryName(Path.GetFullPath(request.Output))!, Reserved(request), SpaceOf)
-                );
-                await using var age = request.Recipients.Count == 0 ? null : new AgeWriter(output, request.FileKey, request.Recipients);
-                var stored = (Stream?)age ?? output;
-                await using var zstd = request.Compress ? new SeekableZstdWriter(stored) : null;
-                await BundleWriter.WriteAsync(zstd ?? stored, manifest, parts, signers, cancellationToken);
-                zstd?.Complete();
-                age?.Complete();
-            },
+                known = request.Compress
+                    ? await CompressAsync(request, writer, file, cancellationToken)
+                    : await ReceiveAsync(request, writer, file, cancellationToken),
             async temporary =>
             {
                 // This node has no recipient's private key, so it reads the bundle back with the file key that it generated.
-                written = await BundleReader.ReadFileAsync(
-                    temporary,
-                    request.Recipients.Count == 0 ? null : _ => request.FileKey,
-                    cancellationToken,
-                    inspected
-                );
+                written = await BundleReader.ReadFileAsync(temporary, writer.Unwrap, cancellationToken, known);
                 if (!written.IsGood)
                 {
                     throw NotGood(
@@ -180,6 +98,101 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
             }
         );
         return written!;
+    }
+
+    /// <summary>The size of a compressed head is not known beforehand, so the archive is staged first.</summary>
+    private async Task<KnownSnapshot> CompressAsync(
+        BackupRequest request,
+        BundleWriter writer,
+        WritebackStream file,
+        CancellationToken cancellationToken
+    )
+    {
+        var staged = Path.Combine(paths.BackupDirectory, "bundle.tar");
+        KnownSnapshot? known = null;
+        await AtomicFile.WriteAsync(
+            staged,
+            FileModes.Secret,
+            async archive => known = await ReceiveAsync(request, new BundleWriter([], []), archive, cancellationToken),
+            _ => Task.CompletedTask
+        );
+        await using var output = Watched(file, file.Name, request);
+        await writer.CompressAsync(staged, output, cancellationToken);
+        return known! with { Digest = null };
+    }
+
+    private async Task<KnownSnapshot> ReceiveAsync(
+        BackupRequest request,
+        BundleWriter writer,
+        WritebackStream file,
+        CancellationToken cancellationToken
+    )
+    {
+        // The keys and the ControlPlane in a kubeadm cluster's bundle repeat the content of its files.
+        var gap = BundleHead.GapFor(
+            request.Kubeadm is { } kubeadm
+                ? [.. kubeadm.Originals(), .. kubeadm.Originals()]
+                : BundleContent.OfOwnNode(paths, request.View).Parts.Select(part => part.Source)
+        );
+        KnownSnapshot? known = null;
+        await writer.WriteAsync(
+            file,
+            gap,
+            async output =>
+            {
+                await using var watched = Watched(output, file.Name, request);
+                await request.Fetch(watched, cancellationToken);
+            },
+            async (snapshot, beside) =>
+            {
+                var (database, digest) = await CheckAsync(snapshot, beside, cancellationToken);
+                known = new(database, digest);
+
+                // The keys are read after the snapshot, so that they include every key that its values need.
+                var content = request.Kubeadm?.Content(snapshot, database, request.View, paths.BackupDirectory, cancellationToken)
+                    ?? BundleContent.OfOwnNode(paths, request.View);
+                var manifest = new BundleManifest
+                {
+                    FormatVersion = content.Kubeadm is null ? BundleManifest.OwnFormat : BundleManifest.KubeadmFormat,
+                    CreatedAt = request.Began!.Value,
+                    CpctlVersion = cpctlVersion,
+                    Cluster = content.Cluster,
+                    Kubeadm = content.Kubeadm,
+                    Snapshot = Describe(request, database),
+                    Files =
+                    [
+                        .. await Task.WhenAll(content.Parts.Select(part => part.DescribeAsync(cancellationToken))),
+                        new(BundleLayout.Snapshot, digest.Length, digest.Sha256),
+                    ],
+                };
+                return BundleHead.Of(manifest, content.Parts, content.Signers, gap);
+            }
+        );
+        return known!;
+    }
+
+    /// <summary>Checks the stored snapshot page by page and against etcd's own SHA-256, which covers its whole way into the file.</summary>
+    private static async Task<(DatabaseReport Database, SnapshotDigest Digest)> CheckAsync(
+        IByteSource snapshot,
+        IByteSource beside,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var (database, digest) = await SnapshotFile.ReadAndHashAsync(snapshot, beside, cancellationToken);
+            var report = new SnapshotReport(database, digest.TrailerMatches);
+            return report is { IsIntact: true, TrailerMatches: true }
+                ? (database, digest)
+                : throw NotGood(
+                    "the snapshot that etcd sent is damaged",
+                    report.Damage.FirstOrDefault()?.What ?? "its SHA-256 is missing: the transfer was incomplete"
+                );
+        }
+        catch (InvalidDataException e)
+        {
+            throw NotGood("the snapshot that etcd sent is damaged", e.Message);
+        }
     }
 
     private static BundleSnapshot Describe(BackupRequest request, DatabaseReport database) =>

@@ -69,7 +69,7 @@ internal sealed class KubeadmBackup
     /// <param name="staging">A directory that only root can read.</param>
     /// <exception cref="InvalidDataException">A value in the snapshot can't be read.</exception>
     public BundleContent Content(
-        string snapshot,
+        IByteSource snapshot,
         DatabaseReport database,
         ClusterView view,
         string staging,
@@ -78,11 +78,10 @@ internal sealed class KubeadmBackup
     {
         var problems = ConfigFile.ForeignClusterProblems(_derived.Fields);
         var spec = problems.Count == 0 ? ConfigFile.ForeignCluster(_derived.Fields, BundleLayout.ControlPlane).Spec : null;
-        using var data = new FileBytes(snapshot);
         var prefix = _node.ApiServer!.Flag("etcd-prefix") ?? EtcdPrefix.Default;
 
         // The manifests count, also where kubeadm-config says something else.
-        var facts = ForeignFacts.Read(data, prefix, _encryption.Keys, cancellationToken) with { Kubeadm = null };
+        var facts = ForeignFacts.Read(snapshot, prefix, _encryption.Keys, cancellationToken) with { Kubeadm = null };
         Obstacles = spec is null
             ? [.. problems.Select(problem => problem.ToString())]
             : ForeignConfigurationCheck.Problems(facts, database.WrittenFor, spec, "the node's manifests", _encryptionFile);
@@ -112,7 +111,7 @@ internal sealed class KubeadmBackup
     }
 
     /// <summary>kubeadm's files, and those that the components' flags name. `kubeadm upgrade` leaves old copies in tmp.</summary>
-    private IEnumerable<string> Originals()
+    public IEnumerable<string> Originals()
     {
         var paths = _node.Paths;
         var below = new EnumerationOptions

@@ -177,9 +177,9 @@ public sealed class BundleTests : IDisposable
         var inspected = (await ReadAsync(bundle)).Snapshot!.Database;
         var place = bundle.AsSpan().IndexOf("/registry/"u8);
 
-        Assert.True((await new BundleReader(new MemoryBytes(bundle), inspected: inspected).ReadAsync(Cancellation)).IsGood);
+        Assert.True((await new BundleReader(new MemoryBytes(bundle), known: new(inspected, null)).ReadAsync(Cancellation)).IsGood);
         bundle[place + 1] ^= 1;
-        var changed = await new BundleReader(new MemoryBytes(bundle), inspected: inspected).ReadAsync(Cancellation);
+        var changed = await new BundleReader(new MemoryBytes(bundle), known: new(inspected, null)).ReadAsync(Cancellation);
 
         Assert.False(changed.IsGood);
         Assert.Contains("etcd/snapshot.db does not match the manifest", Assert.Single(changed.Problems), StringComparison.Ordinal);

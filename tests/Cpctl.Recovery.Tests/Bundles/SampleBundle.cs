@@ -1,3 +1,5 @@
+using System.Formats.Tar;
+using System.Text.Json;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 
@@ -42,13 +44,24 @@ internal sealed class SampleBundle : IDisposable
             Files = await Task.WhenAll(parts.Select(part => part.DescribeAsync(Cancellation))),
         };
         using var output = new MemoryStream();
-        await BundleWriter.WriteAsync(
-            output,
-            change is null ? manifest : change(manifest),
-            parts,
-            unsigned ? null : by ?? signers,
+        var json = JsonSerializer.SerializeToUtf8Bytes(change is null ? manifest : change(manifest), BundleJson.Default.BundleManifest);
+        await File.WriteAllBytesAsync(
+            At("manifest"),
+            unsigned ? json : SignedJson.Sign(json, BundleManifest.SignedAs, by ?? signers),
             Cancellation
         );
+        await using (var tar = new TarWriter(output, TarEntryFormat.Pax, leaveOpen: true))
+        {
+            foreach (var part in parts.Prepend(new(BundleLayout.Manifest, At("manifest"))))
+            {
+                await using var content = File.OpenRead(part.Source);
+                await tar.WriteEntryAsync(
+                    new PaxTarEntry(TarEntryType.RegularFile, part.Path) { DataStream = content, ModificationTime = manifest.CreatedAt },
+                    Cancellation
+                );
+            }
+        }
+
         return output.ToArray();
     }
 

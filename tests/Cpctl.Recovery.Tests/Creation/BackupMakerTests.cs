@@ -19,6 +19,7 @@ public sealed class BackupMakerTests : IDisposable
     private long _databaseSize = 1000;
     private long _free = long.MaxValue / 2;
     private bool _fillsWithTheBundle;
+    private bool _compress;
     private readonly AgeIdentity _key = AgeIdentity.Create();
 
     public BackupMakerTests()
@@ -69,11 +70,13 @@ public sealed class BackupMakerTests : IDisposable
     }
 
     [Theory]
-    [InlineData(510_000_000, false)] // needs 2.5 times 5 MB on top of the reserve
-    [InlineData(520_000_000, true)]
-    public async Task Make_ReserveOfTheNodesDisk_IsKept(long free, bool isMade)
+    [InlineData(506_000_000, false, false)] // needs 6.5 MB on top of the reserve
+    [InlineData(507_000_000, false, true)]
+    [InlineData(512_000_000, true, false)] // and as much again for the staged archive
+    [InlineData(514_000_000, true, true)]
+    public async Task Make_ReserveOfTheNodesDisk_IsKept(long free, bool compress, bool isMade)
     {
-        _free = free;
+        (_free, _compress) = (free, compress);
         _databaseSize = 5_000_000;
         if (isMade)
         {
@@ -86,17 +89,70 @@ public sealed class BackupMakerTests : IDisposable
         );
 
         Assert.Equal(ExitCode.Refused, error.Code);
-        Assert.Contains("510.0 MB are free, and 500 MB must stay free", error.Why, StringComparison.Ordinal);
+        Assert.Contains($"{free / 1_000_000}.0 MB are free, and 500 MB must stay free", error.Why, StringComparison.Ordinal);
+        Assert.Empty(Left);
+    }
+
+    [Theory]
+    [InlineData(true, false, "age -d -i key backup.tar.age")]
+    [InlineData(true, true, "age -d -i key backup.tar.age | zstd -d")]
+    [InlineData(false, false, "cat backup.tar.age")]
+    public async Task Make_Bundle_OpensWithOrdinaryTools(bool encrypted, bool compress, string open)
+    {
+        _compress = compress;
+        await MakeAsync(Snapshot, encrypted);
+        await File.WriteAllTextAsync(_paths.At("tmp/key"), _key.ToKeyFile(Began), Cancellation);
+
+        Assert.Empty(await Tool.RunAsync("bash", "-eo", "pipefail", "-c", $"cd {_paths.At("tmp")}; {open} | tar -x 2>&1"));
+
+        Assert.Equal(Snapshot, await File.ReadAllBytesAsync(_paths.At("tmp/etcd/snapshot.db"), Cancellation));
+        Assert.Equal(SignerSet.TryLoad(_paths)!.ToJson(), await File.ReadAllBytesAsync(_paths.At("tmp/signers.json"), Cancellation));
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(511)]
+    [InlineData(30_000)]
+    [InlineData(60_000)]
+    public async Task Make_KeysChangeWhileTheSnapshotArrives_HasTheNewOnesAndStagesNothing(int more)
+    {
+        var made = await MakeAsync(
+            async (output, cancellationToken) =>
+            {
+                await output.WriteAsync(Snapshot, cancellationToken);
+                Assert.Empty(Directory.EnumerateFiles(_paths.BackupDirectory));
+                AtomicFile.Write(_paths.EncryptionConfigFile, new byte[more], FileModes.Secret);
+            }
+        );
+
+        Assert.Equal(more, made.Manifest.Files.Single(file => file.Path == BundleLayout.EncryptionConfig).SizeBytes);
+        Assert.True((await BackupFile.ReadBundleAsync(Output, [_key], Cancellation)).IsGood);
+    }
+
+    [Fact]
+    public async Task Make_FilesOutgrowTheirGap_FailsAndLeavesNothing()
+    {
+        var error = await Assert.ThrowsAsync<IOException>(() =>
+            MakeAsync(
+                async (output, cancellationToken) =>
+                {
+                    await output.WriteAsync(Snapshot, cancellationToken);
+                    AtomicFile.Write(_paths.EncryptionConfigFile, new byte[200_000], FileModes.Secret);
+                }
+            )
+        );
+
+        Assert.Contains("grew while the snapshot arrived", error.Message, StringComparison.Ordinal);
         Assert.Empty(Left);
     }
 
     [Fact]
-    public async Task Make_MoreCameThanEtcdSaid_IsCheckedOnceMore()
+    public async Task Make_SnapshotChangedOnItsWay_FailsAndLeavesNothing()
     {
-        _databaseSize = 0;
-        _free = FileSystemSpace.ReserveForEtcd + 1_020_000;
+        var changed = Snapshot;
+        changed[^40] ^= 1;
 
-        Assert.Equal(ExitCode.Refused, (await Assert.ThrowsAsync<CpctlException>(() => MakeAsync(Snapshot))).Code);
+        Assert.Contains("SHA-256", (await Assert.ThrowsAsync<CpctlException>(() => MakeAsync(changed))).Why, StringComparison.Ordinal);
         Assert.Empty(Left);
     }
 
@@ -224,6 +280,9 @@ public sealed class BackupMakerTests : IDisposable
                 "8:1",
                 _fillsWithTheBundle && Directory.EnumerateFiles(_paths.At("tmp")).Any() ? 499_000_000 : _free
             ),
-        }.MakeAsync(new BackupRequest(Output, encrypted ? [_key.Recipient] : [], view, source, fetch) { Began = Began }, Cancellation);
+        }.MakeAsync(
+            new BackupRequest(Output, encrypted ? [_key.Recipient] : [], view, source, fetch) { Began = Began, Compress = _compress },
+            Cancellation
+        );
     }
 }
