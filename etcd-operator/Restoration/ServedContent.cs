@@ -18,9 +18,7 @@ public sealed record ServedContent(long Keys, long LeasedKeys, uint Hash)
     public static ServedContent Read(IByteSource snapshot, KeptKeyVisitor visit, CancellationToken cancellationToken)
     {
         var meta = BoltMeta.Read(snapshot);
-        var present = new PresentKeys();
-        StrictBoltWalk.Run(snapshot, meta, present, cancellationToken);
-        var visitor = new Visitor(present, visit);
+        var visitor = new Visitor(PresentKeys.Of(snapshot, meta, cancellationToken), visit);
         StrictBoltWalk.Run(snapshot, meta, visitor, cancellationToken);
         return visitor.Content;
     }

@@ -72,6 +72,8 @@ internal sealed class DrillApiServer(string token, DrillFiles files, DrillPorts 
                 .. readOnly is null ? ["--authorization-mode=RBAC"] : ReadOnlyAccess.Flags,
                 $"--service-account-key-file={Path.Combine(Seen.PkiDirectory, "sa.pub")}",
                 $"--service-account-signing-key-file={Path.Combine(Seen.PkiDirectory, "sa.key")}",
+                // The cache would load and hold every object, although few are read.
+                "--watch-cache=false",
                 $"--disable-admission-plugins={string.Join(',', NotAdmitting)}",
             ]
         );

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Load;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.EndToEnd.Tests.Certificates;
@@ -28,6 +29,7 @@ public sealed class ContinuousDisasterTests(FreshNodes nodes)
                 await DrillHasAMomentAsync(members[0]);
                 await WriterIsLostAsync(members);
                 await MistakeIsUndoneAsync(members);
+                await OtherDestinationsAsync(members);
 
                 await members[0].KubectlAsync("create secret generic early --from-literal=value=one");
                 (await members[0].CpctlAsync("certs", "rotate", "encryption", "--no-wait")).EnsureSuccess();
@@ -61,7 +63,7 @@ public sealed class ContinuousDisasterTests(FreshNodes nodes)
                     using var etcd = new EtcdMember(new Uri($"https://{members[round % 3].Address}:2379"), access.Etcd);
                     var acknowledged = new List<(long Revision, DateTimeOffset At)>();
                     var writing = WriteUntilItFailsAsync(etcd, acknowledged);
-                    await members[0].KubectlAsync($"create configmap round{round}");
+                    await CreateAsync(members[0], $"round{round}");
                     await BackupBucket.LoggedAsync(members[0], "created", $"round{round}");
 
                     // Each round ends at another point of the interval.
@@ -105,6 +107,12 @@ public sealed class ContinuousDisasterTests(FreshNodes nodes)
             }
         );
 
+    /// <summary>Creates a ConfigMap. A request can fail while the virtual address moves.</summary>
+    private static Task CreateAsync(Node node, string name) =>
+        Eventually.HoldsAsync($"{name} is created", Soon, async () =>
+            (await Record.ExceptionAsync(() => node.ApplyAsync($"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}}}")))?.Message
+        );
+
     private static async Task WriteUntilItFailsAsync(EtcdMember etcd, List<(long Revision, DateTimeOffset At)> acknowledged)
     {
         using var pace = new PeriodicTimer(TimeSpan.FromSeconds(1.0 / WritesPerSecond));
@@ -136,9 +144,7 @@ public sealed class ContinuousDisasterTests(FreshNodes nodes)
         var name = await members[0].KubectlAsync("get controlplane cluster -o jsonpath='{.status.backup.writer.node}'");
         var (writer, other) = (members.Single(member => member.Name == name), members.First(member => member.Name != name));
         await writer.KillAsync(Cancellation);
-        await Eventually.HoldsAsync("a write succeeds", Soon, async () =>
-            (await Record.ExceptionAsync(() => other.ApplyAsync("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: meanwhile}")))?.Message
-        );
+        await CreateAsync(other, "meanwhile");
         var lost = TimeProvider.System.GetTimestamp();
 
         await BackupBucket.LoggedAsync(other, "created", "meanwhile");
@@ -164,6 +170,30 @@ public sealed class ContinuousDisasterTests(FreshNodes nodes)
         await ControlPlaneHealth.IsWholeAsync(members);
         await node.KubectlAsync("create configmap restored");
         Assert.True(await BackupBucket.LoggedAsync(node, "created", "restored") > 1_000_000_000);
+    }
+
+    /// <summary>A directory gets the changes too, and a bucket that does not exist holds up neither.</summary>
+    private static async Task OtherDestinationsAsync(Node[] members)
+    {
+        var edit = new ControlPlaneEdit(members[0]);
+        var missing = (await edit.ReadAsync(Cancellation))["spec"]!["backup"]!["destination"]!.DeepClone();
+        missing["s3"]!["bucket"] = "missing";
+        JsonArray others = [new JsonObject { ["directory"] = "/srv/backups" }, missing];
+        await edit.SetAsync("backup", "additionalDestinations", others, Cancellation);
+        await CreateAsync(members[0], "everywhere");
+        await BackupBucket.LoggedAsync(members[0], "created", "everywhere");
+
+        await Eventually.HoldsAsync("a node's directory has a span, and the status names the missing bucket", Soon, async () =>
+        {
+            var lists = await Task.WhenAll(members.Select(member => member.CpctlAsync("backup", "list", "/srv/backups")));
+            var shown = string.Concat(lists.Select(list => list.Output)) + (await members[0].CpctlAsync("status")).Output;
+            return shown.Contains("ANY MOMENT FROM", StringComparison.Ordinal) && shown.Contains("s3://missing", StringComparison.Ordinal)
+                ? null
+                : shown;
+        });
+        Log.Progress.Say((await members[0].CpctlAsync("status")).Output);
+        await edit.SetAsync("backup", "additionalDestinations", null, Cancellation);
+        await BackupBucket.ConditionAsync(members[0], "ChangesStored", "True");
     }
 
     /// <param name="test">Gets the nodes, a bare machine, the bucket, and the variables with which that machine reaches it.</param>
