@@ -53,7 +53,13 @@ internal static class AgentProcess
 
         IReadOnlyList<IController> Duties(AgentDutyContext context)
         {
-            var continuous = new ContinuousBackup(context, Reaches, services.Paths, services.Time);
+            var continuous = new ContinuousBackup(
+                context,
+                Reaches,
+                services.Paths,
+                services.Time,
+                loggers.CreateLogger<ContinuousBackup>()
+            );
             var backups = new BackupAgent(context, Reaches, services.Paths, services.Time, loggers, BuildInfo.Version, cri, continuous);
             return context.Node.Role == NodeRole.ControlPlane
                 ? [backups, continuous, KeepingOf(context.Client, context.Node, members, services, loggers)]

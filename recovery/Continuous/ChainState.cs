@@ -38,6 +38,9 @@ internal sealed record ChainState(SegmentName? Head, BundleRecord? Bundle, long 
         };
     }
 
+    /// <summary>The state after a segment was lost on its way. The chain has a gap, unless the bundle has that segment's changes.</summary>
+    public ChainState Without(SegmentName lost) => lost.Last <= Bundle?.Revision ? this : this with { Bundle = null };
+
     /// <summary>The state after one more segment is stored.</summary>
     public ChainState With(SegmentName next, long bytes) =>
         (Head is not null && next.Follows(Head)) || next.After <= Bundle?.Revision

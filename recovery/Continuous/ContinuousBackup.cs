@@ -13,6 +13,7 @@ using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Creation;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Segments;
+using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Continuous;
 
@@ -20,7 +21,13 @@ namespace Cpctl.Recovery.Continuous;
 /// Runs a <see cref="SegmentWriter"/> for each destination while the operator has assigned this node, and reports their state.
 /// </summary>
 /// <param name="reaches">Whether writes to a directory reach the host's file system.</param>
-public sealed class ContinuousBackup(AgentDutyContext context, Func<string, bool> reaches, NodePaths paths, TimeProvider time) : IController
+public sealed partial class ContinuousBackup(
+    AgentDutyContext context,
+    Func<string, bool> reaches,
+    NodePaths paths,
+    TimeProvider time,
+    ILogger<ContinuousBackup> logger
+) : IController
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
@@ -137,9 +144,10 @@ public sealed class ContinuousBackup(AgentDutyContext context, Func<string, bool
             Endpoints = () => SnapshotSource.Endpoints(context.Node.Ip, context.ControlPlane),
             Signers = Signers,
             OpenStore = async token =>
-                destination.Directory is { } directory && !reaches(directory)
-                    ? throw new IOException($"{directory} becomes visible to the agent with the next revision")
-                    : new BundleStore(await ConfiguredDestination.OpenAsync(destination, context.Client, time, token)),
+            {
+                HostMounts.Require(destination, reaches);
+                return new BundleStore(await ConfiguredDestination.OpenAsync(destination, context.Client, time, token));
+            },
             BundleNews = () =>
                 context.ControlPlane?.Status?.Backup is { } backups
                     ? string.Join(
@@ -155,8 +163,22 @@ public sealed class ContinuousBackup(AgentDutyContext context, Func<string, bool
                         [paths.EtcdDataDirectory, paths.StateDirectory],
                         FileSystemSpace.Of
                     ),
+            Warn = text => Warn(destination.Location(), text),
             Time = time,
         };
+
+    private void Warn(string location, string text)
+    {
+        LogLoss(logger, location, text);
+        FailureTracker.Current?.Notice(
+            $"storing changes at {location}",
+            new FailureStatus
+            {
+                Error = text,
+                Remedy = "The backup goes on by itself. `cpctl backup list` shows the moments that can be restored.",
+            }
+        );
+    }
 
     private SignerSet Signers()
     {
@@ -187,6 +209,9 @@ public sealed class ContinuousBackup(AgentDutyContext context, Func<string, bool
             await writer.DisposeAsync();
         writing.Stop.Dispose();
     }
+
+    [LoggerMessage(5033, LogLevel.Warning, "Continuous backup to {Location}: {Loss}.")]
+    private static partial void LogLoss(ILogger logger, string location, string loss);
 
     private sealed record Writing(
         BackupSpec Spec,

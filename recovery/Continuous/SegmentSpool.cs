@@ -9,7 +9,8 @@ namespace Cpctl.Recovery.Continuous;
 /// after a crash etcd still has their changes. One thread adds, and another takes.
 /// </summary>
 /// <param name="limit">The most bytes that it holds.</param>
-internal sealed class SegmentSpool(string directory, long limit)
+/// <param name="warn">Receives the name and the fault of each file that can't be read.</param>
+internal sealed class SegmentSpool(string directory, long limit, Action<string> warn)
 {
     private readonly ConcurrentQueue<StoredSegment> _waiting = new();
     private long _bytes;
@@ -67,6 +68,7 @@ internal sealed class SegmentSpool(string directory, long limit)
         }
         catch (Exception e) when (e is InvalidDataException or FileNotFoundException or DirectoryNotFoundException)
         {
+            warn($"segment {At(name)} is dropped from the spool: {e.Message.TrimEnd('.')}");
             return null;
         }
     }

@@ -30,17 +30,9 @@ internal sealed class SegmentUploader(WriterSetup setup, SegmentSpool spool) : I
     {
         var segments = new SegmentStore(await OpenAsync(cancellationToken), setup.History);
         var chains = await segments.ListAsync(cancellationToken);
-        Segment? head = null;
-        try
-        {
-            if (chains.All.LastOrDefault(segment => segment.Name.Last <= revision) is { } newest)
-                head = await segments.ReadAsync(newest.Name, cancellationToken) is var found && found.IsSignedBy(signers) ? found : null;
-        }
-        catch (InvalidDataException)
-        {
-            // No restore gets past this segment, so a new chain begins.
-        }
-
+        var head = chains.All.LastOrDefault(segment => segment.Name.Last <= revision) is { } newest
+            ? await TryReadAsync(segments, newest.Name, signers, cancellationToken)
+            : null;
         await ListBundlesAsync(head?.Name, chains, signers, cancellationToken);
         return head;
     }
@@ -57,11 +49,14 @@ internal sealed class SegmentUploader(WriterSetup setup, SegmentSpool spool) : I
             if (store.LocalDirectory is { } directory && setup.RoomProblem(directory) is { } problem)
                 throw new IOException(problem);
 
-            // Without a damaged segment the chain has a gap, and needs a new bundle.
             if (spool.TryRead(oldest) is { } segment)
             {
                 await segments.AddAsync(segment, cancellationToken);
                 Chain = Chain.With(oldest, segment.Content.Length);
+            }
+            else
+            {
+                Chain = Chain.Without(oldest);
             }
 
             spool.RemoveOldest();
@@ -79,6 +74,30 @@ internal sealed class SegmentUploader(WriterSetup setup, SegmentSpool spool) : I
     }
 
     public void Dispose() => _store?.Dispose();
+
+    private async Task<Segment?> TryReadAsync(
+        SegmentStore segments,
+        SegmentName name,
+        SignerSet signers,
+        CancellationToken cancellationToken
+    )
+    {
+        string problem;
+        try
+        {
+            if (await segments.ReadAsync(name, cancellationToken) is var found && found.IsSignedBy(signers))
+                return found;
+
+            problem = "it is not signed by a CA that this node trusts";
+        }
+        catch (InvalidDataException e)
+        {
+            problem = e.Message;
+        }
+
+        setup.Warn($"a new chain begins, because segment {setup.History.Folder}/{name} can't be continued: {problem}");
+        return null;
+    }
 
     private async Task ListBundlesAsync(SegmentName? head, SegmentChains chains, SignerSet signers, CancellationToken cancellationToken)
     {

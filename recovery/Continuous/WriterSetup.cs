@@ -42,5 +42,8 @@ internal sealed record WriterSetup
     /// <summary>Says why nothing may be written to a directory, whose disk etcd needs; null if there is room.</summary>
     public required Func<string, string?> RoomProblem { get; init; }
 
+    /// <summary>Receives a loss that the writer gets past, such as a damaged file. May be called from any thread.</summary>
+    public required Action<string> Warn { get; init; }
+
     public required TimeProvider Time { get; init; }
 }

@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract.Resources;
+
 namespace Cpctl.Recovery.Destinations;
 
 /// <summary>Which directories of the host a container sees.</summary>
@@ -11,6 +13,14 @@ public static class HostMounts
     /// </summary>
     /// <exception cref="IOException">The mount table can't be read.</exception>
     public static bool Reach(string directory) => IsMounted(Path.GetDirectoryName(directory), File.ReadLines("/proc/self/mountinfo"));
+
+    /// <param name="reaches">As <see cref="Reach"/>.</param>
+    /// <exception cref="IOException">The destination is a directory that the agent's pod does not mount yet.</exception>
+    internal static void Require(BackupDestination destination, Func<string, bool> reaches)
+    {
+        if (destination.Directory is { } directory && !reaches(directory))
+            throw new IOException($"{directory} becomes visible to the agent with the next revision");
+    }
 
     internal static bool IsMounted(string? directory, IEnumerable<string> mounts) =>
         mounts.Any(mount => mount.Split(' ') is { Length: > MountPointField } fields && fields[MountPointField] == directory);

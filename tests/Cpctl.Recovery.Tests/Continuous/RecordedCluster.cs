@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Tests;
@@ -53,6 +54,8 @@ internal sealed class RecordedCluster : IAsyncDisposable
     /// <summary>Why the destination takes no segment; null while it does.</summary>
     public string? Outage { get; set; }
 
+    public ConcurrentQueue<string> Warnings { get; } = [];
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public static async Task<RecordedCluster> StartAsync(string suite = "trixie", params string[] flags)
@@ -79,7 +82,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
         var deliveries = others.Prepend(Place).Select(place => new BundleDelivery(new BackupDestination { Directory = place })).ToList();
         await BundleDelivery.EachAsync(
             deliveries,
-            one => one.OpenAsync(new FakeKubernetes(), TimeProvider.System, Cancellation),
+            one => one.OpenAsync(new FakeKubernetes(), _ => true, TimeProvider.System, Cancellation),
             Cancellation
         );
         await new NodeBackup(_node.Paths, NodeIdentity.TryLoad(_node.Paths)!, pool, TimeProvider.System, "0.2.0").MakeAsync(
@@ -113,6 +116,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
                     OpenStore = _ => Task.FromResult(new BundleStore(new DirectoryDestination(Place))),
                     BundleNews = () => $"{_bundles}",
                     RoomProblem = directory => directory == Place ? Outage : null,
+                    Warn = Warnings.Enqueue,
                     Time = time ?? TimeProvider.System,
                 }
             )

@@ -126,6 +126,7 @@ public sealed class SegmentWriterTests
         });
 
         Assert.Equal(("no bundle precedes the segments", null), (second.State.Need, second.State.StoredAt));
+        Assert.Contains($"the moments between revisions {stored} and", Assert.Single(cluster.Warnings), StringComparison.Ordinal);
         var error = await Assert.ThrowsAsync<CpctlException>(() => cluster.OpenAsync("latest"));
         Assert.Contains($"use --at {stored}.", error.Remedy, StringComparison.Ordinal);
         await cluster.BundleAsync();
@@ -158,6 +159,50 @@ public sealed class SegmentWriterTests
         Assert.Equal((await cluster.Etcd.AllAsync()).Pairs, await cluster.RestoreAsync("latest"));
 
         long Spooled() => new DirectoryInfo(cluster.At("spool-cp1")).EnumerateFiles().Sum(file => file.Length);
+    }
+
+    [Fact]
+    public async Task Spool_HasADamagedFile_TheWriterNamesItAndClaimsNothingUntilTheNextBundle()
+    {
+        await using var cluster = await RecordedCluster.StartAsync();
+        await cluster.BundleAsync();
+        var writer = cluster.Writer("cp1");
+        await cluster.StoreAsync(writer);
+        await RecordedCluster.RunUntilAsync(writer, "the spool is empty", _ => Spooled() is []);
+        cluster.Outage = "the store is away";
+        await cluster.Etcd.WriteAsync(RealEtcd.Put("/registry/lost", [1]));
+        await RecordedCluster.RunUntilAsync(writer, "the write is spooled", state => state.Failure is not null && Spooled() is [_]);
+        var file = Spooled()[0];
+        await File.AppendAllTextAsync(file, "damage", Cancellation);
+
+        cluster.Outage = null;
+        await RecordedCluster.RunUntilAsync(writer, "the failure is over", state => state.Failure is null);
+
+        Assert.Equal($"segment {file} is dropped from the spool: its content is damaged", Assert.Single(cluster.Warnings));
+        Assert.Equal(("no bundle precedes the segments", null), (writer.State.Need, writer.State.StoredAt));
+        await cluster.BundleAsync();
+        await cluster.StoreAsync(writer);
+        await RecordedCluster.RunUntilAsync(writer, "moments can be restored again", state => state is { Need: null, StoredAt: not null });
+        Assert.Equal((await cluster.Etcd.AllAsync()).Pairs, await cluster.RestoreAsync("latest"));
+
+        string[] Spooled() => Directory.GetFiles(cluster.At("spool-cp1"));
+    }
+
+    [Fact]
+    public async Task Head_IsDamaged_TheSuccessorNamesItAndWritesItsChangesAgain()
+    {
+        await using var cluster = await RecordedCluster.StartAsync();
+        await cluster.BundleAsync();
+        var first = cluster.Writer("cp1");
+        await cluster.StoreAsync(first);
+        await cluster.StopAsync(first);
+        var head = Names(cluster)[^1];
+        await File.AppendAllTextAsync(Path.Combine(cluster.Segments, $"{head}"), "damage", Cancellation);
+
+        await cluster.StoreAsync(cluster.Writer("cp2"));
+
+        Assert.EndsWith($"{head} can't be continued: its content is damaged", Assert.Single(cluster.Warnings), StringComparison.Ordinal);
+        Assert.Equal((await cluster.Etcd.AllAsync()).Pairs, await cluster.RestoreAsync("latest"));
     }
 
     [Fact]

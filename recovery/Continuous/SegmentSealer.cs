@@ -1,0 +1,79 @@
+using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Age;
+using Cpctl.Recovery.Segments;
+
+namespace Cpctl.Recovery.Continuous;
+
+/// <summary>
+/// The end of a writer's chain. It turns the draft into a signed segment that continues the previous one, and adds it to the spool.
+/// </summary>
+/// <param name="previous">The segment to continue; null to begin a chain.</param>
+/// <param name="after">The revision after which a chain begins.</param>
+internal sealed class SegmentSealer(WriterSetup setup, SegmentSpool spool, Segment? previous, long after)
+{
+    /// <summary>How many file keys are kept, so that a drill can read the newest segments without a recipient's key.</summary>
+    private const int KeptKeys = 64;
+
+    /// <summary>Changes that are all left out are sealed this often, so that a successor can continue before etcd compacts them.</summary>
+    private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
+
+    private readonly ConcurrentQueue<(SegmentName Name, byte[] Key)> _fileKeys = new();
+    private Segment? _previous = previous;
+
+    /// <summary>The generation of the signers that this process last put into the chain; null if it has not yet.</summary>
+    private long? _carried;
+    private long _sealedAt;
+
+    /// <summary>The changes since the last segment.</summary>
+    public SegmentDraft Draft { get; private set; } = new(previous?.Header.Last ?? after, previous?.Header.Until ?? default, setup.LeftOut);
+
+    /// <summary>May be called from any thread.</summary>
+    /// <returns>Null if this process has not written the segment, or has forgotten its key.</returns>
+    public byte[]? FileKeyOf(SegmentName name) => _fileKeys.FirstOrDefault(kept => kept.Name == name).Key;
+
+    /// <summary>Begins a new chain after a revision, and drops the draft.</summary>
+    /// <param name="notBefore">The earliest time that a change gets.</param>
+    public void Restart(long revision, DateTimeOffset notBefore) =>
+        (_previous, _carried, Draft) = (null, null, new SegmentDraft(revision, notBefore, setup.LeftOut));
+
+    /// <summary>Seals the draft if it has changes to keep, if the cluster's keys have changed, or after a long pause.</summary>
+    /// <exception cref="IOException">The spool can't take the segment. The draft is then empty, and its changes must be read again.</exception>
+    public void SealIfDue()
+    {
+        var signers = setup.Signers();
+        var isDue = Draft.Bytes > 0 || _carried != signers.Generation || setup.Time.GetElapsedTime(_sealedAt) >= LongestPause;
+        if (isDue && Draft.Last > Draft.After)
+            Seal(Draft, signers);
+    }
+
+    private void Seal(SegmentDraft draft, SignerSet signers)
+    {
+        // A reader can't verify this segment if the CA was replaced altogether since the last one.
+        var continued = _carried == signers.Generation || _previous?.IsSignedBy(signers) == true ? _previous : null;
+        var header = new SegmentHeader
+        {
+            FormatVersion = SegmentHeader.NewestFormat,
+            History = setup.History,
+            Node = setup.Node,
+            After = draft.After,
+            Last = draft.Last,
+            Until = draft.Until,
+            Previous = continued?.Hash,
+            LeftOut = setup.LeftOut,
+        };
+        var (body, key) = (draft.Take(), RandomNumberGenerator.GetBytes(AgeHeader.FileKeySize));
+        if (_carried != signers.Generation)
+            SegmentBody.Add(body, signers);
+
+        // This draft stays if the spool can't take the segment.
+        Draft = new SegmentDraft(header.After, header.Until, setup.LeftOut);
+        var segment = Segment.Seal(header, body.Written, signers, setup.Recipients, key);
+        spool.Add(segment);
+        (Draft, _previous, _carried, _sealedAt) = (draft, segment, signers.Generation, setup.Time.GetTimestamp());
+        _fileKeys.Enqueue((segment.Name, key));
+        if (_fileKeys.Count > KeptKeys)
+            _fileKeys.TryDequeue(out _);
+    }
+}
