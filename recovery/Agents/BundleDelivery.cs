@@ -8,6 +8,9 @@ namespace Cpctl.Recovery.Agents;
 /// <summary>The way of one bundle to one destination. After a failure it skips its remaining steps, and other destinations go on.</summary>
 internal sealed class BundleDelivery(BackupDestination destination) : IDisposable
 {
+    /// <summary>How long the others wait for the first destination. The operator fails a backup that has not begun after five minutes.</summary>
+    private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(3);
+
     private BundleStore? _store;
 
     public string Location => destination.Location();
@@ -20,6 +23,17 @@ internal sealed class BundleDelivery(BackupDestination destination) : IDisposabl
     /// <summary>Why the bundle is not there; null while no step has failed.</summary>
     public string? Failure { get; private set; }
 
+    /// <summary>
+    /// The directory that a backup waits for, until a rollout mounts it in the agent's pod; null if the backup begins now. Only the first
+    /// destination is awaited, because it decides whether the backup succeeds, and not for long if another could have the bundle.
+    /// </summary>
+    public static string? Awaited(BackupSpec spec, Func<string, bool> reaches, TimeSpan waited) =>
+        spec.Destination.Directory is { } first
+        && !reaches(first)
+        && (waited < LongestWait || spec.Destinations().All(one => one.Directory is { } directory && !reaches(directory)))
+            ? first
+            : null;
+
     /// <summary>Runs a step for every delivery that has not failed, side by side.</summary>
     public static Task EachAsync(
         IEnumerable<BundleDelivery> deliveries,
@@ -27,8 +41,17 @@ internal sealed class BundleDelivery(BackupDestination destination) : IDisposabl
         CancellationToken cancellationToken
     ) => Task.WhenAll(deliveries.Where(one => one.Failure is null).Select(one => one.TryAsync(step, cancellationToken)));
 
-    public async Task OpenAsync(IKubernetesClient client, TimeProvider time, CancellationToken cancellationToken) =>
+    /// <param name="reaches">Whether writes to a directory reach the host's file system.</param>
+    public async Task OpenAsync(
+        IKubernetesClient client,
+        Func<string, bool> reaches,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        HostMounts.Require(destination, reaches);
         _store = new BundleStore(await ConfiguredDestination.OpenAsync(destination, client, time, cancellationToken));
+    }
 
     public void Dispose() => _store?.Dispose();
 

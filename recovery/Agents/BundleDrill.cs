@@ -9,13 +9,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Recovery.Agents;
 
 /// <summary>Test-restores a backup bundle that this node has just created.</summary>
-/// <param name="moments">Returns null if this node writes no segments.</param>
-internal sealed partial class BundleDrill(
-    Drill drill,
-    ReportDrill reportAsync,
-    Func<BundleStore, BundleRecord, DrilledMoment?> moments,
-    ILogger logger
-)
+/// <param name="moments">Returns null if the cluster has no continuous backup.</param>
+internal sealed partial class BundleDrill(Drill drill, ReportDrill reportAsync, Func<DrilledMoment?> moments, ILogger logger)
 {
     /// <summary>
     /// Test-restores a new backup and reports the result. The backup is fetched from its destination, so that the stored copy is what is
@@ -24,11 +19,13 @@ internal sealed partial class BundleDrill(
     public async Task RunAsync(string backup, BundleStore store, MadeBundle made, CancellationToken cancellationToken)
     {
         LogBegun(logger, backup);
+        var moment = moments();
         try
         {
             var report = await drill.RunAsync(store, made.Record, made.FileKey, AdvanceAsync, cancellationToken);
-            LogPassed(logger, backup, report.Text);
-            await reportAsync(backup, passed: true, report.Text, cancellationToken);
+            var text = moment?.Omission is { } why ? $"{report.Text}; no moment of the continuous backup was tested: {why}" : report.Text;
+            LogPassed(logger, backup, text);
+            await reportAsync(backup, passed: true, text, cancellationToken);
         }
         catch (Exception e) when (BackupFailure.Why(e) is { } why && !cancellationToken.IsCancellationRequested)
         {
@@ -36,8 +33,7 @@ internal sealed partial class BundleDrill(
             await reportAsync(backup, passed: false, why, cancellationToken);
         }
 
-        Task AdvanceAsync(OpenedBundle bundle) =>
-            moments(store, made.Record)?.AdvanceAsync(bundle, cancellationToken) ?? Task.CompletedTask;
+        Task AdvanceAsync(OpenedBundle bundle) => moment?.AdvanceAsync(bundle, store, made.Record, cancellationToken) ?? Task.CompletedTask;
     }
 
     /// <summary>Removes the leftovers of an interrupted test restore.</summary>
@@ -50,7 +46,7 @@ internal sealed partial class BundleDrill(
         }
         catch (Exception e) when (e is CriException or CpctlException or IOException or UnauthorizedAccessException)
         {
-            // The next drill tries again.
+            // The agent tries again in a minute.
             LogNotCleared(logger, e.Message);
             FailureTracker.Current?.Notice("removing the leftovers of a drill", e);
         }

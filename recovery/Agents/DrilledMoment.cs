@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Api.Node;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Continuous;
@@ -11,19 +12,26 @@ namespace Cpctl.Recovery.Agents;
 /// Advances the bundle of a drill to a random moment of the segments that this node has written since. Only those can be read here: a
 /// node has no recipient's key, and remembers the keys of its newest files alone.
 /// </summary>
-internal sealed class DrilledMoment(SegmentWriter writer, BundleStore store, BundleRecord record, NodePaths paths, TimeProvider time)
+/// <param name="writer">Null if this node writes no segments.</param>
+internal sealed class DrilledMoment(SegmentWriter? writer, NodePaths paths, TimeProvider time)
 {
-    /// <summary>How long to wait for two segments, at the longest interval. If none come, the condition ChangesStored says so.</summary>
+    /// <summary>How long to wait for two segments, at the longest interval.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+
+    /// <summary>Why the bundle was not advanced; null if it was.</summary>
+    public string? Omission { get; private set; }
 
     /// <exception cref="CpctlException">Failed (1): a segment is damaged.</exception>
     /// <exception cref="IOException">The destination can't be read.</exception>
-    public async Task AdvanceAsync(OpenedBundle bundle, CancellationToken cancellationToken)
+    public async Task AdvanceAsync(OpenedBundle bundle, BundleStore store, BundleRecord record, CancellationToken cancellationToken)
     {
-        var started = time.GetTimestamp();
-        while (writer.State is { Failure: null } state && !(state.Head?.After > record.Revision) && time.GetElapsedTime(started) < Patience)
-            await Task.Delay(TimeSpan.FromMilliseconds(500), time, cancellationToken);
+        if (writer is null)
+        {
+            Omission = "this node does not write the segments";
+            return;
+        }
 
+        var missing = await WaitAsync(writer, record.Revision, cancellationToken);
         var anchor = (
             await StoredPast.ReadAsync(store, [new StoredBundle(record.File, record.SizeBytes, record)], cancellationToken)
         ).Anchors[0];
@@ -33,10 +41,35 @@ internal sealed class DrilledMoment(SegmentWriter writer, BundleStore store, Bun
             .TakeWhile(one => one.Key is not null)
             .ToDictionary();
         if (keys.Count == 0)
+        {
+            Omission = missing ?? "this agent does not have the key of the first segment after the bundle";
             return;
+        }
 
         var moment = new Moment(null, Random.Shared.NextInt64(record.Revision, keys.Keys.Max(name => name.Last)) + 1);
         var chain = new ChainReader(store, anchor, bundle, (name, _) => keys[name]);
         await MomentFold.RunAsync(bundle, chain, moment, "a random moment", paths.DrillDirectory, cancellationToken);
+    }
+
+    /// <summary>Waits for a stored segment that begins after the revision.</summary>
+    /// <returns>Why there is none; null if there is one.</returns>
+    private async Task<string?> WaitAsync(SegmentWriter running, long revision, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await new Polling(time, TimeSpan.FromMilliseconds(500)).UntilAsync(
+                "a segment after the bundle",
+                Patience,
+                _ => Task.FromResult(running.State is { Failure: null } state && !(state.Head?.After > revision) ? "none is stored" : null),
+                _ => { },
+                "See the condition ChangesStored.",
+                cancellationToken
+            );
+            return running.State.Failure;
+        }
+        catch (CpctlException e)
+        {
+            return e.What;
+        }
     }
 }

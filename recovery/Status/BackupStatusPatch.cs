@@ -46,12 +46,13 @@ internal static class BackupStatusPatch
             ]),
         };
 
-    /// <summary>The status patch for a successful backup after which the retention failed.</summary>
-    public static JsonObject NotPruned(string why) => new() { ["message"] = NotPrunedPrefix + why };
+    /// <summary>The status patch for a backup after which the retention failed.</summary>
+    /// <param name="failure">Why the backup itself failed, if only additional destinations have it.</param>
+    public static JsonObject NotPruned(string why, string? failure = null) =>
+        new() { ["message"] = (failure is null ? "" : $"{failure}; ") + NotPrunedPrefix + why };
 
     /// <summary>The error that <see cref="NotPruned"/> has recorded in a backup's status; null if there is none.</summary>
-    public static string? WhyNotPruned(EtcdBackupStatus status) =>
-        status.Message is { } text && text.StartsWith(NotPrunedPrefix, StringComparison.Ordinal) ? text[NotPrunedPrefix.Length..] : null;
+    public static string? WhyNotPruned(EtcdBackupStatus status) => status.Message?.Split(NotPrunedPrefix, 2) is [_, var why] ? why : null;
 
     public static JsonObject Failed(string why, DateTimeOffset now) =>
         new()
