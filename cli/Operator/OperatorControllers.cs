@@ -129,7 +129,7 @@ internal sealed class OperatorControllers(
                 loggers.CreateLogger<RotationController>()
             )
         );
-        BackupMetrics.Observe(metrics.Meter, caches.ControlPlanes, metrics.Leads);
+        BackupMetrics.Observe(metrics.Meter, caches.ControlPlanes, metrics.Leads, caches.Clocks.OffsetOf, time);
         var backup = Owned(
             new BackupController(
                 client,
@@ -252,7 +252,7 @@ internal sealed class OperatorControllers(
                         outcomes,
                         new RiskRule(caches.KubeNodes.List),
                         new EndpointReachableRule(caches.Nodes.List),
-                        .. BackupController.Conditions,
+                        .. BackupController.Conditions(caches.Clocks.OffsetOf),
                         new ManifestsRule(() => manifests.Report),
                         new NodePoolsRule(() => caches.Pools.HasSynced ? caches.Pools.List() : null, caches.Nodes.List),
                         new UpdateAvailableRule(),

@@ -70,8 +70,9 @@ public sealed class BackupController : ControlPlaneController
         );
 
     /// <summary>The rules that add the state of backups and test restores to the control plane's conditions.</summary>
-    public static IReadOnlyList<IConditionRule> Conditions { get; } =
-    [new BackupCurrentRule(), new DrillRule(), new ContinuousBackupRule()];
+    /// <param name="clockOffset">How far a node's clock is ahead of the operator's; null while they agree.</param>
+    public static IReadOnlyList<IConditionRule> Conditions(Func<string, TimeSpan?> clockOffset) =>
+        [new BackupCurrentRule(), new DrillRule(), new ContinuousBackupRule(clockOffset)];
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {

@@ -1,7 +1,9 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Recovery.Continuous;
 using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Schedule;
 
@@ -12,9 +14,9 @@ internal static class ContinuousPlan
     private static readonly TimeSpan Spacing = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Keeps the writer as long as its agent reports and has room: it can read from any etcd member, and its spool may hold changes that
-    /// etcd has
-    /// compacted. A destination that fails is therefore no reason to move it.
+    /// Keeps the writer as long as its agent reports, can write segments and has room: it can read from any etcd member, and its spool may
+    /// hold changes that etcd has compacted. A destination that fails is therefore no reason to move it. A writer whose machine shuts
+    /// down is replaced at once, unless its spool holds such changes.
     /// </summary>
     /// <returns>Null if no changes are to be stored, or no node has been able to yet.</returns>
     public static SegmentWriterStatus? Writer(
@@ -29,8 +31,10 @@ internal static class ContinuousPlan
 
         var present = controlPlane.Status?.Backup?.Writer;
         var full = controlPlane.Status?.ContinuousBackup is { DiskFull: true } state ? state.Node : null;
+        var isSpooling = controlPlane.Status?.ContinuousBackup?.Destinations.Any(destination => destination.Message is not null) == true;
         var reporting = nodes
-            .Where(node => node.Metadata.Name != full)
+            .Where(node => !AgentPhases.IsShuttingDown(node.Status?.Phase) || (isSpooling && node.Metadata.Name == present?.Node))
+            .Where(node => node.Metadata.Name != full && !AgentCapabilities.LacksContinuousBackup(node))
             .Where(node => !AgentLiveness.IsLate(node, now) && node.Spec.Leave != true && node.Metadata.DeletionTimestamp is null)
             .ToList();
         if (reporting.Exists(node => node.Metadata.Name == present?.Node))

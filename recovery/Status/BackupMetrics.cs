@@ -73,8 +73,16 @@ public static class BackupMetrics
     [LastVerified, StaleAt, Failures, Size, DrillPassed, DrillOverdue, DrillFailures, CopyFailures, ChangesStored, ChangesStale];
 
     /// <param name="leads">Whether this operator leads; the others serve none of these.</param>
-    public static void Observe(Meter meter, Informer<ControlPlane> controlPlanes, Func<bool> leads)
+    /// <param name="clockOffset">How far a node's clock is ahead of the operator's; null while they agree.</param>
+    public static void Observe(
+        Meter meter,
+        Informer<ControlPlane> controlPlanes,
+        Func<bool> leads,
+        Func<string, TimeSpan?> clockOffset,
+        TimeProvider time
+    )
     {
+        var changes = new ContinuousBackupRule(clockOffset);
         ControlPlane? Own() => leads() && controlPlanes.List() is [var one, ..] ? one : null;
         BackupStatus? Reported() => Own()?.Status?.Backup;
         LastVerified.Observe(meter, () => Reported() is { } backup ? backup.LastVerifiedAt?.ToUnixTimeSeconds() ?? 0 : null);
@@ -86,8 +94,8 @@ public static class BackupMetrics
         DrillFailures.Observe(meter, () => Reported()?.Drill?.Failures);
         CopyFailures.Observe(meter, () => Reported()?.Copies?.Count(copy => copy.Message is not null));
         ChangesStored.Observe(meter, () =>
-            Own() is { Spec.Backup.Continuous: not null } one ? ContinuousBackupRule.StoredAt(one)?.ToUnixTimeSeconds() ?? 0 : null
+            Own() is { Spec.Backup.Continuous: not null } one ? changes.StoredAt(one, time.GetUtcNow())?.ToUnixTimeSeconds() ?? 0 : null
         );
-        ChangesStale.Observe(meter, () => Own() is { } one ? ContinuousBackupRule.StaleAt(one)?.ToUnixTimeSeconds() : null);
+        ChangesStale.Observe(meter, () => Own() is { } one ? changes.StaleAt(one, time.GetUtcNow())?.ToUnixTimeSeconds() : null);
     }
 }

@@ -6,7 +6,8 @@ using Cpctl.Cluster.Status;
 namespace Cpctl.Recovery.Status;
 
 /// <summary>Decides whether the continuous backup keeps up. Without spec.backup.continuous there is no condition.</summary>
-internal sealed class ContinuousBackupRule : IConditionRule
+/// <param name="clockOffset">How far a node's clock is ahead of the operator's; null while they agree.</param>
+internal sealed class ContinuousBackupRule(Func<string, TimeSpan?> clockOffset) : IConditionRule
 {
     /// <summary>How often the writer reports while nothing but the time changes.</summary>
     public static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(30);
@@ -20,20 +21,21 @@ internal sealed class ContinuousBackupRule : IConditionRule
     private static readonly TimeSpan FirstWithin = TimeSpan.FromMinutes(10);
 
     /// <summary>The time up to which every destination has all writes; null if one has none.</summary>
-    public static DateTimeOffset? StoredAt(ControlPlane controlPlane) =>
-        States(controlPlane).ToList() is var states && states.TrueForAll(one => one.StoredAt is not null)
+    public DateTimeOffset? StoredAt(ControlPlane controlPlane, DateTimeOffset now) =>
+        States(controlPlane, now).ToList() is var states && states.TrueForAll(one => one.StoredAt is not null)
             ? states.Min(one => one.StoredAt)
             : null;
 
     /// <summary>When the stored writes are too old; null while no writer is assigned.</summary>
-    public static DateTimeOffset? StaleAt(ControlPlane controlPlane) => States(controlPlane).Min(state => StaleAt(controlPlane, state));
+    public DateTimeOffset? StaleAt(ControlPlane controlPlane, DateTimeOffset now) =>
+        States(controlPlane, now).Min(state => StaleAt(controlPlane, state));
 
     public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now) =>
         controlPlane.Spec.Backup?.Continuous is null ? null
         : PauseAnnotation.IsBackupPaused(controlPlane)
             ? Verdict.False(Type, BackupConditionReasons.BackupPaused, "no changes are stored; resume with `cpctl backup resume`")
         : Behind(controlPlane, now) is { } behind ? Verdict.False(Type, BackupConditionReasons.ChangesNotStored, behind)
-        : StoredAt(controlPlane) is { } stored
+        : StoredAt(controlPlane, now) is { } stored
             ? Verdict.True(
                 Type,
                 ConditionReasons.AsExpected,
@@ -43,17 +45,35 @@ internal sealed class ContinuousBackupRule : IConditionRule
             Type,
             ConditionStatus.Unknown,
             BackupConditionReasons.NoBackupYet,
-            string.Join("; ", States(controlPlane).Where(state => state.StoredAt is null).Select(Describe))
+            string.Join("; ", States(controlPlane, now).Where(state => state.StoredAt is null).Select(Describe))
         );
 
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) =>
         Behind(controlPlane, now) is { } behind ? [(BackupConditionReasons.ChangesNotStored, behind)] : [];
 
-    private static IEnumerable<SegmentsStatus> States(ControlPlane controlPlane) =>
+    private IEnumerable<SegmentsStatus> States(ControlPlane controlPlane, DateTimeOffset now) =>
         from destination in controlPlane.Spec.Backup is { Continuous: not null } spec ? spec.Destinations() : []
         let location = destination.Location()
-        select controlPlane.Status?.ContinuousBackup?.Destinations.FirstOrDefault(state => state.Location == location)
-            ?? new SegmentsStatus { Location = location };
+        let reported = controlPlane.Status?.ContinuousBackup
+        select reported?.Destinations.FirstOrDefault(state => state.Location == location) is { } found
+            ? OnOwnClock(found, clockOffset(reported.Node) ?? TimeSpan.Zero, now)
+            : new SegmentsStatus { Location = location };
+
+    /// <summary>
+    /// Converts the writer's time to the operator's clock. A time that is still in the future proves nothing: it was reported before a
+    /// clock was set back, or by an earlier writer.
+    /// </summary>
+    private static SegmentsStatus OnOwnClock(SegmentsStatus state, TimeSpan offset, DateTimeOffset now) =>
+        state.StoredAt - offset > now + Tolerance
+            ? state with
+            {
+                StoredAt = null,
+                Message = state.Message ?? $"the reported time {Rfc3339.Seconds(state.StoredAt!.Value)} is in the future",
+            }
+            : state with
+            {
+                StoredAt = state.StoredAt - offset,
+            };
 
     private static DateTimeOffset? StaleAt(ControlPlane controlPlane, SegmentsStatus state)
     {
@@ -70,8 +90,8 @@ internal sealed class ContinuousBackupRule : IConditionRule
             : (state.StoredAt > since ? state.StoredAt : since) + interval + Tolerance;
     }
 
-    private static string? Behind(ControlPlane controlPlane, DateTimeOffset now) =>
-        States(controlPlane).Where(state => StaleAt(controlPlane, state) <= now).ToList() is [_, ..] late
+    private string? Behind(ControlPlane controlPlane, DateTimeOffset now) =>
+        States(controlPlane, now).Where(state => StaleAt(controlPlane, state) <= now).ToList() is [_, ..] late
             ? string.Join("; ", late.Select(Describe))
             : null;
 

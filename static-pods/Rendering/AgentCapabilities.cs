@@ -20,6 +20,9 @@ public static class AgentCapabilities
     /// </summary>
     public const string ComponentCredentials = "component-credentials";
 
+    /// <summary>The agent writes the segments of the continuous backup when the operator assigns its node.</summary>
+    public const string ContinuousBackup = "continuous-backup";
+
     /// <summary>
     /// The capability of an agent to serve the node's loopback proxy to the API servers, and to point the kubelet's kubeconfig at it. Not
     /// reported while another program holds the port.
@@ -42,6 +45,7 @@ public static class AgentCapabilities
     public static IReadOnlyList<string> All { get; } =
     [
         ComponentCredentials,
+        ContinuousBackup,
         CapabilitiesStatus.EncryptedResources,
         CapabilitiesStatus.KmsPlugins,
         LocalEndpoint,
@@ -76,6 +80,9 @@ public static class AgentCapabilities
     /// </summary>
     public static bool LacksLocalEndpoint(ControlPlaneNode node) =>
         ReportedCapabilities(node) is { } told && !told.Contains(LocalEndpoint, StringComparer.Ordinal);
+
+    public static bool LacksContinuousBackup(ControlPlaneNode node) =>
+        ReportedCapabilities(node) is { } told && !told.Contains(ContinuousBackup, StringComparer.Ordinal);
 
     internal static bool LacksRoomCheck(ControlPlaneNode node) =>
         ReportedCapabilities(node) is { } told && !told.Contains(RoomCheck, StringComparer.Ordinal);

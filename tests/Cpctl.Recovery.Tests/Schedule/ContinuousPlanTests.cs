@@ -1,5 +1,7 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Recovery.Schedule;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Tests.Schedule;
 
@@ -32,6 +34,29 @@ public sealed class ContinuousPlanTests
         cluster.Status!.ContinuousBackup = new() { Node = "cp2", DiskFull = true };
 
         Assert.Equal("cp3", ContinuousPlan.Writer(cluster, Nodes(""), new BackupHistory([], Now), Now)!.Node);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("cp2")]
+    public void Writer_RunsAnEarlierRelease_IsNotChosenAndIsReplaced(string? present)
+    {
+        var nodes = Nodes("");
+        nodes[1].Status!.AgentVersion = "an earlier one, which leaves the reported capabilities in the status";
+
+        Assert.Equal("cp3", ContinuousPlan.Writer(Cluster(present, ""), nodes, new BackupHistory([], Now), Now)!.Node);
+    }
+
+    [Theory]
+    [InlineData(null, "cp3")]
+    [InlineData("the store is away", "cp2")]
+    public void Writer_ShutsDown_IsReplacedUnlessItSpools(string? failure, string expected)
+    {
+        var (cluster, nodes) = (Cluster("cp2", ""), Nodes(""));
+        cluster.Status!.ContinuousBackup = new() { Node = "cp2", Destinations = [new() { Message = failure }] };
+        nodes[1].Status!.Phase = AgentPhases.ShuttingDown;
+
+        Assert.Equal(expected, ContinuousPlan.Writer(cluster, nodes, new BackupHistory([], Now), Now)!.Node);
     }
 
     [Fact]
@@ -80,7 +105,11 @@ public sealed class ContinuousPlanTests
             {
                 Metadata = new() { Name = name },
                 Spec = new() { Role = NodeRoles.ControlPlane },
-                Status = new() { LastHeartbeat = Now.AddSeconds(silent.Contains(name, StringComparison.Ordinal) ? -300 : -5) },
+                Status = new()
+                {
+                    LastHeartbeat = Now.AddSeconds(silent.Contains(name, StringComparison.Ordinal) ? -300 : -5),
+                    Capabilities = new() { Names = AgentCapabilities.All },
+                },
             }),
         ];
 
