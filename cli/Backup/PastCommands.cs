@@ -144,6 +144,8 @@ internal static class PastCommands
 
     private static int Write(CliConsole console, MomentComparison comparison, OutputFormat format, bool isSummary)
     {
+        if (comparison.Unmatched is { } unmatched)
+            console.Error.WriteLine($"note: {unmatched}");
         if (format == OutputFormat.Table)
         {
             console.Error.WriteLine($"from {comparison.From}\nto   {comparison.To}");

@@ -8,6 +8,9 @@ namespace Cpctl.Recovery.ObjectRestore;
 /// <param name="Unreadable">The kinds that the backup's API server can't list, each with the reason.</param>
 internal sealed record BackupObjects(IReadOnlyList<Candidate> Candidates, IReadOnlyList<ObjectKind> Kinds, IReadOnlyList<string> Unreadable)
 {
+    /// <summary>As <see cref="ObjectSelection.Unmatched"/>.</summary>
+    public string? Unmatched { get; private init; }
+
     /// <summary>Reads the selected objects and those that they need.</summary>
     /// <param name="into">The namespace to restore into; null for each object's own.</param>
     /// <exception cref="CpctlException">Bad input (2): the selection is invalid or matches nothing.</exception>
@@ -32,6 +35,7 @@ internal sealed record BackupObjects(IReadOnlyList<Candidate> Candidates, IReadO
             );
         }
 
+        var unmatched = selection.Unmatched(found.Keys);
         var needed = found
             .Values.Where(one => one.LeftBecause is null)
             .SelectMany(one => RestoreOrder.Needs(one.Past))
@@ -42,7 +46,10 @@ internal sealed record BackupObjects(IReadOnlyList<Candidate> Candidates, IReadO
                 found[name] = Of(obj, isSelected: false);
         }
 
-        return new([.. found.Values], reader.Kinds, [.. reader.Unreadable.Select(kind => $"{kind.Key}: {kind.Value}")]);
+        return new([.. found.Values], reader.Kinds, [.. reader.Unreadable.Select(kind => $"{kind.Key}: {kind.Value}")])
+        {
+            Unmatched = unmatched,
+        };
 
         Candidate Of(ApiObject obj, bool isSelected)
         {

@@ -13,17 +13,20 @@ internal static class LeftAlone
     public const string Finished = "they had finished, and would run again";
     public const string OfHelm = "Helm would change the original namespace through a copy of its records";
 
+    private static readonly string[] CompletionFields = ["completionTime", "completionTimestamp", "finishedAt"];
+
     /// <param name="isCopy">Whether the object goes into another namespace.</param>
     /// <returns>The reason, which is about several objects; null if the object may be restored.</returns>
     public static string? Why(ApiObject obj, bool isCopy) =>
         IsOfCpctl(obj) ? OfCpctl
+        : IsFoundation(obj) ? null
         : IsOfNodes(obj) ? OfNodes
         : IsOfController(obj) ? OfControllers
         : HasFinished(obj) ? Finished
         : isCopy && obj.Kind.Id == ObjectKind.Secrets && obj.Text("type") == "helm.sh/release.v1" ? OfHelm
         : null;
 
-    private static bool IsOfCpctl(ApiObject obj) =>
+    public static bool IsOfCpctl(ApiObject obj) =>
         obj.Kind.Group == "cpctl.dev"
         || obj.Text("metadata", "labels", "cpctl.dev/manifests") is ManifestsReference.Dns or ManifestsReference.KubeProxy
         || obj.Name switch
@@ -35,6 +38,11 @@ internal static class LeftAlone
             { Name: var name } => obj.Kind.Group is "rbac.authorization.k8s.io" or "flowcontrol.apiserver.k8s.io"
                 && (name is "cpctl" or "cpctl-metrics-reader" || name.StartsWith("cpctl:", StringComparison.Ordinal)),
         };
+
+    /// <summary>
+    /// Other objects need these, whoever owns them. A tenant's operator does not make its namespaces again, and a Node owns its local volumes.
+    /// </summary>
+    private static bool IsFoundation(ApiObject obj) => obj.Kind.Id is ObjectKind.Namespaces or ObjectKind.Definitions or ObjectKind.Volumes;
 
     private static bool IsOfNodes(ApiObject obj) =>
         obj.Kind.Id
@@ -70,6 +78,8 @@ internal static class LeftAlone
             "jobs.batch" => ObjectJson
                 .Items(ObjectJson.At(obj.Json, "status", "conditions"))
                 .Any(condition => (string?)condition["type"] is "Complete" or "Failed" && (string?)condition["status"] == "True"),
-            _ => false,
+
+            // Pipeline runs, database restores and the like. Without its status, such an object looks new to its controller.
+            _ => obj.Kind is { IsCustom: true, HasStatus: true } && CompletionFields.Any(field => obj.Text("status", field) is not null),
         };
 }

@@ -17,6 +17,19 @@ internal static class ObjectPlan
                 (steps[claim.Past.Name], steps[name]) = VolumeRule.Decide(claim, volume, steps[name]);
         }
 
+        var claims = steps.Keys.Where(name => name.Kind == ObjectKind.Claims).ToList();
+        var owned = RestoreOrder.StateByOwner(steps.Values.Where(step => step.Live is null).Select(step => step.Past));
+        foreach (var step in steps.Values.Where(step => step.Action == StepAction.Create).ToList())
+        {
+            var lacksClaims = RestoreOrder.HasClaimTemplates(step.Past) && !RestoreOrder.ClaimsOf(step.Past, claims).Any();
+            steps[step.Past.Name] = (
+                lacksClaims ? step.Noting("its claims are not chosen, so missing ones get new, EMPTY volumes") : step
+            ) with
+            {
+                Owns = [.. owned[step.Past.Text("metadata", "uid") ?? ""]],
+            };
+        }
+
         var (ordered, refused) = (new List<ObjectStep>(), new HashSet<ObjectName>());
         foreach (
             var step in steps
@@ -40,6 +53,10 @@ internal static class ObjectPlan
         if (candidate.Problem is { } problem)
             return Step(StepAction.Refuse, problem);
 
+        // The backup may be older than cpctl's care for the object, as after an adoption.
+        if (live is not null && LeftAlone.IsOfCpctl(live))
+            return Step(candidate.IsSelected ? StepAction.Leave : StepAction.None, LeftAlone.OfCpctl);
+
         // A volume that is not selected is restored only for a claim that is created.
         if (!candidate.IsSelected && past.Kind.Id == ObjectKind.Volumes && live?.IsWrittenBy(ObjectLinks.Unlinked) != true)
             return Step(StepAction.None);
@@ -56,8 +73,10 @@ internal static class ObjectPlan
 
         var differs =
             candidate.IsSelected && !JsonNode.DeepEquals(ObjectDiff.Content(RestoredBody.ToReplace(past, live)), ObjectDiff.Content(live));
-        return differs && overwrites ? Step(StepAction.Overwrite)
+        var otherVolume = VolumeRule.Mismatch(past, live);
+        return differs && overwrites ? Step(StepAction.Overwrite, otherVolume)
             : live.IsWrittenBy(ObjectLinks.Unlinked) ? Step(StepAction.Link, "an earlier restore did not set its owners and field managers")
+            : otherVolume is not null ? Step(StepAction.Keep, otherVolume)
             : differs ? Step(StepAction.Keep, "it differs from the backup; --overwrite replaces it")
             : Step(candidate.IsSelected ? StepAction.Same : StepAction.None);
 
@@ -69,6 +88,8 @@ internal static class ObjectPlan
         {
             "jobs.batch" => "it starts from the beginning",
             ObjectKind.Claims when RestoreOrder.VolumeOf(past) is null => "it gets a new volume",
+            ObjectKind.Services when ServiceAddresses.OfLoadBalancer(past.Json) is { } address =>
+                $"its load balancer may not get {address} again",
             _ => RestoredBody.IsToken(past) ? "it gets a new token" : null,
         };
 }
@@ -90,6 +111,9 @@ internal sealed record Candidate(ApiObject Past, bool IsSelected, string? LeftBe
 /// <param name="Note">The reason for the action, or a consequence that the user should know.</param>
 internal sealed record ObjectStep(StepAction Action, ApiObject Past, ApiObject? Live, string? Note)
 {
+    /// <summary>The missing Secrets, ConfigMaps and claims that the object owns. Its controller would make new ones if it came first.</summary>
+    public IReadOnlyList<ObjectName> Owns { get; init; } = [];
+
     public bool Writes => Action is StepAction.Create or StepAction.Overwrite or StepAction.Bind or StepAction.Link;
 
     public ObjectStep Noting(string note) => this with { Note = Note is null ? note : $"{Note}; {note}" };
@@ -98,7 +122,7 @@ internal sealed record ObjectStep(StepAction Action, ApiObject Past, ApiObject? 
 
     /// <summary>This step, or its refusal if the object needs one of the refused objects.</summary>
     public ObjectStep Unless(IReadOnlySet<ObjectName> refused) =>
-        Action == StepAction.Create && RestoreOrder.Blocker(Past, refused) is { } blocker ? Refused($"it needs {blocker}") : this;
+        Action == StepAction.Create && RestoreOrder.Blocker(Past, Owns, refused) is { } blocker ? Refused($"it needs {blocker}") : this;
 }
 
 internal enum StepAction

@@ -12,12 +12,14 @@ internal static class ObjectPlanText
             from step in steps
             where step.Action is StepAction.Overwrite or StepAction.Keep || (showsCreated && step.Action == StepAction.Create)
             let body = step.Live is null ? RestoredBody.ToCreate(step.Past) : RestoredBody.ToReplace(step.Past, step.Live)
-            select ObjectDiff.Between(
+            let diff = ObjectDiff.Between(
                 step.Past.Name,
                 step.Live is null ? null : ObjectDiff.Content(step.Live),
                 ObjectDiff.Content(body),
                 showsSecrets
-            ) + "\n"
+            )
+            where diff.Length > 0
+            select diff + "\n"
         );
 
     /// <param name="moment">Describes the backup and the moment.</param>

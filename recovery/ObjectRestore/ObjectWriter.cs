@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Api.Kubernetes.Resilience;
@@ -97,20 +98,30 @@ internal sealed class ObjectWriter(KubernetesClient client, IReadOnlyList<Object
             return step.Refused($"the cluster does not serve {past.Kind.Kind} in {past.Kind.ApiVersion}");
         }
 
-        if (past.Kind.Id == ObjectKind.Definitions && ObjectKind.OfDefinition(past.Json) is { } defined)
+        return past.Kind.Id == ObjectKind.Definitions && ObjectKind.OfDefinition(past.Json) is { } defined
+            ? await AwaitServedAsync(step, defined, cancellationToken)
+            : step;
+    }
+
+    private async Task<ObjectStep> AwaitServedAsync(ObjectStep step, ObjectKind defined, CancellationToken cancellationToken)
+    {
+        try
         {
             await new Polling(time).UntilAsync(
-                past.Name.ToString(),
+                step.Past.Name.ToString(),
                 DefinitionLimit,
                 async token =>
                     await client.TryGetAsync($"{defined.Path(null)}?limit=1", token) is null ? "it is created, but not served" : null,
                 _ => { },
-                "Check the definition's conditions with kubectl, then repeat the command.",
+                "check its conditions with kubectl",
                 cancellationToken
             );
+            return step;
         }
-
-        return step;
+        catch (CpctlException e)
+        {
+            return step.Refused($"{e.Why}; {e.Remedy}");
+        }
     }
 
     /// <summary>Replaces the object unless its content differs from what the plan showed. A newer status is no such difference.</summary>

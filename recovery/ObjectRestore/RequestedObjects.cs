@@ -39,7 +39,8 @@ public sealed class RequestedObjects(
         var steps = ObjectPlan.Of(observed, arguments.Overwrite);
         var plan =
             ObjectPlanText.Diffs(steps, arguments.ShowCreated, arguments.ShowSecrets)
-            + ObjectPlanText.Plan(moment.Display, moment.OtherCluster, steps, objects.Unreadable);
+            + ObjectPlanText.Plan(moment.Display, moment.OtherCluster, steps, objects.Unreadable)
+            + (objects.Unmatched is { } unmatched ? $"In the backup, {unmatched}.\n" : "");
         if (arguments.DryRun || !steps.Any(step => step.Writes))
         {
             await results.WriteAsync($"{plan}Nothing was changed.\n");

@@ -39,26 +39,40 @@ internal static class RestoreOrder
     public static ObjectName? VolumeOf(ApiObject obj) =>
         obj.Kind.Id == ObjectKind.Claims && obj.Text("spec", "volumeName") is { } name ? new(ObjectKind.Volumes, null, name) : null;
 
+    /// <summary>The Secrets, ConfigMaps and claims among the objects, by the uids of their owners in the backup.</summary>
+    public static ILookup<string, ObjectName> StateByOwner(IEnumerable<ApiObject> objects) =>
+        (
+            from obj in objects
+            where obj.Kind.Id is ObjectKind.Secrets or ObjectKind.Claims or "configmaps"
+            from owner in obj.Owners
+            select (Uid: (string)owner["uid"]!, obj.Name)
+        ).ToLookup(one => one.Uid, one => one.Name, StringComparer.Ordinal);
+
+    public static bool HasClaimTemplates(ApiObject obj) => ClaimPrefixes(obj).Any();
+
+    /// <summary>The claims among these names that a StatefulSet's templates describe.</summary>
+    public static IEnumerable<ObjectName> ClaimsOf(ApiObject obj, IEnumerable<ObjectName> names) =>
+        ClaimPrefixes(obj)
+            .SelectMany(prefix =>
+                names.Where(name =>
+                    name.Kind == ObjectKind.Claims
+                    && name.Namespace == obj.Name.Namespace
+                    && name.Name.StartsWith(prefix, StringComparison.Ordinal)
+                    && name.Name[prefix.Length..].All(char.IsAsciiDigit)
+                )
+            );
+
     /// <summary>
-    /// The refused object that holds this one back; null if there is none. A StatefulSet waits for its claims, because it would replace a
-    /// missing claim with an empty one.
+    /// The refused object that holds this one back; null if there is none. A StatefulSet waits for its claims and an owner for what it
+    /// owns, because a controller would replace a missing claim with an empty one, and a missing password with another.
     /// </summary>
-    public static ObjectName? Blocker(ApiObject obj, IReadOnlySet<ObjectName> refused)
-    {
-        var prefixes =
-            obj.Kind.Id == "statefulsets.apps"
-                ? ObjectJson
-                    .Items(ObjectJson.At(obj.Json, "spec", "volumeClaimTemplates"))
-                    .Select(claim => $"{claim["metadata"]?["name"]}-{obj.Name.Name}-")
-                : [];
-        var claims = prefixes.SelectMany(prefix =>
-            refused.Where(name =>
-                name.Kind == ObjectKind.Claims
-                && name.Namespace == obj.Name.Namespace
-                && name.Name.StartsWith(prefix, StringComparison.Ordinal)
-                && name.Name[prefix.Length..].All(char.IsAsciiDigit)
-            )
-        );
-        return Needs(obj).Where(refused.Contains).Concat(claims).Cast<ObjectName?>().FirstOrDefault();
-    }
+    public static ObjectName? Blocker(ApiObject obj, IEnumerable<ObjectName> owned, IReadOnlySet<ObjectName> refused) =>
+        Needs(obj).Concat(owned).Where(refused.Contains).Concat(ClaimsOf(obj, refused)).Cast<ObjectName?>().FirstOrDefault();
+
+    private static IEnumerable<string> ClaimPrefixes(ApiObject obj) =>
+        obj.Kind.Id == "statefulsets.apps"
+            ? ObjectJson
+                .Items(ObjectJson.At(obj.Json, "spec", "volumeClaimTemplates"))
+                .Select(claim => $"{claim["metadata"]?["name"]}-{obj.Name.Name}-")
+            : [];
 }

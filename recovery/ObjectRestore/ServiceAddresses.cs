@@ -9,14 +9,23 @@ internal static class ServiceAddresses
 {
     private const string HealthPort = "healthCheckNodePort";
 
-    /// <summary>Removes every address. A headless Service stays headless.</summary>
+    /// <summary>Removes every address, so that a copy takes none of the original's traffic. A headless Service stays headless.</summary>
     public static void Release(JsonObject service)
     {
         ReleaseIps(service);
-        ObjectJson.Set(service, ["spec", HealthPort], null);
+        foreach (var field in (string[])[HealthPort, "externalIPs", "loadBalancerIP"])
+            ObjectJson.Set(service, ["spec", field], null);
+        service.Remove("status");
         foreach (var port in Ports(service))
             port.Remove("nodePort");
     }
+
+    /// <summary>The address or name that the Service's load balancer had; null if it had none.</summary>
+    public static string? OfLoadBalancer(JsonObject service) =>
+        ObjectJson
+            .Items(ObjectJson.At(service, "status", "loadBalancer", "ingress"))
+            .Select(one => (string?)(one["ip"] ?? one["hostname"]))
+            .FirstOrDefault();
 
     /// <summary>Removes the address that the API server could not assign.</summary>
     /// <param name="refusal">The API server's message.</param>

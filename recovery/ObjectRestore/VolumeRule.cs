@@ -41,6 +41,12 @@ internal static class VolumeRule
         return (claim, new ObjectStep(StepAction.Bind, reserved, live, $"to {claim.Past.Name}"));
     }
 
+    /// <summary>Says that an existing claim does not have its former volume, as when a GitOps tool was quicker; null if it has.</summary>
+    public static string? Mismatch(ApiObject past, ApiObject live) =>
+        RestoreOrder.VolumeOf(past) is { } former && RestoreOrder.VolumeOf(live) != former
+            ? $"it does NOT have its former volume {former.Name}; if that still exists, delete the claim and repeat the command"
+            : null;
+
     /// <summary>The merge patch that reserves a volume for a claim by name. It fails if the volume has changed since the plan.</summary>
     public static JsonObject Patch(ObjectStep bind) =>
         new()

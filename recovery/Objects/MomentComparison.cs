@@ -12,6 +12,9 @@ namespace Cpctl.Recovery.Objects;
 /// <param name="Unreadable">The kinds that were not compared, each with the reason.</param>
 public sealed record MomentComparison(string From, string To, IReadOnlyList<ObjectChange> Changes, IReadOnlyList<string> Unreadable)
 {
+    /// <summary>Says which namespaces and names of the selection neither side has; null if there are none.</summary>
+    public string? Unmatched { get; private init; }
+
     /// <param name="sources">One moment to compare with the running cluster, or two.</param>
     /// <param name="connect">Connects to the running cluster.</param>
     /// <exception cref="CpctlException">As <see cref="PastCluster.OpenAsync"/>, or the cluster is unreachable (4).</exception>
@@ -37,7 +40,10 @@ public sealed record MomentComparison(string From, string To, IReadOnlyList<Obje
                     .DistinctBy(kind => kind.Key)
                     .Select(kind => $"{kind.Key}: {kind.Value}"),
             ]
-        );
+        )
+        {
+            Unmatched = selection.Unmatched([.. before.Selected, .. after.Selected]),
+        };
 
         Task<(string, ObjectInventory)> MomentAsync(BackupSource source) =>
             past.ReadAsync(

@@ -13,6 +13,8 @@ internal sealed class ObjectInventory(ObjectReader reader)
 
     public ObjectReader Reader => reader;
 
+    public IReadOnlySet<ObjectName> Selected => _selected;
+
     /// <summary>Objects outside the label selector are read too: one that lost its label has changed, and was not deleted.</summary>
     public static async Task<ObjectInventory> ReadAsync(
         IKubernetesClient client,

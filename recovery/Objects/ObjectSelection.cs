@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Recovery.Objects;
 
@@ -27,6 +28,19 @@ public sealed record ObjectSelection(
     internal bool Includes(ObjectName name) =>
         (Names.Count == 0 || Names.Contains(name.Name, StringComparer.Ordinal))
         && (name.Kind != ObjectKind.Namespaces || Namespaces.Count == 0 || Namespaces.Contains(name.Name, StringComparer.Ordinal));
+
+    /// <summary>Names the namespaces and names that none of the found objects has, because a typing error must not pass for success.</summary>
+    /// <returns>Null if each has an object.</returns>
+    internal string? Unmatched(IReadOnlyCollection<ObjectName> found)
+    {
+        var namespaces = Namespaces.Except(
+            found.Select(one => one.Kind == ObjectKind.Namespaces ? one.Name : one.Namespace),
+            StringComparer.Ordinal
+        );
+        var names = Names.Except(found.Select(one => one.Name), StringComparer.Ordinal);
+        List<string> options = [.. namespaces.Select(ns => $"--namespace {ns}"), .. names.Select(name => $"--name {name}")];
+        return options.Count == 0 ? null : VisibleText.OfLine($"no chosen object matches {string.Join(", ", options)}");
+    }
 
     /// <exception cref="CpctlException">Bad input (2): a kind that the user names is not among these.</exception>
     internal void RequireKnown(IReadOnlyList<ObjectKind> known)

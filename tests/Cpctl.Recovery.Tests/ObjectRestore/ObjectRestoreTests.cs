@@ -4,6 +4,7 @@ using Cpctl.Recovery.ObjectRestore;
 using Cpctl.Recovery.Objects;
 using Cpctl.Recovery.Past;
 using Cpctl.Recovery.Tests.Objects;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Recovery.Tests.ObjectRestore;
 
@@ -62,6 +63,43 @@ public sealed class ObjectRestoreTests : IDisposable
         Assert.Equal("Done: 1 created, 1 linked.\n", await RestoreAsync());
 
         Assert.Single(_live[_secret].Owners);
+    }
+
+    [Fact]
+    public async Task Restore_SecretIsRefused_ItsOwnerWaitsSoThatNoOperatorMakesAnother()
+    {
+        _live.Refuse = (method, path, _) =>
+            (method, path) == ("POST", _secret.Kind.Path("shop")) ? (HttpStatusCode.Forbidden, "denied") : null;
+        Assert.Contains("widgets.example.com shop/w: it needs secrets shop/password", await RestoreAsync(), StringComparison.Ordinal);
+        _live.Refuse = (_, _, _) => null;
+
+        Assert.Equal("Done: 2 created.\n", await RestoreAsync());
+    }
+
+    [Fact]
+    public async Task Restore_DefinitionIsNeverServed_TheOtherObjectsAreCreated()
+    {
+        _live.Refuse = (_, path, _) => path == _widget.Kind.Path(null) ? (HttpStatusCode.NotFound, "not found") : null;
+
+        var result = await RunAsync(await PlanAsync(), new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMinutes(1) });
+
+        Assert.Contains("widgets.example.com: it is created, but not served", result, StringComparison.Ordinal);
+        Assert.EndsWith("Done: 3 created, 2 refused.\n", result, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Restore_VolumeBelongsToANode_IsBoundAgain()
+    {
+        var volume = Sample.Object(
+            "PersistentVolume local",
+            "spec: {persistentVolumeReclaimPolicy: Retain, claimRef: {namespace: shop, name: data, uid: old}}",
+            "ownerReferences: [{apiVersion: v1, kind: Node, name: w1}]"
+        );
+        _past.Put(volume);
+        _live.Put(volume);
+        _past.Put(Sample.Object("PersistentVolumeClaim shop/data", "spec: {volumeName: local}"));
+
+        Assert.Equal("Done: 6 created, 1 bound.\n", await RestoreAsync());
     }
 
     [Fact]
@@ -181,9 +219,12 @@ public sealed class ObjectRestoreTests : IDisposable
         );
     }
 
-    private async Task<string> RunAsync(IReadOnlyList<ObjectStep> plan)
+    private async Task<string> RunAsync(IReadOnlyList<ObjectStep> plan, TimeProvider? time = null)
     {
         using var live = _live.Connect();
-        return ObjectPlanText.Result(plan, await new ObjectWriter(live, Sample.Kinds, TimeProvider.System).RunAsync(plan, Cancellation));
+        return ObjectPlanText.Result(
+            plan,
+            await new ObjectWriter(live, Sample.Kinds, time ?? TimeProvider.System).RunAsync(plan, Cancellation)
+        );
     }
 }

@@ -33,6 +33,8 @@ public sealed class ObjectRulesTests
     [InlineData("Secret shop/password", "", Controlled, null)]
     [InlineData("Secret shop/release", "type: helm.sh/release.v1", "", null)]
     [InlineData("Deployment shop/cpctl", "", "labels: {cpctl.dev/manifests: mine}", null)]
+    [InlineData("Namespace shop", "", Controlled, null)]
+    [InlineData("PersistentVolume local", "", "ownerReferences: [{kind: Node, name: w1}]", null)]
     public void LeftAlone_Object_HasItsReason(string name, string fields, string metadata, string? expected) =>
         Assert.Equal(expected, LeftAlone.Why(Sample.Object(name, fields, metadata), isCopy: false));
 
@@ -69,6 +71,7 @@ public sealed class ObjectRulesTests
         "spec: {clusterIP: 10.0.0.5, clusterIPs: [10.0.0.5], ports: [{port: 80, nodePort: 30080}]}",
         "spec: {ports: [{port: 80}]}"
     )]
+    [InlineData("Service", "spec: {type: LoadBalancer, externalIPs: [192.0.2.1], loadBalancerIP: 192.0.2.2}", "spec: {type: LoadBalancer}")]
     [InlineData("Service", "spec: {clusterIP: None}", "spec: {clusterIP: None}")]
     [InlineData("PersistentVolumeClaim", "spec: {volumeName: v, storageClassName: s}", "spec: {storageClassName: s}")]
     [InlineData("RoleBinding", "subjects: [{namespace: shop}, {namespace: other}]", "subjects: [{namespace: copy}, {namespace: other}]")]
@@ -154,6 +157,70 @@ public sealed class ObjectRulesTests
         Assert.Equal(expected, string.Join(", ", steps.Select(step => $"{step.Action} {step.Past.Name.Name.Split('-')[0]}")));
         Assert.Equal(volumeName, steps[^2].Past.Text("spec", "volumeName"));
     }
+
+    [Theory]
+    [InlineData("completionTime", LeftAlone.Finished)]
+    [InlineData("startTime", null)]
+    public void LeftAlone_CustomTask_IsLeftOutIfItHadFinished(string field, string? expected)
+    {
+        var task = Sample.Object("Widget shop/restore", $"status: {{{field}: '2026-01-01T00:00:00Z'}}");
+
+        Assert.Equal(expected, LeftAlone.Why(task with { Kind = task.Kind with { HasStatus = true } }, isCopy: false));
+    }
+
+    [Theory]
+    [InlineData("volumeName: former", false, "Same")]
+    [InlineData("volumeName: empty", false, "Keep")]
+    [InlineData("", true, "Keep")]
+    public void Plan_ClaimWasMadeAgainBySomebodyElse_SaysThatItLacksItsVolume(string liveSpec, bool overwrites, string expected)
+    {
+        var claim = new Candidate(
+            Sample.Object("PersistentVolumeClaim shop/data", "spec: {volumeName: former, volumeMode: Block}"),
+            IsSelected: true
+        )
+        {
+            Live = Sample.Object("PersistentVolumeClaim shop/data", $"spec: {{volumeMode: Block, {liveSpec}}}"),
+        };
+
+        var step = Assert.Single(ObjectPlan.Of([claim], overwrites));
+
+        Assert.Equal(expected, step.Action.ToString());
+        Assert.Equal(expected == "Keep", step.Note?.Contains("NOT have its former volume former", StringComparison.Ordinal) == true);
+    }
+
+    [Theory]
+    [InlineData(
+        "StatefulSet",
+        "spec: {volumeClaimTemplates: [{metadata: {name: data}}]}",
+        "its claims are not chosen, so missing ones get new, EMPTY volumes"
+    )]
+    [InlineData("StatefulSet", "", null)]
+    [InlineData("Service", "status: {loadBalancer: {ingress: [{ip: 192.0.2.1}]}}", "its load balancer may not get 192.0.2.1 again")]
+    public void Plan_ObjectAlone_NamesWhatItDoesNotGetBack(string kind, string fields, string? expected) =>
+        Assert.Equal(
+            expected,
+            Assert.Single(ObjectPlan.Of([new(Sample.Object($"{kind} shop/db", fields), IsSelected: true)], overwrites: false)).Note
+        );
+
+    [Fact]
+    public void Plan_CpctlHasAdoptedTheObjectSince_DoesNotOverwriteIt()
+    {
+        var dns = new Candidate(Sample.Object("Deployment kube-system/coredns"), IsSelected: true)
+        {
+            Live = Sample.Object("Deployment kube-system/coredns", metadata: "labels: {cpctl.dev/manifests: spec.dns}"),
+        };
+
+        Assert.Equal(StepAction.Leave, Assert.Single(ObjectPlan.Of([dns], overwrites: true)).Action);
+    }
+
+    [Theory]
+    [InlineData("shop other", "", null)]
+    [InlineData("shop shpo", "a b", "no chosen object matches --namespace shpo, --name b")]
+    public void Selection_PartMatchesNothing_IsNamed(string namespaces, string names, string? expected) =>
+        Assert.Equal(
+            expected,
+            Sample.Selection(namespaces, names: names).Unmatched([new("secrets", "shop", "a"), new("namespaces", null, "other")])
+        );
 
     [Fact]
     public void Links_AnotherControllerAdoptedTheObject_ItGetsNoSecondOne()
