@@ -5,11 +5,13 @@ using Cpctl.Recovery.Tests.Destinations.S3;
 
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
-/// <summary>A real S3 store that the nodes reach over HTTPS, as the destination of a continuous backup.</summary>
+/// <summary>A real S3 store that the nodes reach over HTTPS, as the destination of their backups.</summary>
 internal sealed class BackupBucket(TestAuthority authority, S3Server server) : IDisposable
 {
-    public const string Place = $"s3://{S3Server.Bucket}/blue";
-    public const string Key = "/root/continuous.key";
+    public const string Place = $"s3://{S3Server.Bucket}/{Prefix}";
+    public const string Key = "/root/bucket.key";
+
+    private const string Prefix = "clusters/blue";
 
     private static readonly TimeSpan Soon = TimeSpan.FromMinutes(5);
 
@@ -19,15 +21,24 @@ internal sealed class BackupBucket(TestAuthority authority, S3Server server) : I
 
     /// <summary>Starts the store, turns the continuous backup on, and waits until it keeps up.</summary>
     /// <param name="more">Further fields of spec.backup.</param>
-    public static async Task<BackupBucket> StartAsync(Node node, JsonObject? more = null)
+    public static Task<BackupBucket> StartAsync(Node node, JsonObject? more = null)
+    {
+        (more ??= [])["continuous"] = new JsonObject();
+        return StartWithAsync(node, more);
+    }
+
+    /// <summary>Starts the store and makes it the cluster's destination.</summary>
+    /// <param name="backup">The fields of spec.backup besides the destination and the recipients.</param>
+    public static async Task<BackupBucket> StartWithAsync(Node node, JsonObject backup)
     {
         var gateway = node.Address[..node.Address.LastIndexOf('.')] + ".1";
         var authority = new TestAuthority(gateway);
         var bucket = new BackupBucket(authority, await S3Server.StartAsync(authority, gateway));
         try
         {
-            await bucket.ConfigureAsync(node, more ?? []);
-            await ConditionAsync(node, "ChangesStored", "True");
+            await bucket.ConfigureAsync(node, backup);
+            if (backup.ContainsKey("continuous"))
+                await ConditionAsync(node, "ChangesStored", "True");
             return bucket;
         }
         catch
@@ -36,6 +47,12 @@ internal sealed class BackupBucket(TestAuthority authority, S3Server server) : I
             throw;
         }
     }
+
+    public static Task SetSecretAsync(Node node, string secret) =>
+        node.ApplyAsync(
+            "apiVersion: v1\nkind: Secret\nmetadata: {name: backup-store, namespace: cpctl-system}\n"
+                + $"stringData: {{accessKeyID: \"{S3Server.AccessKey}\", secretAccessKey: \"{secret}\"}}"
+        );
 
     public static Task ConditionAsync(Node node, string type, string status) =>
         Eventually.HoldsAsync($"{type} is {status}", Soon, async () =>
@@ -99,19 +116,15 @@ internal sealed class BackupBucket(TestAuthority authority, S3Server server) : I
     private async Task ConfigureAsync(Node node, JsonObject backup)
     {
         await node.BashAsync($"rm -f {Key}");
-        await node.ApplyAsync(
-            "apiVersion: v1\nkind: Secret\nmetadata: {name: backup-store, namespace: cpctl-system}\n"
-                + $"stringData: {{accessKeyID: \"{S3Server.AccessKey}\", secretAccessKey: \"{S3Server.Secret}\"}}"
-        );
+        await SetSecretAsync(node, S3Server.Secret);
         backup["recipients"] = new JsonArray((await node.CpctlAsync("backup", "keygen", "-o", Key)).EnsureSuccess().Output.Trim());
-        backup["continuous"] = new JsonObject();
         backup["destination"] = new JsonObject
         {
             ["s3"] = new JsonObject
             {
                 ["endpoint"] = server.Endpoint.AbsoluteUri,
                 ["bucket"] = S3Server.Bucket,
-                ["prefix"] = "blue",
+                ["prefix"] = Prefix,
                 ["caBundle"] = authority.Pem,
                 ["credentialsSecret"] = new JsonObject { ["name"] = "backup-store" },
             },

@@ -12,8 +12,8 @@ namespace Cpctl.EndToEnd.Tests.Recovery;
 [Trait("Category", "Soak")]
 public sealed class S3BackupTests(FreshNodes nodes)
 {
-    private const string Key = "/root/s3.key";
-    private const string Place = $"s3://{S3Server.Bucket}/clusters/blue";
+    private const string Key = BackupBucket.Key;
+    private const string Place = BackupBucket.Place;
     private const string Wrong = "not-the-secret-of-end-to-end-tests";
     private static readonly TimeSpan Soon = TimeSpan.FromMinutes(4);
 
@@ -23,28 +23,31 @@ public sealed class S3BackupTests(FreshNodes nodes)
     public async Task Backups_ToABucket_AreMadeFetchedAndPruned_AndTroubleIsTold()
     {
         var node = await nodes.AddAsync("store1");
-        var here = node.Address[..node.Address.LastIndexOf('.')] + ".1";
-        using var authority = new TestAuthority(here);
-        using var store = await S3Server.StartAsync(authority, here);
         try
         {
             await nodes.Installer.BootstrapAsync(node, cancellationToken: Cancellation);
-            await ConfigureAsync(node, store, authority);
+            var retention = new JsonObject
+            {
+                ["last"] = 1,
+                ["daily"] = 0,
+                ["weekly"] = 0,
+            };
+            using var bucket = await BackupBucket.StartWithAsync(node, new JsonObject { ["retention"] = retention });
             var first = await MadeAsync(node, "one");
             await FetchAsync(node, first);
-            await RestoreFindsItAsync(node, await nodes.BareAsync(), store, authority, first);
+            await RestoreFindsItAsync(node, await nodes.BareAsync(), bucket, first);
 
-            await CredentialsAsync(node, Wrong);
+            await BackupBucket.SetSecretAsync(node, Wrong);
             Assert.Contains("access key and secret do not belong together", await FailedAsync(node, "two"), StringComparison.Ordinal);
 
-            await CredentialsAsync(node, S3Server.Secret);
+            await BackupBucket.SetSecretAsync(node, S3Server.Secret);
             await MadeAsync(node, "three");
             await Eventually.HoldsAsync("the first is pruned", Soon, async () =>
                 Phase(await BackupAsync(node, "one")) == "Pruned" ? null : await StandingAsync(node)
             );
             Assert.DoesNotContain(first, await node.BashAsync($"cpctl backup list {Place}"), StringComparison.Ordinal);
 
-            store.Kill();
+            bucket.Server.Kill();
             Assert.Contains("can't be reached", await FailedAsync(node, "four"), StringComparison.Ordinal);
             await Eventually.HoldsAsync("Degraded says that backups fail", Soon, () => ConditionAsync(node, "Degraded", "BackupFailed"));
             Assert.Null(await ConditionAsync(node, "Available", null));
@@ -57,45 +60,6 @@ public sealed class S3BackupTests(FreshNodes nodes)
             await nodes.RemoveAsync(node);
         }
     }
-
-    private static async Task ConfigureAsync(Node node, S3Server store, TestAuthority authority)
-    {
-        var recipient = (await node.CpctlAsync("backup", "keygen", "-o", Key)).EnsureSuccess().Output.Trim();
-        await CredentialsAsync(node, S3Server.Secret);
-        var destination = new JsonObject
-        {
-            ["s3"] = new JsonObject
-            {
-                ["endpoint"] = store.Endpoint.AbsoluteUri,
-                ["bucket"] = S3Server.Bucket,
-                ["prefix"] = "clusters/blue",
-                ["caBundle"] = authority.Pem,
-                ["credentialsSecret"] = new JsonObject { ["name"] = "backup-store" },
-            },
-        };
-        await new ControlPlaneEdit(node).PatchAsync(
-            new JsonObject
-            {
-                ["backup"] = new JsonObject
-                {
-                    ["recipients"] = new JsonArray(recipient),
-                    ["destination"] = destination,
-                    ["retention"] = new JsonObject
-                    {
-                        ["last"] = 1,
-                        ["daily"] = 0,
-                        ["weekly"] = 0,
-                    },
-                },
-            },
-            Cancellation
-        );
-    }
-
-    private static Task CredentialsAsync(Node node, string secret) =>
-        node.ApplyAsync(
-            $"apiVersion: v1\nkind: Secret\nmetadata: {{name: backup-store, namespace: cpctl-system}}\nstringData: {{accessKeyID: \"{S3Server.AccessKey}\", secretAccessKey: \"{secret}\"}}"
-        );
 
     private static async Task FetchAsync(Node node, string file)
     {
@@ -114,29 +78,16 @@ public sealed class S3BackupTests(FreshNodes nodes)
     /// <summary>
     /// Checks that a restore on a bare machine fetches and decrypts the backup from S3, far enough to name the cluster that it belongs to.
     /// </summary>
-    private static async Task RestoreFindsItAsync(Node node, Node bare, S3Server store, TestAuthority authority, string file)
+    private static async Task RestoreFindsItAsync(Node node, Node bare, BackupBucket bucket, string file)
     {
-        await bare.WriteFileAsync("/root/s3.key", await node.ReadFileAsync(Key, Cancellation), Cancellation);
-        await bare.WriteFileAsync("/root/store.pem", authority.Pem, Cancellation);
+        var variables = (await bucket.OpenToAsync(node, bare)).Split(' ');
         var refused = await bare.ExecAsync(
-            [
-                "env",
-                $"AWS_ENDPOINT_URL={store.Endpoint}",
-                $"AWS_ACCESS_KEY_ID={S3Server.AccessKey}",
-                $"AWS_SECRET_ACCESS_KEY={S3Server.Secret}",
-                "AWS_CA_BUNDLE=/root/store.pem",
-                "cpctl",
-                "restore",
-                $"{Place}/{file}",
-                "--identity",
-                "/root/s3.key",
-                "--dry-run",
-            ],
+            ["env", .. variables, "cpctl", "restore", $"{Place}/{file}", "--identity", Key, "--dry-run"],
             cancellationToken: Cancellation
         );
         Assert.Equal(3, refused.ExitCode);
         Assert.Contains("the cluster in this backup still runs", refused.Error, StringComparison.Ordinal);
-        await bare.BashAsync("rm /root/s3.key /root/store.pem; ! ls -d /tmp/cpctl-bundle-*");
+        await bare.BashAsync($"rm {Key} /root/store.pem; ! ls -d /tmp/cpctl-bundle-*");
     }
 
     private static async Task<string> MadeAsync(Node node, string name)
