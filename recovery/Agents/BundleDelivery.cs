@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Agents;
 /// <summary>The way of one bundle to one destination. After a failure it skips its remaining steps, and other destinations go on.</summary>
 internal sealed class BundleDelivery(BackupDestination destination) : IDisposable
 {
-    /// <summary>How long the others wait for the first destination. The operator fails a backup that has not begun after five minutes.</summary>
+    /// <summary>How long the others wait for the first destination. The operator gives a backup five minutes to begin.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(3);
 
     private BundleStore? _store;

@@ -39,7 +39,7 @@ internal sealed class SegmentSealer(WriterSetup setup, SegmentSpool spool, Segme
         (_previous, _carried, Draft) = (null, null, new SegmentDraft(revision, notBefore, setup.LeftOut));
 
     /// <summary>Seals the draft if it has changes to keep, if the cluster's keys have changed, or after a long pause.</summary>
-    /// <exception cref="IOException">The spool can't take the segment. The draft is then empty, and its changes must be read again.</exception>
+    /// <exception cref="IOException">The spool can't take the segment. Its changes must be read again.</exception>
     public void SealIfDue()
     {
         var signers = setup.Signers();

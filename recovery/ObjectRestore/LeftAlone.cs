@@ -40,7 +40,7 @@ internal static class LeftAlone
         };
 
     /// <summary>
-    /// Other objects need these, whoever owns them. A tenant's operator does not make its namespaces again, and a Node owns its local volumes.
+    /// Other objects need these, whoever owns them. No operator makes a tenant's namespaces again, and a Node owns its local volumes.
     /// </summary>
     private static bool IsFoundation(ApiObject obj) => obj.Kind.Id is ObjectKind.Namespaces or ObjectKind.Definitions or ObjectKind.Volumes;
 

@@ -111,7 +111,7 @@ internal sealed record Candidate(ApiObject Past, bool IsSelected, string? LeftBe
 /// <param name="Note">The reason for the action, or a consequence that the user should know.</param>
 internal sealed record ObjectStep(StepAction Action, ApiObject Past, ApiObject? Live, string? Note)
 {
-    /// <summary>The missing Secrets, ConfigMaps and claims that the object owns. Its controller would make new ones if it came first.</summary>
+    /// <summary>The missing Secrets, ConfigMaps and claims that the object owns. Its controller would make new ones.</summary>
     public IReadOnlyList<ObjectName> Owns { get; init; } = [];
 
     public bool Writes => Action is StepAction.Create or StepAction.Overwrite or StepAction.Bind or StepAction.Link;

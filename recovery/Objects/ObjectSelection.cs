@@ -29,7 +29,7 @@ public sealed record ObjectSelection(
         (Names.Count == 0 || Names.Contains(name.Name, StringComparer.Ordinal))
         && (name.Kind != ObjectKind.Namespaces || Namespaces.Count == 0 || Namespaces.Contains(name.Name, StringComparer.Ordinal));
 
-    /// <summary>Names the namespaces and names that none of the found objects has, because a typing error must not pass for success.</summary>
+    /// <summary>Names the namespaces and names that no found object has, because a typing error must not pass for success.</summary>
     /// <returns>Null if each has an object.</returns>
     internal string? Unmatched(IReadOnlyCollection<ObjectName> found)
     {
