@@ -4,6 +4,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Etcd.Database;
 using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Kinds;
 using Cpctl.Recovery.Segments;
 using Cpctl.StaticPods.Rendering;
 
@@ -114,24 +115,9 @@ public sealed record ChangeFilter(IReadOnlyList<string> Namespaces, IReadOnlyLis
     internal bool Selects(ObjectChange change) =>
         (Namespaces.Count == 0 || Namespaces.Contains(change.Type == "namespaces" ? change.Name : change.Namespace, StringComparer.Ordinal))
         && (Names.Count == 0 || Names.Contains(change.Name, StringComparer.Ordinal))
-        && (Types.Count == 0 ? !IsHeartbeat(change) : Types.Any(type => Is(change.Type, type)));
+        && (Types.Count == 0 ? !IsHeartbeat(change) : Types.Any(KindNames.OfStored(change.Type).Include));
 
     private static bool IsHeartbeat(ObjectChange change) =>
         change.Type == ResourceKey.Other
         || change is { Change: ObjectChange.Changed, Type: "leases" or "controlplanes.cpctl.dev" or "controlplanenodes.cpctl.dev" };
-
-    /// <summary>
-    /// Compares as kubectl does for most resources: in any case, singular or plural. etcd's keys lack the built-in groups.
-    /// </summary>
-    private static bool Is(string stored, string asked)
-    {
-        var (have, want) = (stored.Split('.', 2), asked.ToLowerInvariant().Split('.', 2));
-        return (
-                have[0] == want[0]
-                || have[0] == want[0] + "s"
-                || have[0] == want[0] + "es"
-                || have[0] == want[0].TrimEnd('y') + "ies"
-                || have[0] + "es" == want[0]
-            ) && (have.Length == 1 || want.Length == 1 || have[1] == want[1]);
-    }
 }

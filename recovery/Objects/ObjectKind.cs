@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Cpctl.Recovery.Kinds;
 
 namespace Cpctl.Recovery.Objects;
 
@@ -32,14 +33,8 @@ internal sealed record ObjectKind(string Group, string Version, string Kind, str
 
     public string Path(string? ns, string name) => $"{Path(ns)}/{Uri.EscapeDataString(name)}";
 
-    /// <summary>Whether the user means this kind: by its plural, singular or short name, with or without the group.</summary>
-    public bool IsCalled(string text) =>
-        ShortNames
-            .Append(Plural)
-            .Append(Kind)
-            .Any(name =>
-                text.Equals(name, StringComparison.OrdinalIgnoreCase) || text.Equals($"{name}.{Group}", StringComparison.OrdinalIgnoreCase)
-            );
+    /// <inheritdoc cref="KindNames.Include"/>
+    public bool IsCalled(string text) => new KindNames(Plural, Group, [Kind, .. ShortNames]).Include(text);
 
     /// <summary>The kinds of an APIResourceList whose objects are stored.</summary>
     public static IEnumerable<ObjectKind> OfResources(string apiGroup, string version, JsonObject list)
