@@ -21,7 +21,7 @@ internal sealed record BackupObjects(IReadOnlyList<Candidate> Candidates, IReadO
         CancellationToken cancellationToken
     )
     {
-        var reader = await ObjectReader.OpenAsync(moment.Client, cancellationToken);
+        var reader = await ObjectReader.OpenAsync(moment.Client, moment.Snapshot, cancellationToken);
         selection.RequireKnown(reader.Kinds);
         var found = new Dictionary<ObjectName, Candidate>();
         await reader.VisitAsync(selection, obj => found[obj.Name] = Of(obj, isSelected: true), cancellationToken);

@@ -13,7 +13,9 @@ internal static class RestoreOrder
 
             // Admission and quotas come last, or they would refuse objects until their servers and controllers have caught up.
             { Group: "admissionregistration.k8s.io" } or { Id: "resourcequotas" } => 6,
-            { IsCustom: true } => 5,
+
+            // Discovery fails, and no namespace can be deleted, while an aggregated API has no server.
+            { IsCustom: true } or { Id: ObjectKind.ApiServices } => 5,
             { Group: "apps" or "batch" } or { Id: "pods" or "replicationcontrollers" } => 3,
 
             // Autoscalers, Ingresses and disruption budgets refer to workloads.

@@ -48,14 +48,15 @@ public sealed record MomentComparison(string From, string To, IReadOnlyList<Obje
         Task<(string, ObjectInventory)> MomentAsync(BackupSource source) =>
             past.ReadAsync(
                 source,
-                async served => (served.Display, await ObjectInventory.ReadAsync(served.Client, selection, cancellationToken)),
+                async served =>
+                    (served.Display, await ObjectInventory.ReadAsync(served.Client, served.Snapshot, selection, cancellationToken)),
                 cancellationToken
             );
 
         async Task<(string, ObjectInventory)> LiveAsync()
         {
             using var client = connect();
-            return ("the running cluster", await ObjectInventory.ReadAsync(client, selection, cancellationToken));
+            return ("the running cluster", await ObjectInventory.ReadAsync(client, snapshot: null, selection, cancellationToken));
         }
     }
 }

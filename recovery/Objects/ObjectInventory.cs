@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Etcd.Database;
 
 namespace Cpctl.Recovery.Objects;
 
@@ -16,13 +17,15 @@ internal sealed class ObjectInventory(ObjectReader reader)
     public IReadOnlySet<ObjectName> Selected => _selected;
 
     /// <summary>Objects outside the label selector are read too: one that lost its label has changed, and was not deleted.</summary>
+    /// <param name="snapshot">As for <see cref="ObjectReader.OpenAsync"/>.</param>
     public static async Task<ObjectInventory> ReadAsync(
         IKubernetesClient client,
+        IByteSource? snapshot,
         ObjectSelection selection,
         CancellationToken cancellationToken
     )
     {
-        var inventory = new ObjectInventory(await ObjectReader.OpenAsync(client, cancellationToken));
+        var inventory = new ObjectInventory(await ObjectReader.OpenAsync(client, snapshot, cancellationToken));
         if (selection.Selector is not null)
             await inventory.Reader.VisitAsync(selection, obj => inventory._selected.Add(obj.Name), cancellationToken);
         await inventory.Reader.VisitAsync(

@@ -9,6 +9,7 @@ internal sealed record ObjectKind(string Group, string Version, string Kind, str
 {
     public const string Namespaces = "namespaces";
     public const string Definitions = "customresourcedefinitions.apiextensions.k8s.io";
+    public const string ApiServices = "apiservices.apiregistration.k8s.io";
     public const string Secrets = "secrets";
     public const string Services = "services";
     public const string Volumes = "persistentvolumes";

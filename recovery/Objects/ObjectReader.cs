@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes;
+using Cpctl.Etcd.Database;
 using Cpctl.Recovery.Drills;
 
 namespace Cpctl.Recovery.Objects;
@@ -12,7 +13,10 @@ internal sealed class ObjectReader
 {
     private const int PageSize = 250;
 
-    /// <summary>Kinds that Kubernetes rewrites all the time, and APIServices, which are removed from a served backup.</summary>
+    /// <summary>The label of the APIServices that an API server makes for itself.</summary>
+    private const string AutoManaged = "kube-aggregator.kubernetes.io/automanaged";
+
+    /// <summary>Kinds that Kubernetes rewrites all the time.</summary>
     private static readonly string[] Unread =
     [
         "events",
@@ -20,12 +24,13 @@ internal sealed class ObjectReader
         "leases.coordination.k8s.io",
         "leasecandidates.coordination.k8s.io",
         "ipaddresses.networking.k8s.io",
-        "apiservices.apiregistration.k8s.io",
     ];
 
     private readonly IKubernetesClient _client;
+    private readonly IByteSource? _snapshot;
 
-    private ObjectReader(IKubernetesClient client, IReadOnlyList<ObjectKind> kinds) => (_client, Kinds) = (client, kinds);
+    private ObjectReader(IKubernetesClient client, IByteSource? snapshot, IReadOnlyList<ObjectKind> kinds) =>
+        (_client, _snapshot, Kinds) = (client, snapshot, kinds);
 
     public IReadOnlyList<ObjectKind> Kinds { get; }
 
@@ -33,9 +38,14 @@ internal sealed class ObjectReader
     public SortedDictionary<string, string> Unreadable { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Discovers the kinds that the API server stores itself. Aggregated APIs keep their objects elsewhere.</summary>
-    public static async Task<ObjectReader> OpenAsync(IKubernetesClient client, CancellationToken cancellationToken)
+    /// <param name="snapshot">That of the backup which the API server serves; null for a running cluster.</param>
+    public static async Task<ObjectReader> OpenAsync(IKubernetesClient client, IByteSource? snapshot, CancellationToken cancellationToken)
     {
-        var kinds = new List<ObjectKind>();
+        // The group of APIServices has no APIService, by which the other built-in groups are found.
+        List<ObjectKind> kinds =
+        [
+            new("apiregistration.k8s.io", "v1", "APIService", "apiservices", IsNamespaced: false) { HasStatus = true },
+        ];
         await foreach (
             var definition in ItemsAsync(client, "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", null, cancellationToken)
         )
@@ -45,12 +55,7 @@ internal sealed class ObjectReader
         }
 
         // The label "onstart" marks the built-in versions, "true" those of custom resources.
-        var builtIn = await ItemsAsync(
-                client,
-                "/apis/apiregistration.k8s.io/v1/apiservices",
-                "kube-aggregator.kubernetes.io/automanaged=onstart",
-                cancellationToken
-            )
+        var builtIn = await ItemsAsync(client, "/apis/apiregistration.k8s.io/v1/apiservices", $"{AutoManaged}=onstart", cancellationToken)
             .Select(service => service["spec"]!)
             .ToListAsync(cancellationToken);
         foreach (var service in builtIn.OrderByDescending(one => (int?)one["versionPriority"]))
@@ -60,7 +65,11 @@ internal sealed class ObjectReader
             kinds.AddRange(ObjectKind.OfResources(group, version, list));
         }
 
-        return new(client, [.. kinds.DistinctBy(kind => kind.Id).Where(kind => !Unread.Contains(kind.Id, StringComparer.Ordinal))]);
+        return new(
+            client,
+            snapshot,
+            [.. kinds.DistinctBy(kind => kind.Id).Where(kind => !Unread.Contains(kind.Id, StringComparer.Ordinal))]
+        );
     }
 
     /// <summary>Passes on each chosen object. A kind that can't be listed is noted in <see cref="Unreadable"/>.</summary>
@@ -71,7 +80,11 @@ internal sealed class ObjectReader
         {
             try
             {
-                await foreach (var item in ItemsAsync(_client, kind.Path(scope), selection.Selector, cancellationToken))
+                var items =
+                    kind.Id == ObjectKind.ApiServices && _snapshot is not null
+                        ? StoredApiServices.Read(_snapshot, cancellationToken).ToAsyncEnumerable()
+                        : ItemsAsync(_client, kind.Path(scope), selection.Selector, cancellationToken);
+                await foreach (var item in items.WithCancellation(cancellationToken))
                 {
                     // Lists of built-in kinds omit both fields in their items.
                     if (item["kind"] is null)
@@ -80,9 +93,12 @@ internal sealed class ObjectReader
                         item.Insert(1, "kind", kind.Kind);
                     }
 
-                    // The pods that serve a backup are no part of the cluster.
+                    // The pods that serve a backup are no part of the cluster, and an API server's own APIServices are not restored.
                     var found = new ApiObject(kind, item);
-                    if (selection.Includes(found.Name) && found.Text("metadata", "labels", DrillPod.Label) is null)
+                    if (
+                        selection.Includes(found.Name)
+                        && (found.Text("metadata", "labels", DrillPod.Label) ?? found.Text("metadata", "labels", AutoManaged)) is null
+                    )
                         visit(found);
                 }
             }
@@ -96,7 +112,7 @@ internal sealed class ObjectReader
                     e
                 );
             }
-            catch (KubernetesApiException e)
+            catch (Exception e) when (e is KubernetesApiException or InvalidDataException)
             {
                 Unreadable[kind.Id] = e.Message;
             }

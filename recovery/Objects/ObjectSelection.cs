@@ -16,10 +16,11 @@ public sealed record ObjectSelection(
 
     /// <summary>
     /// The namespaces in which to list a kind, where null stands for all. Namespaces exclude cluster-scoped kinds, except the Namespace
-    /// itself and kinds that the user names.
+    /// itself and kinds that the user names. A selector excludes APIServices, because no API server evaluates it for those of a backup.
     /// </summary>
     internal IReadOnlyList<string?> Scopes(ObjectKind kind) =>
         Kinds.Count > 0 && !Kinds.Any(kind.IsCalled) ? []
+        : Selector is not null && kind.Id == ObjectKind.ApiServices ? []
         : Namespaces.Count > 0 && kind.IsNamespaced ? [.. Namespaces.Distinct(StringComparer.Ordinal)]
         : Namespaces.Count == 0 || Kinds.Count > 0 || kind.Id == ObjectKind.Namespaces ? [null]
         : [];
@@ -50,7 +51,7 @@ public sealed record ObjectSelection(
             throw new CpctlException(
                 ExitCode.BadInput,
                 $"--kind {unknown} can't be used",
-                "the backup has no such kind. Events, Leases, IPAddresses, APIServices and the kinds of aggregated APIs are never read",
+                "the backup has no such kind. Events, Leases, IPAddresses and the kinds of aggregated APIs are never read",
                 "Use a name that `kubectl api-resources` lists, such as configmaps or deployments.apps."
             );
         }

@@ -3,6 +3,7 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Host;
+using Cpctl.Etcd.Database;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Drills;
@@ -75,7 +76,7 @@ public sealed class PastCluster(BackupAccess access, BackupTrust trust, TextWrit
         return await new Drill(_services.Paths, (node.Name, node.Ip), cri, _services.Time, NullLogger.Instance, use).ServeAsync(
             bundle,
             servesFor,
-            (client, kubeconfig) => work(new ServedMoment(client, bundle.Display, foreign), kubeconfig),
+            (client, kubeconfig) => work(new ServedMoment(client, bundle.Display, foreign, bundle.Snapshot), kubeconfig),
             news.WriteLine,
             cancellationToken
         );
@@ -85,4 +86,5 @@ public sealed class PastCluster(BackupAccess access, BackupTrust trust, TextWrit
 /// <param name="Client">Reads the moment's objects.</param>
 /// <param name="Display">Describes the backup and the moment.</param>
 /// <param name="OtherCluster">The cluster that the backup comes from; null if that is this cluster.</param>
-internal sealed record ServedMoment(IKubernetesClient Client, string Display, string? OtherCluster);
+/// <param name="Snapshot">Has the APIServices, which are not served. It is valid only while the moment is served.</param>
+internal sealed record ServedMoment(IKubernetesClient Client, string Display, string? OtherCluster, IByteSource? Snapshot = null);

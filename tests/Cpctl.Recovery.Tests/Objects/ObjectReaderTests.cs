@@ -41,7 +41,7 @@ public sealed class ObjectReaderTests
         using var client = server.Connect();
         var found = new SortedSet<string>(StringComparer.Ordinal);
 
-        var reader = await ObjectReader.OpenAsync(client, Cancellation);
+        var reader = await ObjectReader.OpenAsync(client, snapshot: null, Cancellation);
         await reader.VisitAsync(Sample.Selection(namespaces, kinds, names, selector), obj => found.Add(obj.Name.Name), Cancellation);
 
         Assert.Equal(expected, string.Join(' ', found));
@@ -129,6 +129,6 @@ public sealed class ObjectReaderTests
     private static async Task<ObjectInventory> ReadAsync(ObjectServer server, string? selector)
     {
         using var client = server.Connect();
-        return await ObjectInventory.ReadAsync(client, Sample.Selection(selector: selector), Cancellation);
+        return await ObjectInventory.ReadAsync(client, snapshot: null, Sample.Selection(selector: selector), Cancellation);
     }
 }

@@ -55,17 +55,21 @@ internal sealed class ObjectServer : HttpMessageHandler
             if (body is not null)
                 return Write(method, path, body, query["fieldManager"]);
             return
-                (Discovery(path) ?? List(path, query["labelSelector"], query["continue"]) ?? _objects.GetValueOrDefault(path)?.Json)
+                (
+                    Discovery(path, query["labelSelector"])
+                    ?? List(path, query["labelSelector"], query["continue"])
+                    ?? _objects.GetValueOrDefault(path)?.Json
+                )
                     is { } found
                 ? Answer(HttpStatusCode.OK, found)
                 : Failure(HttpStatusCode.NotFound, "NotFound", "not found");
         }
     }
 
-    private static JsonObject? Discovery(string path)
+    private static JsonObject? Discovery(string path, string? selector)
     {
-        var builtIn = Sample.Kinds.Where(kind => !kind.IsCustom).ToList();
-        if (path.EndsWith("/apiservices", StringComparison.Ordinal))
+        var builtIn = Sample.Kinds.Where(kind => !kind.IsCustom && kind.Id != ObjectKind.ApiServices).ToList();
+        if (selector == "kube-aggregator.kubernetes.io/automanaged=onstart")
         {
             var specs = builtIn.DistinctBy(kind => kind.Group).Select(kind => $"{{spec: {{group: '{kind.Group}', version: v1}}}}");
             return Yaml.Read($"items: [{string.Join(", ", specs)}]")!.AsObject();

@@ -26,6 +26,7 @@ internal static class Sample
         .. Of("rbac.authorization.k8s.io", isNamespaced: true, "RoleBinding"),
         .. Of("rbac.authorization.k8s.io", isNamespaced: false, "ClusterRole"),
         .. Of("apiextensions.k8s.io", isNamespaced: false, "CustomResourceDefinition"),
+        .. Of("apiregistration.k8s.io", isNamespaced: false, "APIService"),
         new("example.com", "v1", "Widget", "widgets", IsNamespaced: true) { IsCustom = true },
         new("cpctl.dev", "v1", "NodePool", "nodepools", IsNamespaced: false) { IsCustom = true },
     ];
