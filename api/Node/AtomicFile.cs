@@ -62,11 +62,18 @@ public static class AtomicFile
     /// </summary>
     /// <param name="write">Writes the content.</param>
     /// <param name="check">Receives the temporary path; throws if the content is wrong.</param>
+    /// <param name="isNewName">Skips the search for an earlier writer's temporary files, which reads the whole directory.</param>
     /// <exception cref="IOException">The file could not be written.</exception>
-    public static async Task WriteAsync(string path, UnixFileMode mode, Func<WritebackStream, Task> write, Func<string, Task> check)
+    public static async Task WriteAsync(
+        string path,
+        UnixFileMode mode,
+        Func<WritebackStream, Task> write,
+        Func<string, Task> check,
+        bool isNewName = false
+    )
     {
         path = Path.GetFullPath(path);
-        var temporary = PrepareTemporary(path);
+        var temporary = PrepareTemporary(path, isNewName);
         try
         {
             await using (var output = CreateTemporary(temporary))
@@ -99,11 +106,12 @@ public static class AtomicFile
         return true;
     }
 
-    private static string PrepareTemporary(string path)
+    private static string PrepareTemporary(string path, bool isNewName = false)
     {
         var directory = Path.GetDirectoryName(path)!;
         NodeDirectory.Ensure(directory);
-        RemoveLitter(directory, Path.GetFileName(path));
+        if (!isNewName)
+            RemoveLitter(directory, Path.GetFileName(path));
 
         // The leading dot matters in the manifests directory: the kubelet reads every other file there.
         return Path.Combine(directory, $".{Path.GetFileName(path)}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}.tmp");

@@ -13,13 +13,11 @@ public sealed record FileSystemSpace(string Id, long Free)
 
     /// <param name="path">If the path does not exist, its nearest existing parent is used.</param>
     /// <exception cref="IOException">The mount table or the free space can't be read.</exception>
-    public static FileSystemSpace Of(string path)
-    {
-        path = Path.GetFullPath(path);
-        while (!Directory.Exists(path))
-            path = Path.GetDirectoryName(path)!;
-        return new FileSystemSpace(DeviceOf(path, File.ReadLines("/proc/self/mountinfo")), new DriveInfo(path).AvailableFreeSpace);
-    }
+    public static FileSystemSpace Of(string path) => new(DeviceOf(Existing(path), File.ReadLines("/proc/self/mountinfo")), FreeIn(path));
+
+    /// <summary>The free bytes alone, without the cost of reading the mount table.</summary>
+    /// <inheritdoc cref="Of"/>
+    public static long FreeIn(string path) => new DriveInfo(Existing(path)).AvailableFreeSpace;
 
     /// <summary>
     /// The device (major:minor) of the mount that contains a path. Of two mounts at one point, the later one wins (proc_pid_mountinfo(5)).
@@ -34,6 +32,14 @@ public sealed record FileSystemSpace(string Id, long Free)
             orderby point.Length
             select fields[DeviceField]
         ).LastOrDefault() ?? "";
+
+    private static string Existing(string path)
+    {
+        path = Path.GetFullPath(path);
+        while (!Directory.Exists(path))
+            path = Path.GetDirectoryName(path)!;
+        return path;
+    }
 }
 
 /// <summary>How many bytes a file system lacks of the free space that cpctl reserves on it.</summary>

@@ -7,7 +7,9 @@ namespace Cpctl.Api.Node;
 /// <param name="file">Written mostly sequentially. The caller keeps ownership.</param>
 public sealed class WritebackStream(FileStream file) : Stream
 {
-    private const int Part = 8 << 20;
+    /// <summary>An fsync waits for the part that is under way: about 3 ms for this size, and 12 ms for 8 MiB.</summary>
+    private const int Part = 512 << 10;
+
     private long _begun;
 
     /// <summary>The file's path.</summary>

@@ -156,7 +156,7 @@ public sealed partial class ContinuousBackup(
                     )
                     : null,
             RoomProblem = directory =>
-                FileSystemSpace.Of(directory).Free >= FileSystemSpace.ReserveForEtcd
+                FileSystemSpace.FreeIn(directory) >= FileSystemSpace.ReserveForEtcd
                     ? null
                     : BackupDiskSpace.Missing(
                         [(directory, SegmentWriter.SegmentBytes)],

@@ -15,6 +15,7 @@ internal sealed class SegmentDraft(long after, DateTimeOffset notBefore, IReadOn
     /// <summary>The changes of a transaction that the next message may continue.</summary>
     private readonly List<EtcdChange> _open = [];
 
+    private readonly Heartbeats _heartbeats = new();
     private ProtoWriter _body = new();
 
     public long After { get; private set; } = after;
@@ -26,6 +27,9 @@ internal sealed class SegmentDraft(long after, DateTimeOffset notBefore, IReadOn
     public DateTimeOffset Until { get; private set; } = notBefore;
 
     public int Bytes => _body.Written.Length;
+
+    /// <summary>Whether it has a change other than <see cref="Heartbeats"/>.</summary>
+    public bool IsUrgent { get; private set; }
 
     /// <returns>False if a revision is missing: every revision changes a key, so the member has compacted it.</returns>
     public bool TryAdd(EtcdChanges message, DateTimeOffset now)
@@ -54,7 +58,7 @@ internal sealed class SegmentDraft(long after, DateTimeOffset notBefore, IReadOn
     public ProtoWriter Take()
     {
         var body = _body;
-        (_body, After) = (new ProtoWriter(), Last);
+        (_body, After, IsUrgent) = (new ProtoWriter(), Last, false);
         return body;
     }
 
@@ -64,7 +68,10 @@ internal sealed class SegmentDraft(long after, DateTimeOffset notBefore, IReadOn
         var seen = DateTimeOffset.FromUnixTimeMilliseconds(now.ToUnixTimeMilliseconds() + 1);
         (Last, Until) = (Last + 1, seen > Until ? seen : Until);
         foreach (var change in _open.Where(change => !leftOut.Any(prefix => RegistryKeys.IsBelow(change.Key.Span, prefix))))
+        {
             SegmentBody.Add(_body, change, Until);
+            IsUrgent |= !_heartbeats.Includes(change);
+        }
 
         _open.Clear();
     }

@@ -16,7 +16,7 @@ internal sealed class SegmentSealer(WriterSetup setup, SegmentSpool spool, Segme
     /// <summary>How many file keys are kept, so that a drill can read the newest segments without a recipient's key.</summary>
     private const int KeptKeys = 64;
 
-    /// <summary>Changes that are all left out are sealed this often, so that a successor can continue before etcd compacts them.</summary>
+    /// <summary>Left-out changes and heartbeats are sealed this often, so that a successor can continue before etcd compacts them.</summary>
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
 
     private readonly ConcurrentQueue<(SegmentName Name, byte[] Key)> _fileKeys = new();
@@ -38,12 +38,15 @@ internal sealed class SegmentSealer(WriterSetup setup, SegmentSpool spool, Segme
     public void Restart(long revision, DateTimeOffset notBefore) =>
         (_previous, _carried, Draft) = (null, null, new SegmentDraft(revision, notBefore, setup.LeftOut));
 
-    /// <summary>Seals the draft if it has changes to keep, if the cluster's keys have changed, or after a long pause.</summary>
+    /// <summary>Seals the draft if it is urgent or full, if the cluster's keys have changed, or after a long pause.</summary>
     /// <exception cref="IOException">The spool can't take the segment. Its changes must be read again.</exception>
     public void SealIfDue()
     {
         var signers = setup.Signers();
-        var isDue = Draft.Bytes > 0 || _carried != signers.Generation || setup.Time.GetElapsedTime(_sealedAt) >= LongestPause;
+        var isDue =
+            Draft is { IsUrgent: true } or { Bytes: >= SegmentWriter.SegmentBytes }
+            || _carried != signers.Generation
+            || setup.Time.GetElapsedTime(_sealedAt) >= LongestPause;
         if (isDue && Draft.Last > Draft.After)
             Seal(Draft, signers);
     }

@@ -183,7 +183,7 @@ internal sealed class SegmentWriter : IAsyncDisposable
         }
     }
 
-    /// <summary>Every write that was acknowledged before this time is in a sealed segment.</summary>
+    /// <summary>Every write before this time, except heartbeats, is in a sealed segment.</summary>
     private sealed record Mark(DateTimeOffset At);
 }
 

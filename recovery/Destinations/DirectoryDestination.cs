@@ -3,7 +3,8 @@ using Cpctl.Api.Node;
 namespace Cpctl.Recovery.Destinations;
 
 /// <summary>A backup destination that is a local directory, created with mode 0700 on the first write.</summary>
-internal sealed class DirectoryDestination(string directory, bool mayBeMissing = false) : IBackupDestination
+/// <param name="isFolder">A folder of segments may be missing, and gets many thousands of files, each with a new name.</param>
+internal sealed class DirectoryDestination(string directory, bool isFolder = false) : IBackupDestination
 {
     public string Location { get; } = Path.GetFullPath(directory);
 
@@ -11,7 +12,7 @@ internal sealed class DirectoryDestination(string directory, bool mayBeMissing =
 
     public Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken) =>
         Explained<IReadOnlyList<StoredFile>>(() =>
-            mayBeMissing && !Path.Exists(Location)
+            isFolder && !Path.Exists(Location)
                 ? []
                 :
                 [
@@ -22,7 +23,7 @@ internal sealed class DirectoryDestination(string directory, bool mayBeMissing =
                 ]
         );
 
-    public IBackupDestination Folder(string name) => new DirectoryDestination(At(name), mayBeMissing: true);
+    public IBackupDestination Folder(string name) => new DirectoryDestination(At(name), isFolder: true);
 
     public Task<bool> HasAsync(string name, CancellationToken cancellationToken) => Task.FromResult(Path.Exists(At(name)));
 
@@ -46,7 +47,8 @@ internal sealed class DirectoryDestination(string directory, bool mayBeMissing =
             At(name),
             FileModes.Secret,
             output => content.CopyToAsync(output, cancellationToken),
-            _ => Task.CompletedTask
+            _ => Task.CompletedTask,
+            isNewName: isFolder
         );
     }
 

@@ -10,7 +10,7 @@ namespace Cpctl.Recovery.Status;
 internal sealed class ContinuousBackupRule(Func<string, TimeSpan?> clockOffset) : IConditionRule
 {
     /// <summary>How often the writer reports while nothing but the time changes.</summary>
-    public static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(45);
 
     private const string Type = BackupConditionTypes.ChangesStored;
 

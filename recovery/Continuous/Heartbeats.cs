@@ -1,0 +1,62 @@
+using System.Text;
+using System.Text.Json;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
+
+namespace Cpctl.Recovery.Continuous;
+
+/// <summary>
+/// Recognizes the writes that change only the status of the ControlPlane or of a ControlPlaneNode. They come every few seconds, the
+/// writer's own reports among them, and a restore does not need the newest: an idle cluster must not write a segment for each.
+/// </summary>
+internal sealed class Heartbeats
+{
+    /// <summary>The hash of each object without its status, as it was last seen.</summary>
+    private readonly Dictionary<string, int> _seen = [];
+
+    public bool Includes(EtcdChange change)
+    {
+        var key = change.Key.Span;
+        if (!RegistryKeys.IsBelow(key, RegistryKeys.ControlPlane) && !RegistryKeys.IsBelow(key, RegistryKeys.ControlPlaneNodes))
+            return false;
+
+        var name = Encoding.UTF8.GetString(key);
+        var before = _seen.Remove(name, out var seen) ? seen : (int?)null;
+        if (change.IsDeletion || HashWithoutStatus(StoredPair.Parse(change.Pair.Span).Value) is not { } hash)
+            return false;
+
+        _seen[name] = hash;
+        return hash == before;
+    }
+
+    /// <returns>Null if the value is not JSON, as when it is encrypted.</returns>
+    private static int? HashWithoutStatus(ReadOnlySpan<byte> value)
+    {
+        var hash = new HashCode();
+        var reader = new Utf8JsonReader(value);
+        try
+        {
+            while (reader.Read())
+            {
+                // The managed fields have the time of each write.
+                if (
+                    reader.TokenType == JsonTokenType.PropertyName
+                    && (reader.CurrentDepth == 1 ? reader.ValueTextEquals("status"u8) : reader.ValueTextEquals("managedFields"u8))
+                )
+                {
+                    reader.Skip();
+                }
+                else
+                {
+                    hash.AddBytes(reader.ValueSpan);
+                }
+            }
+
+            return hash.ToHashCode();
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}
