@@ -99,7 +99,9 @@ internal sealed class ObjectReader
                         selection.Includes(found.Name)
                         && (found.Text("metadata", "labels", DrillPod.Label) ?? found.Text("metadata", "labels", AutoManaged)) is null
                     )
+                    {
                         visit(found);
+                    }
                 }
             }
             catch (KubernetesApiException e) when (e.Status == HttpStatusCode.BadRequest && selection.Selector is { } selector)

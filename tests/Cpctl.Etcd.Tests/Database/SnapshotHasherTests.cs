@@ -16,7 +16,7 @@ public sealed class SnapshotHasherTests
 
     [Fact]
     public void Hash_WithWhatEtcdAppends_TellsWhetherItMatches() =>
-        Gen.Select(Gen.OneOfConst(0, 1, 5, 512, 513), Gen.Int[0, 1_000_000], Gen.Bool)
+        Gen.Select(Gen.Int[0, 4].Select(half => half * 256), Gen.Int[0, 1_000_000], Gen.Bool)
             .Seeded()
             .Sample(
                 (pages, place, isDamaged) =>

@@ -1,12 +1,14 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using System.Text;
 using Cpctl.Dev.Benchmarks.Backups;
 using Cpctl.Dev.Benchmarks.Measuring;
 using Cpctl.Dev.Benchmarks.Restores;
 using Cpctl.Dev.Benchmarks.Results;
 using Cpctl.Dev.Benchmarks.Suite;
 using Cpctl.DevCluster.Nodes;
+using Etcdserverpb;
+using Google.Protobuf;
+using Grpc.Net.Client;
 
 namespace Cpctl.Dev.Benchmarks.Continuous;
 
@@ -16,7 +18,8 @@ internal sealed class FoldGroup(SuiteOptions options) : IBenchmarkGroup
     private const int Changes = 1_000_000;
     private const int Fewer = Changes / 4;
     private const int Keys = 50_000;
-    private const int Writers = 256;
+    private const int PerTransaction = 50;
+    private const int Writers = 8;
 
     private readonly Row _time = new(
         $"fold-{options.Large}",
@@ -70,18 +73,9 @@ internal sealed class FoldGroup(SuiteOptions options) : IBenchmarkGroup
             measured.Add(_time, (await RestoreAsync(await FreshAsync(), "--yes", "--at", all)).Seconds, alone.Seconds);
         }
 
-        // Values have 512 bytes, of which a quarter is new.
         Task<string> ChangeAsync(int from, int to) => shared.Progress.StepAsync($"writing up to {to} changes", async () =>
             {
-                var parallel = new ParallelOptions { MaxDegreeOfParallelism = Writers, CancellationToken = cancellationToken };
-                var same = RandomNumberGenerator.GetHexString(384);
-                await Parallel.ForAsync(from, to, parallel, async (number, token) =>
-                    await lost.Member.PutAsync(
-                        $"/{EtcdFill.Namespace}/changed/{number % Keys}",
-                        Encoding.UTF8.GetBytes(same + RandomNumberGenerator.GetHexString(128)),
-                        token
-                    )
-                );
+                await WriteAsync(lost, from, to, cancellationToken);
                 return (await store.CatchUpAsync(cancellationToken)).ToString(CultureInfo.InvariantCulture);
             });
 
@@ -97,5 +91,27 @@ internal sealed class FoldGroup(SuiteOptions options) : IBenchmarkGroup
             shared.Progress.StepAsync($"restore {string.Join(' ', more)}", () =>
                 MeasuredCommand.RunAsync(node, ["cpctl", "restore", bundle, "--identity", FilledCluster.Key, .. more], cancellationToken)
             );
+    }
+
+    /// <summary>Writes values of 512 bytes, of which a quarter is new. Single writes would take ten times as long as transactions.</summary>
+    private static async Task WriteAsync(FilledCluster filled, int from, int to, CancellationToken cancellationToken)
+    {
+        using var handler = new SocketsHttpHandler { SslOptions = filled.Access.Etcd.ToClientOptions() };
+        using var channel = GrpcChannel.ForAddress(filled.Member.Endpoint, new GrpcChannelOptions { HttpHandler = handler });
+        var (client, same) = (new KV.KVClient(channel), RandomNumberGenerator.GetHexString(384));
+        var parallel = new ParallelOptions { MaxDegreeOfParallelism = Writers, CancellationToken = cancellationToken };
+        await Parallel.ForEachAsync(Enumerable.Range(from, to - from).Chunk(PerTransaction), parallel, async (numbers, token) =>
+            await client.TxnAsync(new TxnRequest { Success = { numbers.Select(Put) } }, cancellationToken: token)
+        );
+
+        RequestOp Put(int number) =>
+            new()
+            {
+                RequestPut = new PutRequest
+                {
+                    Key = ByteString.CopyFromUtf8($"/{EtcdFill.Namespace}/changed/{number % Keys}"),
+                    Value = ByteString.CopyFromUtf8(same + Convert.ToHexString(RandomNumberGenerator.GetBytes(64))),
+                },
+            };
     }
 }
