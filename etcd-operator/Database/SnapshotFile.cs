@@ -11,27 +11,21 @@ public static class SnapshotFile
         if (!SnapshotHasher.HasTrailer(file))
             return new SnapshotReport(DatabaseInspection.Run(file, cancellationToken), null);
 
-        var (database, digest) = await ReadAndHashAsync(file, file, cancellationToken);
-        return new SnapshotReport(database, digest.TrailerMatches);
-    }
-
-    /// <summary>Inspects and hashes a snapshot. Each takes about as long as the other, so they run in parallel.</summary>
-    /// <param name="beside">The same bytes, for the second thread.</param>
-    /// <inheritdoc cref="InspectAsync" path="/exception"/>
-    public static async Task<(DatabaseReport Database, SnapshotDigest Digest)> ReadAndHashAsync(
-        IByteSource snapshot,
-        IByteSource beside,
-        CancellationToken cancellationToken
-    )
-    {
-        var digest = Task.Run(() => SnapshotHasher.Hash(beside, cancellationToken), cancellationToken);
+        // Hashing takes as long as the inspection, so the two run in parallel.
+        var digest = Task.Run(() => SnapshotHasher.Hash(file, cancellationToken), cancellationToken);
         try
         {
-            return (DatabaseInspection.Run(snapshot, cancellationToken), await digest);
+            var report = DatabaseInspection.Run(file, cancellationToken);
+            return new SnapshotReport(report, (await digest).TrailerMatches);
         }
         finally
         {
-            await ((Task)digest).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await digest.ContinueWith(
+                _ => { },
+                CancellationToken.None,
+                TaskContinuationOptions.ExecuteSynchronously,
+                TaskScheduler.Default
+            );
         }
     }
 

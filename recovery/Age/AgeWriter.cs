@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>Encrypts the data written to it. Without <see cref="ChunkWriter.Complete"/> the file is truncated and can't be opened.</summary>
+/// <summary>Encrypts the data written to it. A file that was not completed is truncated and can't be opened.</summary>
 internal sealed class AgeWriter : ChunkWriter
 {
     private readonly Stream _output;

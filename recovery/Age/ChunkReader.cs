@@ -2,7 +2,7 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>Random access to content that is stored in chunks of one size. The chunks that were read last are cached. Not thread-safe.</summary>
+/// <summary>Random access to content that is stored in chunks of one size. Recent chunks are cached. Not thread-safe.</summary>
 internal abstract class ChunkReader(int size) : IByteSource
 {
     private const int Kept = 64;

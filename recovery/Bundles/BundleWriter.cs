@@ -4,7 +4,7 @@ using Cpctl.Recovery.Age;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>Writes a bundle's file. The snapshot is encrypted into its place as it arrives, and checked by reading it back from there.</summary>
+/// <summary>Writes a bundle's file. The snapshot is encrypted into its place as it arrives, and checked by reading it back.</summary>
 /// <param name="recipients">Empty for an unencrypted bundle.</param>
 internal sealed class BundleWriter(byte[] fileKey, IReadOnlyList<AgeRecipient> recipients)
 {
@@ -13,10 +13,10 @@ internal sealed class BundleWriter(byte[] fileKey, IReadOnlyList<AgeRecipient> r
 
     /// <param name="gap">The size of the <see cref="BundleHead"/>.</param>
     /// <param name="fetch">Writes the snapshot.</param>
-    /// <param name="head">Receives the snapshot as the file has it, once for each of two threads, and returns the head.</param>
+    /// <param name="head">Receives the snapshot as the file has it, and returns the head.</param>
     /// <exception cref="IOException">The file can't be written.</exception>
     /// <exception cref="AgeException">The file does not have what was written.</exception>
-    public async Task WriteAsync(WritebackStream file, int gap, Func<Stream, Task> fetch, Func<IByteSource, IByteSource, Task<byte[]>> head)
+    public async Task WriteAsync(WritebackStream file, int gap, Func<Stream, Task> fetch, Func<IByteSource, Task<byte[]>> head)
     {
         await using var age = Encrypting(file);
         var output = (Stream?)age ?? file;
@@ -35,8 +35,7 @@ internal sealed class BundleWriter(byte[] fileKey, IReadOnlyList<AgeRecipient> r
 
         using var stored = new FileBytes(file.Name);
         using var payload = Unwrap is null ? null : AgePayload.Open(stored, Unwrap);
-        using var beside = payload?.CreateReader();
-        var content = await head(Snapshot(payload), Snapshot(beside));
+        var content = await head(new SourcePart((IByteSource?)payload ?? stored, gap, length));
         if (age is null)
         {
             file.Position = 0;
@@ -46,8 +45,6 @@ internal sealed class BundleWriter(byte[] fileKey, IReadOnlyList<AgeRecipient> r
         {
             age.FillGap(content);
         }
-
-        SourcePart Snapshot(IByteSource? decrypted) => new(decrypted ?? stored, gap, length);
     }
 
     /// <summary>Writes a compressed bundle from the archive of an unencrypted one.</summary>

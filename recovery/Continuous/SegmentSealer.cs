@@ -16,7 +16,7 @@ internal sealed class SegmentSealer(WriterSetup setup, SegmentSpool spool, Segme
     /// <summary>How many file keys are kept, so that a drill can read the newest segments without a recipient's key.</summary>
     private const int KeptKeys = 64;
 
-    /// <summary>Left-out changes and heartbeats are sealed this often, so that a successor can continue before etcd compacts them.</summary>
+    /// <summary>Left-out changes and heartbeats are sealed this often, so that a successor can continue before a compaction.</summary>
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
 
     private readonly ConcurrentQueue<(SegmentName Name, byte[] Key)> _fileKeys = new();

@@ -143,9 +143,9 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
                 await using var watched = Watched(output, file.Name, request);
                 await request.Fetch(watched, cancellationToken);
             },
-            async (snapshot, beside) =>
+            async snapshot =>
             {
-                var (database, digest) = await CheckAsync(snapshot, beside, cancellationToken);
+                var (database, digest) = Check(snapshot, cancellationToken);
                 known = new(database, digest);
 
                 // The keys are read after the snapshot, so that they include every key that its values need.
@@ -171,16 +171,16 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
         return known!;
     }
 
-    /// <summary>Checks the stored snapshot page by page and against etcd's own SHA-256, which covers its whole way into the file.</summary>
-    private static async Task<(DatabaseReport Database, SnapshotDigest Digest)> CheckAsync(
-        IByteSource snapshot,
-        IByteSource beside,
-        CancellationToken cancellationToken
-    )
+    /// <summary>
+    /// Checks the stored snapshot page by page and against etcd's own SHA-256, which covers its whole way into the file. One thread does
+    /// both: on a small node, a second would take the core that etcd needs.
+    /// </summary>
+    private static (DatabaseReport Database, SnapshotDigest Digest) Check(IByteSource snapshot, CancellationToken cancellationToken)
     {
         try
         {
-            var (database, digest) = await SnapshotFile.ReadAndHashAsync(snapshot, beside, cancellationToken);
+            var digest = SnapshotHasher.Hash(snapshot, cancellationToken);
+            var database = SnapshotFile.ReadDatabase(snapshot, cancellationToken);
             var report = new SnapshotReport(database, digest.TrailerMatches);
             return report is { IsIntact: true, TrailerMatches: true }
                 ? (database, digest)
