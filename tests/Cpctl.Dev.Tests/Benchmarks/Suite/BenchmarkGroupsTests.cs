@@ -24,7 +24,10 @@ public sealed class BenchmarkGroupsTests
     [Theory]
     [InlineData("install", "install-one install-three")]
     [InlineData("restore rollout-one", "rollout-one restore")]
-    [InlineData("", "install-one status rollout-one join install-three idle rollout-three upgrade defrag past writer backup fold restore")]
+    [InlineData(
+        "",
+        "install-one status rollout-one join install-three idle rollout-three upgrade defrag past writer-latency writer-idle backup fold restore"
+    )]
     public void Chosen_Names_KeepTheOrderThatSharesClusters(string names, string expected) =>
         Assert.Equal(
             expected.Split(' '),

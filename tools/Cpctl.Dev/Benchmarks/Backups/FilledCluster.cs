@@ -20,7 +20,7 @@ internal sealed class FilledCluster : IDisposable
     public const string Bundle = $"{Folder}/bundle.tar.age";
 
     /// <summary>The etcdctl command line with the endpoint and client credentials.</summary>
-    private static readonly IReadOnlyList<string> Etcdctl =
+    public static readonly IReadOnlyList<string> Etcdctl =
     [
         "env",
         "ETCDCTL_API=3",
@@ -34,7 +34,6 @@ internal sealed class FilledCluster : IDisposable
     private const long Quota = 8L << 30;
     private const string MakeNamespace = $"kubectl --kubeconfig /etc/kubernetes/admin.conf create namespace {EtcdFill.Namespace}";
 
-    private readonly EtcdFill _fill;
     private readonly Progress _progress;
 
     private FilledCluster(Node node, LoadAccess access, string recipient, Progress progress)
@@ -53,7 +52,7 @@ internal sealed class FilledCluster : IDisposable
             access.Etcd,
             new EtcdTimeouts { Change = TimeSpan.FromSeconds(60) }
         );
-        _fill = new EtcdFill(Member);
+        Fill = new EtcdFill(Member, access.Etcd);
         _progress = progress;
     }
 
@@ -62,6 +61,8 @@ internal sealed class FilledCluster : IDisposable
     public LoadAccess Access { get; }
 
     public EtcdMember Member { get; }
+
+    public EtcdFill Fill { get; }
 
     /// <summary>The public half of <see cref="Key"/>.</summary>
     public string Recipient { get; }
@@ -92,7 +93,7 @@ internal sealed class FilledCluster : IDisposable
     }
 
     public Task GrowToAsync(long megabytes, CancellationToken cancellationToken) =>
-        _progress.StepAsync($"filling etcd up to {megabytes} MB", () => _fill.GrowToAsync(megabytes * 1_000_000, cancellationToken));
+        _progress.StepAsync($"filling etcd up to {megabytes} MB", () => Fill.GrowToAsync(megabytes * 1_000_000, cancellationToken));
 
     /// <summary>Creates a client that writes new keys.</summary>
     public EtcdWriter Writer(LoadClock clock) =>

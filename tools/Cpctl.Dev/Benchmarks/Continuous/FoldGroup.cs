@@ -6,9 +6,6 @@ using Cpctl.Dev.Benchmarks.Restores;
 using Cpctl.Dev.Benchmarks.Results;
 using Cpctl.Dev.Benchmarks.Suite;
 using Cpctl.DevCluster.Nodes;
-using Etcdserverpb;
-using Google.Protobuf;
-using Grpc.Net.Client;
 
 namespace Cpctl.Dev.Benchmarks.Continuous;
 
@@ -18,8 +15,8 @@ internal sealed class FoldGroup(SuiteOptions options) : IBenchmarkGroup
     private const int Changes = 1_000_000;
     private const int Fewer = Changes / 4;
     private const int Keys = 50_000;
-    private const int PerTransaction = 50;
-    private const int Writers = 8;
+
+    private static readonly string Same = RandomNumberGenerator.GetHexString(384);
 
     private readonly Row _time = new(
         $"fold-{options.Large}",
@@ -75,7 +72,7 @@ internal sealed class FoldGroup(SuiteOptions options) : IBenchmarkGroup
 
         Task<string> ChangeAsync(int from, int to) => shared.Progress.StepAsync($"writing up to {to} changes", async () =>
             {
-                await WriteAsync(lost, from, to, cancellationToken);
+                await lost.Fill.PutAsync(Enumerable.Range(from, to - from).Select(Change), cancellationToken);
                 return (await store.CatchUpAsync(cancellationToken)).ToString(CultureInfo.InvariantCulture);
             });
 
@@ -93,25 +90,7 @@ internal sealed class FoldGroup(SuiteOptions options) : IBenchmarkGroup
             );
     }
 
-    /// <summary>Writes values of 512 bytes, of which a quarter is new. Single writes would take ten times as long as transactions.</summary>
-    private static async Task WriteAsync(FilledCluster filled, int from, int to, CancellationToken cancellationToken)
-    {
-        using var handler = new SocketsHttpHandler { SslOptions = filled.Access.Etcd.ToClientOptions() };
-        using var channel = GrpcChannel.ForAddress(filled.Member.Endpoint, new GrpcChannelOptions { HttpHandler = handler });
-        var (client, same) = (new KV.KVClient(channel), RandomNumberGenerator.GetHexString(384));
-        var parallel = new ParallelOptions { MaxDegreeOfParallelism = Writers, CancellationToken = cancellationToken };
-        await Parallel.ForEachAsync(Enumerable.Range(from, to - from).Chunk(PerTransaction), parallel, async (numbers, token) =>
-            await client.TxnAsync(new TxnRequest { Success = { numbers.Select(Put) } }, cancellationToken: token)
-        );
-
-        RequestOp Put(int number) =>
-            new()
-            {
-                RequestPut = new PutRequest
-                {
-                    Key = ByteString.CopyFromUtf8($"/{EtcdFill.Namespace}/changed/{number % Keys}"),
-                    Value = ByteString.CopyFromUtf8(same + Convert.ToHexString(RandomNumberGenerator.GetBytes(64))),
-                },
-            };
-    }
+    /// <summary>A value of 512 bytes, of which a quarter is new.</summary>
+    private static (string Key, string Value) Change(int number) =>
+        ($"/{EtcdFill.Namespace}/changed/{number % Keys}", Same + Convert.ToHexString(RandomNumberGenerator.GetBytes(64)));
 }
