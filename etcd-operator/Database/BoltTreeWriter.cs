@@ -12,6 +12,12 @@ internal sealed class BoltTreeWriter(BoltPageSink sink)
     /// </summary>
     private const int FewestPlaces = 4;
 
+    /// <summary>
+    /// A leaf takes further pages until it uses this many bytes for each unused one. Pages for each large value alone would make a restored
+    /// database larger than its source, and so exceed the quota.
+    /// </summary>
+    private const int UsedPerUnused = 16;
+
     private readonly List<BoltElement> _elements = [];
     private readonly ArrayBufferWriter<byte> _content = new();
     private readonly ArrayBufferWriter<byte> _last = new();
@@ -28,7 +34,9 @@ internal sealed class BoltTreeWriter(BoltPageSink sink)
             if (key.SequenceCompareTo(_last.WrittenSpan) <= 0)
                 throw new InvalidDataException("the keys are not in order");
 
-            if (BoltPageSink.SizeOf(_elements.Count + 1, (long)_content.WrittenCount + key.Length + value.Length) > sink.PageSize)
+            var size = BoltPageSink.SizeOf(_elements.Count, _content.WrittenCount);
+            var unused = (sink.PageSize - (size % sink.PageSize)) % sink.PageSize;
+            if (BoltPage.ElementSize + (long)key.Length + value.Length > unused && unused * UsedPerUnused <= size)
                 EndLeaf();
         }
 

@@ -19,6 +19,22 @@ public sealed class BoltWriterTests
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
+    [Theory]
+    [InlineData(2100)]
+    [InlineData(4200)]
+    [InlineData(8400)]
+    public void Finish_ValuesJustOverAPageBoundary_LeaveLittleUnused(int size)
+    {
+        using var output = new MemoryStream();
+        var writer = new BoltWriter(output, 4096);
+        writer.Bucket("key"u8);
+        for (var i = 0; i < 1000; i++)
+            writer.Add(Encoding.UTF8.GetBytes($"{i:00000}"), new byte[size]);
+        writer.Finish();
+
+        Assert.InRange(output.Length, size * 1000L, size * 1100L);
+    }
+
     [Fact]
     public void Finish_AnyEntries_ReadBackInOrderAndWithoutDamage() =>
         Files
