@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using Cpctl.Cli.Adopt;
 using Cpctl.Cli.Agent;
+using Cpctl.Cli.Apply;
 using Cpctl.Cli.Archive;
 using Cpctl.Cli.Backup;
 using Cpctl.Cli.Bootstrap;
@@ -19,6 +20,7 @@ using Cpctl.Cli.Join;
 using Cpctl.Cli.Kubeconfig;
 using Cpctl.Cli.Node;
 using Cpctl.Cli.Operator;
+using Cpctl.Cli.Options;
 using Cpctl.Cli.Preflight;
 using Cpctl.Cli.Recover;
 using Cpctl.Cli.Release;
@@ -47,6 +49,7 @@ internal static class CommandTree
                 + "bootstrap the first node, join others, then change the ControlPlane object with kubectl."
         )
         {
+            ApplyCommand.Create(services),
             PreflightCommand.Create(services),
             BootstrapCommand.Create(services),
             JoinCommand.Create(services),
@@ -64,7 +67,7 @@ internal static class CommandTree
             NodeCommand.Create(services),
             EndpointCommand.Create(services),
             ImagesCommand.Create(services),
-            EtcdCommand.Create(services),
+            HostOption.AddTo(EtcdCommand.Create(services), services),
             BackupCommand.Create(services),
             RestoreCommand.Create(services),
             RecoverCommand.Create(services),
@@ -79,6 +82,7 @@ internal static class CommandTree
             AgentCommand.Create(services),
             MachineCommand.Create(services),
             OperatorCommand.Create(services),
+            ForWorkstationCommand.Create(services),
             EtcdLaunchCommand.Create(),
             VerifyPodCommand.Create(),
         };

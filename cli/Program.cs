@@ -17,7 +17,9 @@ if (args is ["verify-pod", ..])
 if (args is ["machine", ..])
     HostOpenSslConfiguration.Ignore();
 
-DefaultTrustStore.Disable();
+// As a .NET tool, the workstation's commands also run on macOS and Windows.
+if (OperatingSystem.IsLinux())
+    DefaultTrustStore.Disable();
 
 // Libraries that make their own HTTP clients follow the same proxy rules as cpctl's.
 HttpClient.DefaultProxy = ProxyRules.OfProcess;

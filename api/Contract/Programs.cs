@@ -46,12 +46,15 @@ public static class Programs
     /// </summary>
     internal static string? Find(string name, string? path) =>
         (string.IsNullOrEmpty(path) ? SystemPath : path)
-            .Split(':')
-            .Where(folder => folder.StartsWith('/'))
-            .Select(folder => Path.Combine(folder, name))
+            .Split(Path.PathSeparator)
+            .Where(Path.IsPathFullyQualified)
+            .Select(folder => Path.Combine(folder, OperatingSystem.IsWindows() && !Path.HasExtension(name) ? $"{name}.exe" : name))
             .FirstOrDefault(IsExecutable);
 
     /// <summary>Whether the path is an executable file. UnixFileMode follows symlinks, and is -1 for a dangling one.</summary>
     private static bool IsExecutable(string path) =>
-        new FileInfo(path) is { Exists: true, UnixFileMode: > UnixFileMode.None and var mode } && (mode & Executable) != UnixFileMode.None;
+        OperatingSystem.IsWindows()
+            ? File.Exists(path)
+            : new FileInfo(path) is { Exists: true, UnixFileMode: > UnixFileMode.None and var mode }
+                && (mode & Executable) != UnixFileMode.None;
 }

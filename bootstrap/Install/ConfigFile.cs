@@ -162,7 +162,7 @@ public static class ConfigFile
             : throw Bad(file, [.. problems.Select(result.Locate)]);
     }
 
-    private static CpctlException Bad(string source, IReadOnlyList<ConfigProblem> problems) =>
+    public static CpctlException Bad(string source, IReadOnlyList<ConfigProblem> problems) =>
         new(
             ExitCode.BadInput,
             $"{source} has {(problems.Count == 1 ? "1 problem" : $"{problems.Count} problems")}",

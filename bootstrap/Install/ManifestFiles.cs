@@ -9,7 +9,7 @@ namespace Cpctl.Bootstrap.Install;
 /// <summary>
 /// Reads the manifest files given to bootstrap, such as a network plugin. Each file becomes a ConfigMap and an entry of spec.manifests.
 /// </summary>
-internal static class ManifestFiles
+public static class ManifestFiles
 {
     /// <summary>The API server's limit for all data of a ConfigMap.</summary>
     private const int MaxBytes = 1024 * 1024;
@@ -114,7 +114,7 @@ internal static class ManifestFiles
             };
     }
 
-    private static ManifestsReference SetOf(ConfigMap map) =>
+    public static ManifestsReference SetOf(ConfigMap map) =>
         new() { Name = map.Metadata.Name![Prefix.Length..], ConfigMap = map.Metadata.Name };
 
     private static CpctlException Bad(IReadOnlyList<string> problems) =>
@@ -122,6 +122,6 @@ internal static class ManifestFiles
             ExitCode.BadInput,
             "these manifests can't be applied",
             string.Join('\n', problems),
-            "Correct or rename the files given with --manifest and run the same command again. Nothing was changed."
+            "Correct or rename the files and run the same command again. Nothing was changed."
         );
 }

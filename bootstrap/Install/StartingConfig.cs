@@ -11,6 +11,9 @@ namespace Cpctl.Bootstrap.Install;
 /// <param name="Recipients">The public keys to which backups are encrypted.</param>
 public sealed record StartingConfig(string? Version, IReadOnlyList<string> Recipients)
 {
+    /// <summary>Where the nodes of a new cluster store their backups.</summary>
+    public const string BackupFolder = "/srv/backups";
+
     private const string Head = $"""
         # Check this file with `cpctl config validate`, and create the cluster with `cpctl bootstrap --config`.
         # `cpctl config print` shows it with every default.
@@ -76,6 +79,15 @@ public sealed record StartingConfig(string? Version, IReadOnlyList<string> Recip
             );
     }
 
+    /// <summary>The scheduled backups with which a new cluster begins.</summary>
+    public static JsonObject Backup(IReadOnlyList<string> recipients) =>
+        new()
+        {
+            ["schedule"] = "0 */6 * * *",
+            ["recipients"] = new JsonArray([.. recipients.Select(recipient => (JsonNode)recipient)]),
+            ["destination"] = new JsonObject { ["directory"] = BackupFolder },
+        };
+
     /// <summary>The spec fields that the generated configuration file sets. A field with a null value is left out.</summary>
     private JsonObject Fields()
     {
@@ -88,12 +100,7 @@ public sealed record StartingConfig(string? Version, IReadOnlyList<string> Recip
             ["networking"] = new JsonObject { ["podSubnet"] = networking.PodSubnet, ["serviceSubnet"] = networking.ServiceSubnet },
             ["kubeProxy"] = new JsonObject { ["enabled"] = true },
             ["dns"] = new JsonObject(),
-            ["backup"] = new JsonObject
-            {
-                ["schedule"] = "0 */6 * * *",
-                ["recipients"] = new JsonArray([.. Recipients.Select(recipient => (JsonNode)recipient)]),
-                ["destination"] = new JsonObject { ["directory"] = "/srv/backups" },
-            },
+            ["backup"] = Backup(Recipients),
         };
     }
 

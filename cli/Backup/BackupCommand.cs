@@ -60,6 +60,7 @@ internal static class BackupCommand
             Examples:
               cpctl backup create --recipient age1… -o /mnt/backups/today.tar.age
               cpctl backup create -r age1… -r age1… --dry-run
+              cpctl backup create -r age1… --host admin@10.0.0.1 -o today.tar.age
             """
         )
         {
@@ -80,7 +81,7 @@ internal static class BackupCommand
                     cancellationToken
                 )
         );
-        return command;
+        return HostOption.AddTo(command, services, output);
     }
 
     private static DetailedCommand CreateInspect(CliServices services)

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Cli.Services;
@@ -7,6 +8,7 @@ using Cpctl.Cli.Terminal;
 using Cpctl.Cli.Upgrade;
 using Cpctl.StaticPods.Upgrades;
 using Cpctl.Updates.Previews;
+using Cpctl.Workstation.Files;
 
 namespace Cpctl.Cli.Diff;
 
@@ -16,6 +18,8 @@ internal sealed class DiffHandler(CliServices services, string? kubeconfig)
     public async Task<int> RunAsync(string file, bool withFiles, OutputFormat format, CancellationToken cancellationToken)
     {
         var changes = await ConfigFile.ReadChangesAsync(file, cancellationToken);
+        if (changes.Hosts is not null)
+            changes = ChangeFile.Read((await ClusterFile.ReadAsync(file, cancellationToken)).Objects, file);
         using var api = ClusterConnection.Open(services, kubeconfig);
         var preview = await ClusterErrors.ExplainAsync(() => new FilePreview(api, api, changes).ReadAsync(cancellationToken));
         if (!withFiles)

@@ -8,15 +8,13 @@ namespace Cpctl.Cli.Progress;
 /// <summary>A live list of phases on a terminal. It shows each phase's duration and what the running phase is waiting for.</summary>
 internal sealed class LiveProgress : IPhaseProgress
 {
-    private readonly IAnsiConsole _console;
     private readonly TimeProvider _time;
     private readonly Lock _gate = new();
     private readonly List<PhaseLine> _lines;
     private readonly List<string> _warnings = [];
 
-    private LiveProgress(IAnsiConsole console, TimeProvider time, IReadOnlyList<string> phases)
+    private LiveProgress(TimeProvider time, IReadOnlyList<string> phases)
     {
-        _console = console;
         _time = time;
         _lines = [.. phases.Select(phase => new PhaseLine(phase))];
     }
@@ -30,6 +28,21 @@ internal sealed class LiveProgress : IPhaseProgress
         CancellationToken cancellationToken
     )
     {
+        var progress = new LiveProgress(time, phases);
+        var running = work(progress);
+        await ShowAsync(output, time, progress.Render, running, cancellationToken);
+        await running;
+    }
+
+    /// <summary>Redraws a grid until a task ends, however it ends.</summary>
+    public static async Task ShowAsync(
+        TextWriter output,
+        TimeProvider time,
+        Func<Grid> render,
+        Task running,
+        CancellationToken cancellationToken
+    )
+    {
         var console = AnsiConsole.Create(
             new AnsiConsoleSettings
             {
@@ -38,24 +51,21 @@ internal sealed class LiveProgress : IPhaseProgress
                 Interactive = InteractionSupport.Yes,
             }
         );
-        var progress = new LiveProgress(console, time, phases);
-        var running = work(progress);
         await console
-            .Live(progress.Render())
+            .Live(render())
             .StartAsync(async display =>
             {
                 while (!running.IsCompleted)
                 {
-                    display.UpdateTarget(progress.Render());
+                    display.UpdateTarget(render());
                     await Task.WhenAny(running, Task.Delay(TimeSpan.FromMilliseconds(120), time, cancellationToken));
                 }
 
-                display.UpdateTarget(progress.Render());
+                display.UpdateTarget(render());
             });
 
         // Start the result or error that follows on a new line.
         console.WriteLine();
-        await running;
     }
 
     public void Begin(string phase) => Change(phase, line =>
@@ -108,15 +118,15 @@ internal sealed class LiveProgress : IPhaseProgress
                 .AddColumn(new GridColumn().RightAligned().NoWrap())
                 .AddColumn();
             foreach (var line in _lines)
-                grid.AddRow(Mark(line), Name(line), Time(line), Message(line));
+                grid.AddRow(Mark(line.State), Name(line), Time(line), Message(line));
             foreach (var warning in _warnings)
                 grid.AddRow("[yellow]![/]", "[yellow]warning[/]", "", Visible(warning));
             return grid;
         }
     }
 
-    private static string Mark(PhaseLine line) =>
-        line.State switch
+    public static string Mark(PhaseState state) =>
+        state switch
         {
             PhaseState.Done => "[green]✓[/]",
             PhaseState.Failed => "[red]✗[/]",

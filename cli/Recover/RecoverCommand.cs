@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
@@ -8,8 +9,20 @@ namespace Cpctl.Cli.Recover;
 
 internal static class RecoverCommand
 {
-    public static Command Create(CliServices services) =>
-        new("recover", "Recover the control plane from the surviving nodes.") { CreateQuorum(services) };
+    public static Command Create(CliServices services)
+    {
+        var command = RecoverFileCommand.Create(services);
+        var quorum = CreateQuorum(services);
+
+        // The parser accepts the parent's options here, and `recover --dry-run quorum --yes` must not start a recovery.
+        quorum.Validators.Add(result =>
+        {
+            if (result.Parent is CommandResult parent && parent.Children.OfType<OptionResult>().Any(given => !given.Implicit))
+                result.AddError("Write the options after quorum.");
+        });
+        command.Subcommands.Add(quorum);
+        return command;
+    }
 
     private static DetailedCommand CreateQuorum(CliServices services)
     {

@@ -108,5 +108,5 @@ internal static class ClusterConnection
 
     // As with kubectl, the variable may name several files.
     private static string[] FromEnvironment() =>
-        Environment.GetEnvironmentVariable("KUBECONFIG")?.Split(':', StringSplitOptions.RemoveEmptyEntries) ?? [];
+        Environment.GetEnvironmentVariable("KUBECONFIG")?.Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries) ?? [];
 }

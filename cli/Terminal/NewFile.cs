@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
+using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Cli.Terminal;
 
@@ -18,7 +19,10 @@ internal static class NewFile
     {
         try
         {
-            AtomicFile.Write(file, text, mode);
+            if (OperatingSystem.IsLinux())
+                AtomicFile.Write(file, text, mode);
+            else
+                LocalFiles.Write(file, text);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {

@@ -5,8 +5,13 @@ using Cpctl.Recovery.Age;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>Reads the age private-key files and public keys (recipients) that a user passes to decrypt or encrypt a backup.</summary>
-internal static class IdentityFiles
+public static class IdentityFiles
 {
+    private const string StandardInput = "/dev/stdin";
+
+    /// <summary>A pipe can be read only once, and the restore of a moment needs the key for each bundle that it opens.</summary>
+    private static readonly Lazy<string> Piped = new(() => File.ReadAllText(StandardInput));
+
     /// <exception cref="CpctlException">Bad input (2): a file is missing or contains no identity.</exception>
     public static IReadOnlyList<AgeIdentity> Read(IEnumerable<string> files) => [.. files.SelectMany(Read)];
 
@@ -42,7 +47,7 @@ internal static class IdentityFiles
     {
         try
         {
-            return AgeIdentity.ParseFile(File.ReadAllText(file));
+            return AgeIdentity.ParseFile(file == StandardInput ? Piped.Value : File.ReadAllText(file));
         }
         catch (Exception e) when (e is InvalidDataException or IOException or UnauthorizedAccessException)
         {

@@ -55,6 +55,19 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         );
     }
 
+    /// <summary>Reports whether this node could recover the cluster, and how new its data is. Changes nothing.</summary>
+    /// <exception cref="CpctlException">Failed (1): this node's data can't be read.</exception>
+    public async Task<Survivor> AssessAsync(CancellationToken cancellationToken)
+    {
+        if (RecoveryRecord.TryLoad(services.Paths) is not null)
+            return new Survivor(0, 0, [], Objection: null, IsResumed: true);
+        using var etcd = NodeEtcdAccess.Open(services);
+        var reader = new SituationReader(services.Paths, NodeIdentity.TryLoad(services.Paths)!, etcd.Pool, services.Time);
+        var situation = await reader.ReadAsync(cancellationToken);
+        var objection = QuorumRule.Objection(situation, new RecoverArguments(false, [], true, false).Order);
+        return new Survivor(situation.Log.LastTerm, situation.Log.LastIndex, situation.Absent, objection?.Message, IsResumed: false);
+    }
+
     /// <summary>
     /// Warns of a missing KMS plugin. It is not an error, because the plugin may be a pod that starts only once the API is back.
     /// </summary>
@@ -106,3 +119,11 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
             services.Time.GetUtcNow()
         );
 }
+
+/// <summary>What a control-plane node can contribute to the recovery of a quorum.</summary>
+/// <param name="Term">The Raft term of the last entry in the node's log.</param>
+/// <param name="Index">The index of that entry.</param>
+/// <param name="Absent">The voters that do not answer the node.</param>
+/// <param name="Objection">Why the node would refuse the recovery; null if it would not.</param>
+/// <param name="IsResumed">Whether the node has an unfinished recovery. The other values are then empty.</param>
+public sealed record Survivor(ulong Term, ulong Index, IReadOnlyList<string> Absent, string? Objection, bool IsResumed);

@@ -8,7 +8,7 @@ namespace Cpctl.StaticPods.Upgrades;
 /// <summary>Computes what an object becomes when kubectl writes a file to it. Pure.</summary>
 public static class WrittenFields
 {
-    private const string LastAppliedAnnotation = "kubectl.kubernetes.io/last-applied-configuration";
+    public const string LastAppliedAnnotation = "kubectl.kubernetes.io/last-applied-configuration";
 
     /// <summary>The object that <c>kubectl apply</c> was given last; null if it has never applied one.</summary>
     public static JsonObject? LastApplied(ObjectMeta? metadata)

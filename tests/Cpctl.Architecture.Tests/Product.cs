@@ -22,6 +22,7 @@ internal static class Product
         "Cpctl.Bootstrap",
         "Cpctl.Recovery",
         "Cpctl.Adoption",
+        "Cpctl.Workstation",
         "cpctl",
     ];
 
@@ -38,6 +39,7 @@ internal static class Product
         "bootstrap",
         "recovery",
         "adoption",
+        "workstation",
         "cli",
     ];
 

@@ -9,6 +9,8 @@ namespace Cpctl.Api.Contract.Configuration;
 /// </summary>
 public sealed class ChangeFile
 {
+    internal const string HostsKind = "Hosts";
+
     private readonly Dictionary<string, JsonObject> _pools = new(StringComparer.Ordinal);
     private readonly List<JsonObject> _configMaps = [];
     private readonly List<ConfigProblem> _problems = [];
@@ -19,6 +21,9 @@ public sealed class ChangeFile
 
     /// <summary>The ControlPlane's spec; null if the file has no ControlPlane.</summary>
     public JsonObject? Cluster { get; private set; }
+
+    /// <summary>The spec of the file's Hosts, which only <c>cpctl apply</c> reads; null if the file has none.</summary>
+    public JsonObject? Hosts { get; private set; }
 
     /// <summary>The spec of each NodePool in the file, by the pool's name.</summary>
     public IReadOnlyDictionary<string, JsonObject> Pools => _pools;
@@ -74,7 +79,11 @@ public sealed class ChangeFile
         }
         else if (kind == "NodePool")
         {
-            AddPool(document, root, name);
+            _pools[name] = Checked(document, root, CrdCatalog.NodePoolSchema);
+        }
+        else if (kind == HostsKind)
+        {
+            Hosts = Checked(document, root, CrdCatalog.HostsSchema);
         }
         else if (kind == "ConfigMap")
         {
@@ -87,15 +96,16 @@ public sealed class ChangeFile
         }
     }
 
-    private void AddPool(YamlDocumentNode document, JsonObject root, string name)
+    /// <returns>The object's spec.</returns>
+    private JsonObject Checked(YamlDocumentNode document, JsonObject root, JsonObject schema)
     {
         if (root["apiVersion"]?.ToString() is not (OwnApi.Current or OwnApi.Earlier))
             Problem(document, "apiVersion", "is not cpctl's", $"it must be {OwnApi.Current}", $"Write apiVersion: {OwnApi.Current}.");
         root.Remove("status");
         root.Remove("metadata");
-        foreach (var problem in SchemaValidator.Validate(root, new SchemaNode(CrdCatalog.NodePoolSchema), FieldPath.Root, document.TextOf))
+        foreach (var problem in SchemaValidator.Validate(root, new SchemaNode(schema), FieldPath.Root, document.TextOf))
             Problem(document, problem.Path.ToString(), problem.What, problem.Why, problem.Remedy);
-        _pools[name] = root["spec"] as JsonObject ?? [];
+        return root["spec"] as JsonObject ?? [];
     }
 
     private void AddConfigMap(YamlDocumentNode document, JsonObject root)

@@ -20,6 +20,10 @@ public static class ClusterConfigReader
         try
         {
             var documents = YamlReader.ReadAll(text);
+
+            // A file for `cpctl apply` holds the ControlPlane among other objects.
+            if (documents.Any(other => KindOf(other) == ChangeFile.HostsKind))
+                documents = [.. documents.Where(other => KindOf(other) == ResourceTypes.ControlPlanes.Kind)];
             if (documents is not [{ Root: JsonObject } only])
             {
                 return Failed(
@@ -52,6 +56,8 @@ public static class ClusterConfigReader
 
     /// <param name="document">A document whose root is a mapping.</param>
     internal static ConfigResult Read(YamlDocumentNode document, string fileName) => new DocumentCheck(document, fileName).Run();
+
+    private static string? KindOf(YamlDocumentNode document) => (document.Root as JsonObject)?["kind"]?.ToString();
 
     private static ConfigResult Failed(string fileName, Position position, string what, string why) =>
         new(

@@ -39,6 +39,9 @@ public static class CrdCatalog
 
     internal static JsonObject NodePoolSchema => Schema(NodePoolsCrd.Value);
 
+    /// <summary>The schema of the list of hosts in a file for <c>cpctl apply</c>. No API server stores this kind.</summary>
+    internal static JsonObject HostsSchema => Read("hosts-schema.yaml");
+
     /// <summary>Returns fresh copies of the CRDs, adapted to an API server of the given release.</summary>
     /// <param name="server">The API server's version; null if unknown, in which case every release accepts the result.</param>
     public static IReadOnlyList<JsonObject> For(ReleaseVersion? server)
@@ -53,10 +56,12 @@ public static class CrdCatalog
 
     private static JsonObject Copy(JsonObject crd) => crd.DeepClone().AsObject();
 
-    private static JsonObject Load(string file)
+    private static JsonObject Load(string file) => Read($"Crds/{file}");
+
+    private static JsonObject Read(string file)
     {
-        using var stream = typeof(ControlPlane).Assembly.GetManifestResourceStream($"Crds/{file}")
-            ?? throw new InvalidOperationException($"The CRD {file} is not embedded.");
+        using var stream = typeof(ControlPlane).Assembly.GetManifestResourceStream(file)
+            ?? throw new InvalidOperationException($"The file {file} is not embedded.");
         using var reader = new StreamReader(stream);
         return Yaml.Read(reader.ReadToEnd())!.AsObject();
     }

@@ -22,6 +22,7 @@ public sealed partial class ContributingTests
         "bootstrap",
         "recovery",
         "adoption",
+        "workstation",
         "cli",
         "tests",
         "tools",

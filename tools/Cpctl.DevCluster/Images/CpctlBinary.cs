@@ -24,6 +24,7 @@ public sealed record CpctlBinary(string Path, string Version, string Hash)
         "bootstrap",
         "recovery",
         "adoption",
+        "workstation",
         "cli",
     ];
     private static readonly string[] SourceFiles = ["Directory.Build.props", "Directory.Packages.props", "global.json"];

@@ -1,0 +1,70 @@
+using System.CommandLine;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Progress;
+using Cpctl.Cli.Services;
+using Cpctl.Workstation.Apply;
+using Cpctl.Workstation.Files;
+
+namespace Cpctl.Cli.Apply;
+
+internal static class ApplyCommand
+{
+    public static Command Create(CliServices services)
+    {
+        var file = new Option<string>("--filename", "-f")
+        {
+            Description = "File with the ControlPlane, the Hosts and any NodePools.",
+            HelpName = "FILE",
+            Required = true,
+        };
+        var prune = new Option<bool>("--prune") { Description = "Remove the nodes that the file does not list." };
+        var dryRun = CommonOptions.DryRun("Ask the hosts and the cluster, and show what would be done. Changes nothing.");
+        var command = new DetailedCommand(
+            "apply",
+            "Create or change a cluster from one file, over ssh. Run on your own machine.",
+            """
+            The command installs containerd, the kubelet and cpctl on the file's hosts, checks them all, creates the cluster on the
+            first, joins the others side by side and verifies the result. It leaves a kubeconfig beside the file, and for a file
+            without spec.backup a recovery key. A later run applies changed settings, joins new hosts and replaces wiped ones. A
+            host that fails does not stop the others; run the same command again to continue.
+
+            A host needs systemd, sshd, and root or sudo without a password. The hosts are a second document in the file:
+              apiVersion: cpctl.dev/v1beta1
+              kind: Hosts
+              spec: {user: admin, hosts: [{address: 10.0.0.1, role: control-plane}, {address: 10.0.0.2, role: worker}]}
+
+            Exit codes: 0 done, 1 failed, 2 invalid file or usage, 3 refused as unsafe, 4 a host or the cluster does not answer.
+
+            Examples:
+              cpctl apply -f cluster.yaml --dry-run
+              cpctl apply -f cluster.yaml --accept-new-host-keys
+              cpctl apply -f cluster.yaml --prune
+            """
+        )
+        {
+            file,
+            prune,
+            dryRun,
+        };
+        var ssh = new SshOptionSet(command);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var lines = new HostLines(services.Console, services.Time);
+                var cluster = await ClusterFile.ReadAsync(parsed.GetRequiredValue(file), cancellationToken);
+                var apply = new ClusterApply(cluster, ssh.Of(parsed), services.Time, lines)
+                {
+                    IsDryRun = parsed.GetValue(dryRun),
+                    Prunes = parsed.GetValue(prune),
+                };
+                return ReportText.Write(
+                    services.Console,
+                    await lines.ShowAsync(apply.RunAsync(cancellationToken), cancellationToken),
+                    apply.IsDryRun
+                );
+            }
+        );
+        return command;
+    }
+}

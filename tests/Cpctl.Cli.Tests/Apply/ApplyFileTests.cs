@@ -1,0 +1,88 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Tests;
+using Cpctl.Bootstrap.Tests.Host;
+using Cpctl.Workstation.Files;
+
+namespace Cpctl.Cli.Tests.Apply;
+
+/// <summary>Files and command lines that are refused before any connection is made.</summary>
+[Trait("Category", "Unit")]
+public sealed class ApplyFileTests : IDisposable
+{
+    private const string One = "{address: a, role: control-plane}";
+
+    private readonly TemporaryNode _node = new();
+
+    private string Config => Path.Combine(_node.Paths.Root, "cluster.yaml");
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _node.Dispose();
+
+    [Theory]
+    [InlineData("hosts: [{address: \"a'$(b)\", role: control-plane}]", "an address has only")]
+    [InlineData("hosts: [{address: -oProxyCommand=x, role: control-plane}]", "an address has only")]
+    [InlineData($"user: a b, hosts: [{One}]", "a user has only")]
+    [InlineData("hosts: [{address: a, role: control-plane, name: \"$(b)\"}]", "a node's name")]
+    [InlineData("hosts: [{address: a, role: control-plane, zone: a b}]", "a zone has")]
+    [InlineData("hosts: [{address: a, role: control-plane, pool: gpu}]", "no NodePool gpu")]
+    [InlineData("hosts: [{address: a, role: master}]", "control-plane")]
+    [InlineData("hosts: [{adress: a, role: worker}]", "address")]
+    [InlineData("hosts: [{address: a, role: worker}]", "no control-plane host")]
+    [InlineData($"hosts: [{One}, {{address: A, role: worker}}]", "listed twice")]
+    [InlineData($"hosts: [{One}, {{address: b, role: control-plane}}]", "spec.virtualIP.address")]
+    [InlineData($"images: [gone.tar], hosts: [{One}]", "there is no file")]
+    [InlineData($"ignore: [swop], hosts: [{One}]", "no such preflight check")]
+    public async Task Read_BadHosts_NamesTheProblem(string spec, string problem)
+    {
+        await WriteAsync(spec);
+
+        var error = await Assert.ThrowsAsync<CpctlException>(() => ClusterFile.ReadAsync(Config, Cancel));
+
+        Assert.Equal(ExitCode.BadInput, error.Code);
+        Assert.Contains(problem, error.Why, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Read_Manifests_BecomeSetsAndConfigMapsOfAFileThatOtherCommandsAccept()
+    {
+        await WriteAsync($"manifests: [net.yaml], hosts: [{One}]");
+        await File.WriteAllTextAsync(
+            Path.Combine(_node.Paths.Root, "net.yaml"),
+            "{apiVersion: v1, kind: Namespace, metadata: {name: net}}",
+            Cancel
+        );
+
+        var objects = ChangeFile.Read((await ClusterFile.ReadAsync(Config, Cancel)).Objects, "objects");
+
+        Assert.Empty(objects.Problems);
+        Assert.Equal(
+            (string?)Assert.Single(objects.ConfigMaps)["metadata"]!["name"],
+            (string?)objects.Cluster!["manifests"]![0]!["configMap"]
+        );
+        Assert.Equal(0, (await CommandRun.OfAsync(_node, new FakeHost(), "config", "validate", Config)).ExitCode);
+    }
+
+    [Theory]
+    [InlineData("recover --dry-run quorum --yes", "Write the options after quorum.")]
+    [InlineData("etcd alarms --host a disarm", "Write --host after disarm.")]
+    [InlineData("etcd status --host a;b", "is not a host")]
+    [InlineData("recover", "needs a file or a subcommand")]
+    public async Task Command_OptionsThatWouldBeMisread_AreRefused(string line, string error)
+    {
+        var run = await CommandRun.OfAsync(_node, new FakeHost(), line.Split(' '));
+
+        Assert.Equal(2, run.ExitCode);
+        Assert.Contains(error, run.Error, StringComparison.Ordinal);
+    }
+
+    private Task WriteAsync(string hosts) =>
+        File.WriteAllTextAsync(
+            Config,
+            $"{{apiVersion: {OwnApi.Current}, kind: ControlPlane, spec: {{version: v1.34.3}}}}\n---\n"
+                + $"{{apiVersion: {OwnApi.Current}, kind: Hosts, spec: {{{hosts}}}}}\n",
+            Cancel
+        );
+}

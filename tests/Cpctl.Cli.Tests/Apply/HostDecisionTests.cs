@@ -1,0 +1,152 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
+using Cpctl.Cli.Progress;
+using Cpctl.Cli.Terminal;
+using Cpctl.Recovery.Quorum;
+using Cpctl.Workstation.Apply;
+using Cpctl.Workstation.Files;
+using Cpctl.Workstation.Hosts;
+using Cpctl.Workstation.OnNode;
+using Cpctl.Workstation.Recover;
+using Cpctl.Workstation.Ssh;
+
+namespace Cpctl.Cli.Tests.Apply;
+
+/// <summary>What apply and recover decide from the facts of hosts.</summary>
+[Trait("Category", "Unit")]
+public sealed class HostDecisionTests
+{
+    private static readonly ControlPlaneSpec Spec = new() { ControlPlaneEndpoint = "lb:6443" };
+
+    [Fact]
+    public void Fleet_ANodeOfAClusterAtAnotherEndpoint_StopsTheCommand()
+    {
+        Assert.Null(FleetRules.Objection([Bare(1), Node(2)], Spec));
+        Assert.Contains("other:6443", FleetRules.Objection([Bare(1), Node(2, "other:6443")], Spec)!.Why, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Fleet_NodesOfTwoClustersAtOneEndpoint_StopTheCommand() =>
+        Assert.NotNull(FleetRules.Objection([Node(1), Node(2, cluster: Guid.AllBitsSet)], Spec));
+
+    [Theory]
+    [InlineData("machine=m1", "the machine id")]
+    [InlineData("hostname=CP1", "the name")]
+    [InlineData("address=10.0.0.1", "the address")]
+    [InlineData("kubelet-configured=yes", "cpctl does not manage")]
+    public void Fleet_ABareHostThatConflicts_StopsTheCommand(string fact, string why) =>
+        Assert.Contains(why, FleetRules.Objection([Node(1), Bare(2, fact)], Spec)!.Why, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(30, null)]
+    [InlineData(300, "it is 300 s ahead of this machine's")]
+    [InlineData(-300, "it is 300 s behind this machine's")]
+    public void Unfit_AClockThatDiffers_IsToleratedForAMinute(int seconds, string? why) =>
+        Assert.Equal(why, FleetRules.Unfit(Bare(1, $"time={seconds}"))?.Why);
+
+    [Fact]
+    public void Create_AnySignOfAnExistingCluster_IsRefused()
+    {
+        Assert.Null(ClusterApply.ObjectionToCreate([Bare(1), Bare(2, "begun=bootstrap")], null));
+        Assert.NotNull(ClusterApply.ObjectionToCreate([Bare(1), Silent(2)], null));
+        Assert.NotNull(ClusterApply.ObjectionToCreate([Bare(1), Bare(2, "begun=join")], null));
+        Assert.NotNull(ClusterApply.ObjectionToCreate([Bare(1)], "cluster.kubeconfig"));
+    }
+
+    [Fact]
+    public void Members_AWipedHost_ReplacesItsMemberWithoutPrune()
+    {
+        var plan = MembershipChanges.Of([Node(1), Bare(2)], [Voter(1), Voter(2, isHealthy: false)], _ => false);
+
+        Assert.Equal("cp2", Assert.Single(Assert.Single(plan.Joins).Replaces).Name);
+        Assert.Empty(plan.Unlisted);
+    }
+
+    [Fact]
+    public void Members_AnUnfinishedJoin_ContinuesAndRemovesNothing() =>
+        Assert.Empty(
+            Assert.Single(MembershipChanges.Of([Node(1), Bare(2, "begun=join")], [Voter(1), Voter(2, false)], _ => true).Joins).Replaces
+        );
+
+    [Fact]
+    public void Members_ABareHostWithTheNameOfALiveNode_DoesNotReplaceIt()
+    {
+        var plan = MembershipChanges.Of([Node(1), Bare(3, "hostname=cp2")], [Voter(1), Voter(2)], _ => true);
+
+        Assert.Equal((0, 0, 1), (plan.Joins.Count, plan.RemovedFirst.Count, plan.Blocked.Count));
+    }
+
+    [Fact]
+    public void Members_Prune_RemovesLostNodesBeforeTheJoinsAndLiveOnesAfter()
+    {
+        Member[] members = [Voter(1), Voter(2), Voter(3, isHealthy: false)];
+
+        var pruned = MembershipChanges.Of([Node(1), Bare(4)], members, _ => true);
+        var kept = MembershipChanges.Of([Node(1), Bare(4)], members, _ => false);
+
+        Assert.Equal(
+            ("cp3", "cp2", 1),
+            (Assert.Single(pruned.RemovedFirst).Name, Assert.Single(pruned.RemovedLast).Name, pruned.Joins.Count)
+        );
+        Assert.Equal((0, 0, 0), (kept.RemovedFirst.Count, kept.RemovedLast.Count, kept.Joins.Count));
+    }
+
+    [Fact]
+    public void Members_ASilentHostThatCouldBeAnyNode_PreventsPruning()
+    {
+        var plan = MembershipChanges.Of([Node(1), Silent(9)], [Voter(1), Voter(2, isHealthy: false)], _ => true);
+
+        Assert.Equal((1, 0, 0), (plan.Unlisted.Count, plan.RemovedFirst.Count, plan.RemovedLast.Count));
+    }
+
+    [Fact]
+    public void Survivors_TheHigherTermWins_AndOlderDataNeverStandsIn()
+    {
+        var (older, newer) = ((Node(1), new Survivor(3, 900, [], null, false)), (Node(2), new Survivor(4, 800, [], null, false)));
+
+        Assert.Equal("cp2", RecoveryChoice.Among([older, newer]).Host.Name);
+        Assert.Throws<CpctlException>(() => RecoveryChoice.Among([older, (newer.Item1, newer.Item2 with { Objection = "no" })]));
+        Assert.Equal("cp3", RecoveryChoice.Among([older, newer, (Node(3), new Survivor(0, 0, [], null, true))]).Host.Name);
+    }
+
+    [Fact]
+    public void Patch_AFieldThatLeftTheFile_IsRemoved() =>
+        Assert.Equal(
+            """{"a":{"b":2,"c":null},"d":null}""",
+            FileApplication.Patch(Yaml.Read("a: {b: 2}")!.AsObject(), Yaml.Read("{a: {b: 1, c: 1}, d: 1}")!.AsObject()).ToJsonString()
+        );
+
+    private static Member Voter(int number, bool isHealthy = true) => new($"cp{number}", $"10.0.0.{number}", true, true, isHealthy);
+
+    private static RemoteHost Host(int number)
+    {
+        var console = new CliConsole(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
+        return new(new HostEntry($"host{number}", NodeRole.ControlPlane), new HostLines(console, TimeProvider.System));
+    }
+
+    private static RemoteHost Silent(int number)
+    {
+        var host = Host(number);
+        host.Fail(SshErrors.NotConnected("No route to host"));
+        return host;
+    }
+
+    private static RemoteHost Bare(int number, string facts = "")
+    {
+        var host = Host(number);
+        var printed = $"time=0\nsystemd=yes\nmachine=m{number}\nhostname=cp{number}\naddress=10.0.0.{number}\n{facts}";
+        host.Facts = HostFacts.Parse(printed, DateTimeOffset.UnixEpoch);
+        return host;
+    }
+
+    private static RemoteHost Node(int number, string endpoint = "lb:6443", Guid cluster = default) =>
+        Bare(
+            number,
+            $$"""
+            finished=yes
+            node={"name":"cp{{number}}","ip":"10.0.0.{{number}}","role":"control-plane","clusterId":"{{cluster}}","endpoint":"{{endpoint}}"}
+            """
+        );
+}

@@ -1,0 +1,128 @@
+using Cpctl.Api.Contract;
+using Cpctl.Recovery.Age;
+using Cpctl.Recovery.Bundles;
+using Cpctl.Workstation.Files;
+using Cpctl.Workstation.Hosts;
+using Cpctl.Workstation.Ssh;
+
+namespace Cpctl.Workstation.Apply;
+
+/// <summary><c>cpctl apply</c>: makes the hosts of a file the nodes of its cluster. It keeps no state: every run asks the hosts.</summary>
+public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider time, IHostProgress progress)
+{
+    /// <summary>Hands bootstrap the configuration ($1) on standard input and the credentials ($2) on a pipe.</summary>
+    private const string BootstrapWithCredentials = """
+        configuration=$1 credentials=$2
+        shift 2
+        printf %s "$credentials" | { printf %s "$configuration" | cpctl "$@" --registry-credentials=/dev/fd/3; } 3<&0
+        """;
+
+    public bool IsDryRun { get; init; }
+
+    /// <summary>Whether nodes that the file does not list are removed.</summary>
+    public bool Prunes { get; init; }
+
+    public async Task<RunReport> RunAsync(CancellationToken cancellationToken)
+    {
+        using var run = new Convergence(file, ssh, IsDryRun, time, progress);
+        return await run.ReportAsync(async () =>
+        {
+            await run.OpenAsync(cancellationToken);
+            if (!run.Fleet.Hosts.Any(host => host is { IsNode: true, IsControlPlane: true }))
+            {
+                await CreateAsync(run, cancellationToken);
+                if (IsDryRun)
+                    return;
+            }
+
+            var request = run.Request(file.Objects, isDryRun: true);
+            var (seat, found) = await Seat.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
+            await run.RunAsync(seat, found, file.Objects, _ => Prunes, cancellationToken);
+        });
+    }
+
+    /// <summary>Why no new cluster may be created although no host is a control-plane node; null if one may. Pure.</summary>
+    internal static CpctlException? ObjectionToCreate(IReadOnlyList<RemoteHost> hosts, string? existingKubeconfig)
+    {
+        const string what = "no new cluster is created";
+        if (hosts.FirstOrDefault(host => host is { IsControlPlane: true, Facts: null }) is { } silent)
+        {
+            return new(
+                silent.Failure!.Code,
+                what,
+                $"{silent.Label} could not be examined, and may have the cluster already",
+                "Correct its error or remove it from the file, and run the same command again."
+            );
+        }
+
+        var evidence =
+            hosts.FirstOrDefault(host => host.Facts is { IsBare: false, IsFounding: false }) is { } left
+                ? $"{left.Label} belongs to a cluster whose control-plane nodes are gone"
+            : existingKubeconfig is not null ? $"{existingKubeconfig} belongs to a cluster that no host has"
+            : null;
+        return evidence is null
+            ? null
+            : new(
+                ExitCode.Refused,
+                what,
+                evidence,
+                "To get that cluster back, run `cpctl recover -f FILE`. For a new one, reset its nodes and move its kubeconfig away."
+            );
+    }
+
+    private async Task CreateAsync(Convergence run, CancellationToken cancellationToken)
+    {
+        var hosts = run.Fleet.Hosts;
+        if (ObjectionToCreate(hosts, File.Exists(file.Kubeconfig) ? file.Kubeconfig : null) is { } objection)
+            throw objection;
+        var configuration = file.FirstConfiguration(file.HasBackupSettings ? null : Recipient(run));
+        await run.PrepareAsync(run.Fleet.Working, configuration, cancellationToken);
+
+        // A host that has begun must finish: any other would create a second cluster.
+        var first = hosts.FirstOrDefault(host => host.Facts is { IsFounding: true })
+            ?? run.Fleet.Working.FirstOrDefault(host => host.IsControlPlane);
+        if (first is { Failure: null } && !IsDryRun)
+            await Fleet.EachAsync([first], host => BootstrapAsync(run, host, configuration, cancellationToken), cancellationToken);
+        if (first is not { Failure: null })
+        {
+            throw new CpctlException(
+                ExitCode.Failed,
+                "the cluster has no first node",
+                first is null ? "no control-plane host is ready" : $"{first.Label} failed",
+                "Correct the errors above, and run the same command again."
+            );
+        }
+
+        first.Changes.Add("bootstrap");
+        foreach (var other in run.Fleet.Working.Where(host => IsDryRun && host != first))
+            other.Changes.Add("join");
+    }
+
+    private async Task BootstrapAsync(Convergence run, RemoteHost host, string configuration, CancellationToken cancellationToken)
+    {
+        string[] arguments = ["bootstrap", "--config=-", .. host.Naming, .. run.Setup.Ignored];
+        var script = file.Hosts.RegistryCredentials is { } credentials
+            ? new RemoteScript(
+                BootstrapWithCredentials,
+                [configuration, await File.ReadAllTextAsync(file.Beside(credentials), cancellationToken), .. arguments]
+            )
+            : RemoteScript.Cpctl(arguments).With(configuration);
+        await host.DoAsync("bootstrap", script, cancellationToken);
+        await host.SurveyAsync(time, cancellationToken);
+        host.Rest($"node {host.Name}");
+    }
+
+    /// <summary>The public key for a new cluster's backups. The recovery key is created unless it exists.</summary>
+    private string Recipient(Convergence run)
+    {
+        var path = file.RecoveryKey;
+        if (!IsDryRun)
+            run.Notes.Add($"Backups are encrypted to {path}. Keep a copy elsewhere: without it, nobody can open them.");
+        if (File.Exists(path))
+            return IdentityFiles.Read([path])[0].Recipient.ToString();
+        var identity = AgeIdentity.Create();
+        if (!IsDryRun)
+            LocalFiles.Write(path, identity.ToKeyFile(time.GetUtcNow()));
+        return identity.Recipient.ToString();
+    }
+}

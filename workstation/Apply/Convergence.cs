@@ -1,0 +1,231 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Workstation.Files;
+using Cpctl.Workstation.Hosts;
+using Cpctl.Workstation.OnNode;
+using Cpctl.Workstation.Ssh;
+
+namespace Cpctl.Workstation.Apply;
+
+/// <summary>The steps that <c>cpctl apply</c> and <c>cpctl recover</c> share: from a cluster that answers to all hosts being its nodes.</summary>
+internal sealed class Convergence : IDisposable
+{
+    private readonly ClusterFile _file;
+    private readonly TimeProvider _time;
+    private readonly bool _isDryRun;
+    private readonly List<string> _changes = [];
+    private readonly List<(string Host, string Text)> _warnings = [];
+    private readonly HashSet<RemoteHost> _prepared = [];
+
+    public Convergence(ClusterFile file, SshOptions ssh, bool isDryRun, TimeProvider time, IHostProgress progress)
+    {
+        (_file, _isDryRun, _time) = (file, isDryRun, time);
+        Fleet = new Fleet(file.Hosts.Hosts, ssh, time, progress);
+        Uploads = new Uploads(file);
+        Setup = new HostSetup(file, Uploads, isDryRun, Warn);
+    }
+
+    public Fleet Fleet { get; }
+
+    public Uploads Uploads { get; }
+
+    public HostSetup Setup { get; }
+
+    public List<string> Notes { get; } = [];
+
+    public IEnumerable<RemoteHost> ControlPlaneNodes => Fleet.Working.Where(host => host is { IsNode: true, IsControlPlane: true });
+
+    /// <summary>Connects, checks that the hosts can be one cluster, and gives its control-plane nodes this cpctl.</summary>
+    public async Task OpenAsync(CancellationToken cancellationToken)
+    {
+        await Fleet.OpenAsync(locks: !_isDryRun, cancellationToken);
+        if (FleetRules.Objection(Fleet.Hosts, _file.Spec) is { } objection)
+            throw objection;
+        foreach (var host in Fleet.Working)
+        {
+            if (FleetRules.Unfit(host) is { } unfit)
+                host.Fail(unfit);
+            else if (host.Role != host.Entry.Role)
+                Warn(host, $"the node is a {RoleOf(host)} node, unlike in the file, and stays one");
+        }
+
+        await Fleet.EachAsync(ControlPlaneNodes, host => Setup.InstallCpctlAsync(host, cancellationToken), cancellationToken);
+    }
+
+    /// <summary>Installs and checks hosts side by side, and returns when all are done.</summary>
+    /// <param name="configuration">The configuration of a new cluster; null if there is a cluster, or will be one from a backup.</param>
+    public Task PrepareAsync(IEnumerable<RemoteHost> hosts, string? configuration, CancellationToken cancellationToken) =>
+        Fleet.EachAsync(
+            hosts.Where(_prepared.Add),
+            host => Setup.PrepareAsync(host, host.IsControlPlane ? configuration : null, cancellationToken),
+            cancellationToken
+        );
+
+    /// <summary>A request that applies these objects and the file's pools and zones.</summary>
+    public ClusterRequest Request(string? objects, bool isDryRun) =>
+        new(
+            objects,
+            [.. Fleet.Hosts.Where(host => host.IsNode).Select(host => new Placement(host.Name!, host.Entry.Pool, host.Entry.Zone))],
+            isDryRun
+        );
+
+    /// <param name="found">The seat's answer to a dry run of the request.</param>
+    /// <param name="objects">The objects to apply; null to leave the cluster's settings as they are.</param>
+    /// <param name="mayRemove">Whether a member that the file does not list may be removed.</param>
+    public async Task RunAsync(
+        Seat seat,
+        ClusterAnswer found,
+        string? objects,
+        Func<Member, bool> mayRemove,
+        CancellationToken cancellationToken
+    )
+    {
+        RequireAccepted(found);
+        var plan = MembershipChanges.Of(Fleet.Hosts, found.Members, mayRemove);
+        foreach (var (host, why) in plan.Blocked)
+            host.Fail(why);
+        await Fleet.EachAsync(
+            Fleet.Working.Where(host => host.IsNode),
+            host => Setup.InstallCpctlAsync(host, cancellationToken),
+            cancellationToken
+        );
+        await PrepareAsync(plan.Joins.Select(join => join.Host), configuration: null, cancellationToken);
+        var answer = _isDryRun ? found : RequireAccepted(await seat.AskAsync(Request(objects, isDryRun: false), cancellationToken));
+        _changes.AddRange(answer.Changes);
+        if (!_isDryRun)
+            Notes.AddRange(KubeconfigFile.Store(_file.Kubeconfig, await seat.KubeconfigAsync(cancellationToken), _time.GetUtcNow()));
+
+        var removed = await ChangeMembersAsync(seat, plan, cancellationToken);
+        foreach (var member in plan.Unlisted.Except(removed))
+        {
+            var advice = mayRemove(member) ? "it stays until every host works" : "--prune removes it";
+            Notes.Add($"Node {member.Name} ({member.Ip}) is not in the file: {advice}.");
+        }
+
+        if (_isDryRun)
+            return;
+        if (plan.Joins.Count + removed.Count > 0)
+        {
+            answer = await seat.AskAsync(Request(objects: null, isDryRun: false), cancellationToken);
+            _changes.AddRange(answer.Changes);
+        }
+
+        await VerifyAsync(seat, answer, cancellationToken);
+    }
+
+    /// <summary>Runs a command's work and reports on all hosts, also if an error ends the work.</summary>
+    public async Task<RunReport> ReportAsync(Func<Task> work)
+    {
+        CpctlException[] end = [];
+        try
+        {
+            await work();
+        }
+        catch (CpctlException e)
+        {
+            end = [e];
+        }
+
+        foreach (var host in Fleet.Working)
+            host.Rest(host.IsNode ? "done" : "not a node");
+        return new RunReport(
+            [.. Fleet.Hosts.Select(host => new HostOutcome(host.Label, host.Name, RoleOf(host), host.Changes, host.Failure is not null))],
+            _changes,
+            [
+                .. _warnings
+                    .GroupBy(warning => warning.Text, warning => warning.Host, StringComparer.Ordinal)
+                    .Select(hosts => $"{string.Join(", ", hosts.Order(StringComparer.Ordinal))}: {hosts.Key}"),
+            ],
+            Notes,
+            [
+                .. from host in Fleet.Hosts
+                let failure = host.Failure
+                where failure is not null
+                select new CpctlException(failure.Code, $"{host.Label}: {failure.What}", failure.Why, failure.Remedy),
+                .. end,
+            ]
+        );
+    }
+
+    public void Dispose()
+    {
+        Fleet.Dispose();
+        Uploads.Dispose();
+    }
+
+    private static string RoleOf(RemoteHost host) => host.IsControlPlane ? NodeRoles.ControlPlane : NodeRoles.Worker;
+
+    private static ClusterAnswer RequireAccepted(ClusterAnswer answer) =>
+        answer.Refusals.Count == 0
+            ? answer
+            : throw new CpctlException(
+                ExitCode.Refused,
+                "the cluster would not accept the file's settings",
+                string.Join('\n', answer.Refusals),
+                "Correct the file, and run the same command again. No setting was changed."
+            );
+
+    private void Warn(RemoteHost host, string text)
+    {
+        lock (_warnings)
+            _warnings.Add((host.Label, text));
+    }
+
+    /// <returns>The unlisted members that were removed.</returns>
+    private async Task<List<Member>> ChangeMembersAsync(Seat seat, MembershipChanges plan, CancellationToken cancellationToken)
+    {
+        var joins = plan.Joins.Where(join => join.Host.Failure is null).ToList();
+        foreach (var member in plan.RemovedFirst.Concat(joins.SelectMany(join => join.Replaces)))
+            await RemoveAsync(seat, member, cancellationToken);
+        await Fleet.EachAsync(joins.Select(join => join.Host), host => JoinAsync(seat, host, cancellationToken), cancellationToken);
+
+        // A node that serves is given up only when the cluster has everything that is to take its place.
+        var last = Fleet.Hosts.All(host => host.Failure is null) ? plan.RemovedLast : [];
+        foreach (var member in last)
+        {
+            await RemoveAsync(seat, member, cancellationToken);
+            Notes.Add($"If the machine of {member.Name} still runs, `cpctl reset` there archives its files and destroys its keys.");
+        }
+
+        return [.. plan.RemovedFirst, .. last];
+    }
+
+    private async Task RemoveAsync(Seat seat, Member member, CancellationToken cancellationToken)
+    {
+        if (!_isDryRun)
+            await seat.RemoveAsync(member, cancellationToken);
+        _changes.Add($"node {member.Name} ({member.Ip}): removed");
+        seat.Host.Rest($"node {seat.Host.Name}");
+    }
+
+    private async Task JoinAsync(Seat seat, RemoteHost host, CancellationToken cancellationToken)
+    {
+        if (!_isDryRun)
+        {
+            await seat.JoinAsync(host, Setup.Ignored, cancellationToken);
+            await host.SurveyAsync(_time, cancellationToken);
+            host.Rest($"node {host.Name}");
+        }
+
+        host.Changes.Add("join");
+    }
+
+    private async Task VerifyAsync(Seat seat, ClusterAnswer answer, CancellationToken cancellationToken)
+    {
+        if (answer.HasNoNetworkPlugin && !_file.HasManifests)
+        {
+            Notes.Add("No node is ready without a network plugin: name its manifest under `manifests` of the Hosts, and apply again.");
+        }
+        else if (answer.IsVerified)
+        {
+            foreach (var host in Fleet.Working.Where(host => answer.Members.Any(member => member.Name == host.Name && !member.IsHealthy)))
+                Warn(host, "the node is not healthy: see `cpctl status`");
+        }
+        else if (Fleet.Hosts.All(host => host.Failure is null))
+        {
+            await seat.VerifyAsync(cancellationToken);
+            await seat.AskAsync(new ClusterRequest(null, [], IsDryRun: false, MarksVerified: true), cancellationToken);
+            Notes.Add("The cluster passed `cpctl verify`.");
+        }
+    }
+}

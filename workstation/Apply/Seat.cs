@@ -1,0 +1,143 @@
+using System.Text.Json;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Workstation.Hosts;
+using Cpctl.Workstation.OnNode;
+using Cpctl.Workstation.Ssh;
+
+namespace Cpctl.Workstation.Apply;
+
+/// <summary>The control-plane node through which a command uses the cluster's API.</summary>
+internal sealed class Seat(RemoteHost host, TimeProvider time)
+{
+    /// <summary>How long a refused removal is repeated, because etcd's status may not yet show a recovery or an earlier removal.</summary>
+    private static readonly TimeSpan RemovalLimit = TimeSpan.FromMinutes(1);
+
+    public RemoteHost Host { get; } = host;
+
+    /// <summary>Finds the first of the nodes at which the API answers.</summary>
+    /// <exception cref="CpctlException">Unreachable (4): it answers at none.</exception>
+    public static async Task<(Seat Seat, ClusterAnswer Answer)> FindAsync(
+        IEnumerable<RemoteHost> nodes,
+        ClusterRequest request,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        var reasons = new List<string>();
+        foreach (var node in nodes)
+        {
+            try
+            {
+                var seat = new Seat(node, time);
+                return (seat, await seat.AskAsync(request, cancellationToken));
+            }
+            catch (CpctlException e) when (e.Code != ExitCode.BadInput)
+            {
+                reasons.Add($"{node.Label}: {e.Message}");
+            }
+        }
+
+        throw new CpctlException(
+            ExitCode.Unreachable,
+            "the cluster's API answers on no control-plane host",
+            reasons.Count == 0 ? "no control-plane node is left" : string.Join('\n', reasons),
+            "`cpctl recover -f FILE` says what is left, and proposes a way back."
+        );
+    }
+
+    public async Task<ClusterAnswer> AskAsync(ClusterRequest request, CancellationToken cancellationToken)
+    {
+        var script = RemoteScript
+            .Cpctl("for-workstation", "cluster")
+            .With(JsonSerializer.Serialize(request, RequestJson.Default.ClusterRequest));
+        var result = await Host.RunAsync(script, cancellationToken);
+        if (request.IsDryRun && result.ExitCode != 0 && Host.Changes.Contains("cpctl", StringComparer.Ordinal) && IsUnknown(result))
+        {
+            throw new CpctlException(
+                ExitCode.BadInput,
+                $"a dry run can't read the cluster through {Host.Label}",
+                "the host has no cpctl of this release, and a dry run installs none",
+                "Install this release's package there, or use `cpctl diff -f FILE` for the settings."
+            );
+        }
+
+        return JsonSerializer.Deserialize(result.OrThrow("using the cluster's API"), RequestJson.Default.ClusterAnswer)!;
+    }
+
+    /// <summary>Lets a host join with a token of its own, which is deleted afterwards.</summary>
+    public async Task JoinAsync(RemoteHost joiner, IEnumerable<string> options, CancellationToken cancellationToken)
+    {
+        string[] role = joiner.IsControlPlane ? [] : ["--worker"];
+        string[] pool = joiner.Entry.Pool is { } name ? [$"--pool={name}"] : [];
+        var create = RemoteScript.Cpctl([
+            "token",
+            "create",
+            "--output=json",
+            "--ttl=1h",
+            $"--description=for {joiner.Name}",
+            .. role,
+            .. pool,
+        ]);
+        var created = StrictJson.Parse((await Host.RunAsync(create, cancellationToken)).OrThrow($"creating a token on {Host.Label}"))!;
+        var (token, line) = ((string)created["token"]!, ((string)created["command"]!).Split(' '));
+        var (endpoint, pin) = (line[2].Trim('\''), line[Array.IndexOf(line, "--ca-cert-hash") + 1]);
+        var join = RemoteScript.Cpctl(["join", endpoint, "--token-file=-", $"--ca-cert-hash={pin}", .. role, .. joiner.Naming, .. options]);
+        await joiner.DoAsync("join", join.With(token), cancellationToken);
+
+        // The operator deletes a control-plane token when it is used. A token that can't be deleted expires.
+        if (!joiner.IsControlPlane)
+            await Host.RunAsync(RemoteScript.Cpctl("token", "delete", token.Split('.')[0]), cancellationToken);
+    }
+
+    /// <summary>Removes a node with <c>cpctl node remove</c>, which passes the operator's gate.</summary>
+    public Task RemoveAsync(Member member, CancellationToken cancellationToken) =>
+        new Polling(time, TimeSpan.FromSeconds(1)).UntilAsync(
+            $"the permission to remove {member.Name}",
+            RemovalLimit,
+            async token =>
+            {
+                Host.Report($"removing node {member.Name}");
+                var result = await Host.RunAsync(RemoteScript.Cpctl("node", "remove", member.Name), token);
+                return (ExitCode)result.ExitCode switch
+                {
+                    ExitCode.Done => null,
+                    ExitCode.Refused => result.Failure($"removing {member.Name}").Why,
+                    _ => throw result.Failure($"removing {member.Name}"),
+                };
+            },
+            _ => { },
+            "Repair the unhealthy members first; `cpctl status` lists them.",
+            cancellationToken
+        );
+
+    /// <exception cref="CpctlException">Failed (1): a check failed.</exception>
+    public async Task VerifyAsync(CancellationToken cancellationToken)
+    {
+        Host.Report("verifying the cluster");
+
+        // The limit leaves time to pull the images of the network plugin.
+        var result = await Host.RunAsync(RemoteScript.Cpctl("verify", "--timeout=3m"), cancellationToken);
+        if (result.ExitCode == 0)
+            return;
+        var failed = result
+            .Output.Split('\n')
+            .Where(line => line.StartsWith("failed", StringComparison.Ordinal) || line.StartsWith(' '))
+            .ToList();
+        throw failed.Count == 0
+            ? result.Failure("cpctl verify")
+            : new CpctlException(
+                ExitCode.Failed,
+                "the cluster fails `cpctl verify`",
+                string.Join('\n', failed),
+                "Correct it, and run the same command again."
+            );
+    }
+
+    public async Task<string> KubeconfigAsync(CancellationToken cancellationToken) =>
+        (await Host.RunAsync(new RemoteScript("cat /etc/kubernetes/admin.conf"), cancellationToken)).OrThrow("reading admin.conf");
+
+    private static bool IsUnknown(RemoteResult result) =>
+        result.ExitCode is 127 || result.Error.Contains("for-workstation", StringComparison.Ordinal);
+}

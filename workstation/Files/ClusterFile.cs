@@ -1,0 +1,125 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Install;
+
+namespace Cpctl.Workstation.Files;
+
+/// <summary>A checked file for <c>cpctl apply</c>: a ControlPlane, its Hosts, and any NodePools and ConfigMaps.</summary>
+public sealed class ClusterFile
+{
+    private readonly string _path;
+    private readonly JsonObject _written;
+
+    private ClusterFile(string path, ChangeFile changes, ControlPlaneSpec spec, HostsSpec hosts) =>
+        (_path, _written, Spec, Hosts) = (path, changes.Cluster!, spec, hosts);
+
+    /// <summary>The file's objects for the API as YAML documents, with a ConfigMap and a set for each of the hosts' manifests.</summary>
+    public string Objects { get; private set; } = "";
+
+    internal ControlPlaneSpec Spec { get; }
+
+    internal HostsSpec Hosts { get; }
+
+    internal string Kubeconfig => Path.ChangeExtension(Path.GetFullPath(_path), ".kubeconfig");
+
+    internal string RecoveryKey => Beside("recovery.key");
+
+    internal bool HasBackupSettings => _written["backup"] is not null;
+
+    internal bool HasManifests => Spec.Manifests.Count > 0 || Hosts.Manifests is { Count: > 0 };
+
+    /// <summary>The URL from which hosts download the kubelet; null if the file names a program or nothing.</summary>
+    internal string? KubeletUrl => Hosts.Kubelet is { } text && text.Contains("://", StringComparison.Ordinal) ? text : null;
+
+    /// <exception cref="CpctlException">Bad input (2), with every problem.</exception>
+    public static async Task<ClusterFile> ReadAsync(string path, CancellationToken cancellationToken)
+    {
+        if (path == ConfigFile.StandardInput)
+            throw Lacks(path, "name", "Give a file: the kubeconfig and the recovery key are written beside it.");
+        var changes = await ConfigFile.ReadChangesAsync(path, cancellationToken);
+        if (changes.Hosts is null || changes.Cluster is null)
+        {
+            throw changes.Hosts is null
+                ? Lacks(path, "Hosts", "Add a document of kind Hosts; `cpctl apply --help` shows one.")
+                : Lacks(path, "ControlPlane", "Add it; `cpctl config init -` prints one.");
+        }
+
+        var spec = (await ConfigFile.ReadAsync(path, cancellationToken)).Spec;
+        var hosts = changes.Hosts.Deserialize(HostsJson.Default.HostsSpec)!;
+        hosts = hosts with { Hosts = [.. hosts.Hosts.Select(host => host with { User = host.User ?? hosts.User })] };
+        var file = new ClusterFile(path, changes, spec, hosts);
+        ConfigProblem[] problems = [.. HostsRules.Check(hosts, spec, [.. changes.Pools.Keys]), .. file.MissingFiles()];
+        if (problems.Length > 0)
+            throw ConfigFile.Bad(path, [.. problems.Select(problem => problem with { Path = $"Hosts {problem.Path}" })]);
+        file.Objects = Documents(
+            changes,
+            await ManifestFiles.ReadAsync([.. (hosts.Manifests ?? []).Select(file.Beside)], cancellationToken)
+        );
+        return file;
+    }
+
+    /// <summary>The full path of a file that the Hosts name.</summary>
+    internal string Beside(string name) => Path.GetFullPath(name, Path.GetDirectoryName(Path.GetFullPath(_path))!);
+
+    /// <summary>The configuration for <c>cpctl bootstrap</c>. Sets of manifests follow with their ConfigMaps, once the API serves.</summary>
+    /// <param name="recipient">The key of the backups, if the file has no backup settings; otherwise null.</param>
+    internal string FirstConfiguration(string? recipient)
+    {
+        var spec = _written.DeepClone().AsObject();
+        spec.Remove("manifests");
+        if (recipient is not null)
+            spec["backup"] = StartingConfig.Backup([recipient]);
+        return Yaml.Write(ClusterConfigReader.Document(spec));
+    }
+
+    private static string Documents(ChangeFile changes, IReadOnlyList<ConfigMap> manifests)
+    {
+        var spec = changes.Cluster!.DeepClone().AsObject();
+        foreach (var set in manifests.Select(ManifestFiles.SetOf))
+        {
+            var sets = (spec["manifests"] ??= new JsonArray()).AsArray();
+            if (!sets.Any(other => other?["name"]?.ToString() == set.Name))
+                sets.Add((JsonNode)new JsonObject { ["name"] = set.Name, ["configMap"] = set.ConfigMap });
+        }
+
+        IEnumerable<JsonNode?> objects =
+        [
+            ClusterConfigReader.Document(spec),
+            .. changes.Pools.Select(pool => new JsonObject
+            {
+                ["apiVersion"] = OwnApi.Current,
+                ["kind"] = ResourceTypes.NodePools.Kind,
+                ["metadata"] = new JsonObject { ["name"] = pool.Key },
+                ["spec"] = pool.Value.DeepClone(),
+            }),
+            .. changes.ConfigMaps,
+            .. manifests.Select(map => JsonSerializer.SerializeToNode(map, ApiJson.Default.ConfigMap)),
+        ];
+        return string.Join("---\n", objects.Select(Yaml.Write));
+    }
+
+    private static CpctlException Lacks(string path, string what, string remedy) =>
+        new(ExitCode.BadInput, $"{path} can't be applied", $"it has no {what}", remedy);
+
+    private IEnumerable<ConfigProblem> MissingFiles()
+    {
+        (string Field, string? Name)[] named =
+        [
+            ("cpctl", Hosts.Cpctl),
+            ("kubelet", KubeletUrl is null ? Hosts.Kubelet : null),
+            ("registryCredentials", Hosts.RegistryCredentials),
+            .. (Hosts.Images ?? []).Select(image => ("images", (string?)image)),
+        ];
+        return named
+            .Where(one => one.Name is { } name && !File.Exists(Beside(name)) && !(one.Field == "cpctl" && Directory.Exists(Beside(name))))
+            .Select(one => new ConfigProblem(
+                $"spec.{one.Field}",
+                $"names {one.Name}",
+                $"there is no file {Beside(one.Name!)}",
+                "Correct the path."
+            ));
+    }
+}

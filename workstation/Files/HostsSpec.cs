@@ -1,0 +1,48 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Cpctl.Api.Node;
+using Cpctl.Workstation.Ssh;
+
+namespace Cpctl.Workstation.Files;
+
+/// <summary>The spec of the kind Hosts. Paths are relative to the file's folder.</summary>
+/// <param name="User">The ssh user of hosts that name none.</param>
+/// <param name="Cpctl">The cpctl for the hosts: a program, or a folder with the files of a release. Null for this program.</param>
+/// <param name="Kubelet">The kubelet for hosts that have none: a program or a URL. Null for Kubernetes' own download.</param>
+/// <param name="Images">Archives of images that new hosts load.</param>
+/// <param name="Manifests">Files that become sets of spec.manifests.</param>
+/// <param name="RegistryCredentials">Docker's config.json, for a new cluster.</param>
+/// <param name="Ignore">Preflight checks whose errors are only warnings.</param>
+internal sealed record HostsSpec(
+    IReadOnlyList<HostEntry> Hosts,
+    string? User = null,
+    string? Cpctl = null,
+    string? Kubelet = null,
+    IReadOnlyList<string>? Images = null,
+    IReadOnlyList<string>? Manifests = null,
+    string? RegistryCredentials = null,
+    IReadOnlyList<string>? Ignore = null
+);
+
+/// <summary>A machine of the file.</summary>
+/// <param name="Name">The node's name; null for the machine's host name.</param>
+/// <param name="NodeIP">The node's address, or two with dual stack; null for that of the default route.</param>
+internal sealed record HostEntry(
+    string Address,
+    NodeRole Role,
+    string? User = null,
+    int? Port = null,
+    string? Name = null,
+    string? NodeIP = null,
+    string? Pool = null,
+    string? Zone = null
+)
+{
+    [JsonIgnore]
+    public SshTarget Target => new(Address, User, Port);
+}
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(HostsSpec))]
+[JsonSerializable(typeof(NodeIdentity))]
+internal sealed partial class HostsJson : JsonSerializerContext;

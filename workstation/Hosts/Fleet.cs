@@ -1,0 +1,114 @@
+using System.Security.Cryptography;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Api.Node;
+using Cpctl.Workstation.Files;
+using Cpctl.Workstation.Ssh;
+
+namespace Cpctl.Workstation.Hosts;
+
+/// <summary>The hosts of a file, with one connection to each. A host that fails is left out from then on; the others continue.</summary>
+internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, TimeProvider time, IHostProgress progress) : IDisposable
+{
+    /// <summary>By default, the sshd of a jump host begins to refuse connections when ten are not yet authenticated.</summary>
+    private const int LoginsAtOnce = 10;
+
+    private const int HostsAtOnce = 30;
+
+    private const string LockFile = "/run/cpctl-apply.lock";
+
+    /// <summary>Takes the lock, or prints its holder. A run that holds it already has reached this machine at a second address.</summary>
+    private const string TakeLock = $"""
+        if flock -n 9; then
+          printf '%s\n%s, process %s\n' "$1" "$2" $$ >{LockFile}
+        elif [ "$(head -n 1 {LockFile})" != "$1" ]; then
+          echo "another cpctl command holds the host: $(tail -n 1 {LockFile})"
+        fi
+        """;
+
+    private static readonly TimeSpan LockLimit = TimeSpan.FromMinutes(10);
+
+    public IReadOnlyList<RemoteHost> Hosts { get; } = [.. entries.Select(entry => new RemoteHost(entry, progress))];
+
+    /// <summary>The hosts that have not failed.</summary>
+    public IEnumerable<RemoteHost> Working => Hosts.Where(host => host.Failure is null);
+
+    /// <summary>Connects to all hosts and surveys them.</summary>
+    /// <param name="locks">Whether to wait until no other command of a workstation works on the cluster, and to keep others out.</param>
+    public async Task OpenAsync(bool locks, CancellationToken cancellationToken)
+    {
+        await EachAsync(Hosts, LoginsAtOnce, ConnectAsync, cancellationToken);
+
+        // Every command locks in the same order, so that two never wait for each other.
+        var run = RandomNumberGenerator.GetHexString(16);
+        var guarded = Working.Where(host => locks && host.Entry.Role == NodeRole.ControlPlane);
+        foreach (var host in guarded.OrderBy(host => host.Label, StringComparer.Ordinal).ToList())
+            await LockAsync(host, run, cancellationToken);
+        await EachAsync(Working, SurveyAsync, cancellationToken);
+
+        async Task ConnectAsync(RemoteHost host)
+        {
+            host.Report("connecting");
+            host.Session = await SshSession.OpenAsync(host.Entry.Target, ssh, time, cancellationToken);
+        }
+
+        async Task SurveyAsync(RemoteHost host)
+        {
+            // After a dropped connection, the lock is held until the host has finished what it was doing.
+            if (locks && host.Entry.Role == NodeRole.Worker)
+                await LockAsync(host, run, cancellationToken);
+            await host.SurveyAsync(time, cancellationToken);
+            host.Rest(host.IsNode ? $"node {host.Name}" : "not a node yet");
+        }
+    }
+
+    /// <summary>Works on hosts side by side. An error of a host becomes its <see cref="RemoteHost.Failure"/>.</summary>
+    public static Task EachAsync(IEnumerable<RemoteHost> hosts, Func<RemoteHost, Task> work, CancellationToken cancellationToken) =>
+        EachAsync(hosts, HostsAtOnce, work, cancellationToken);
+
+    public void Dispose()
+    {
+        foreach (var host in Hosts)
+            host.Session?.Dispose();
+    }
+
+    private static Task EachAsync(
+        IEnumerable<RemoteHost> hosts,
+        int atOnce,
+        Func<RemoteHost, Task> work,
+        CancellationToken cancellationToken
+    ) =>
+        Parallel.ForEachAsync(
+            hosts.ToList(),
+            new ParallelOptions { MaxDegreeOfParallelism = atOnce, CancellationToken = cancellationToken },
+            async (host, _) =>
+            {
+                try
+                {
+                    await work(host);
+                }
+                catch (CpctlException e)
+                {
+                    host.Fail(e);
+                }
+            }
+        );
+
+    private Task LockAsync(RemoteHost host, string run, CancellationToken cancellationToken)
+    {
+        var owner = $"{Environment.UserName}@{Environment.MachineName} since {ReadableTime.Seconds(time.GetUtcNow())}";
+        return new Polling(time, TimeSpan.FromSeconds(1)).UntilAsync(
+            $"the lock of {host.Label}",
+            LockLimit,
+            async token =>
+            {
+                var result = await host.Session!.RunHoldingAsync(LockFile, new RemoteScript(TakeLock, run, owner), token);
+                return result.OrThrow($"locking {host.Label}").Trim() is { Length: > 0 } holder ? holder : null;
+            },
+            holder => host.Report($"waiting: {holder}"),
+            "Let that command finish. If its workstation is gone, end the process on the host.",
+            cancellationToken
+        );
+    }
+}

@@ -1,0 +1,64 @@
+using System.Globalization;
+using System.Text.Json;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Node;
+using Cpctl.Workstation.Files;
+
+namespace Cpctl.Workstation.Hosts;
+
+/// <summary>What survey.sh found on a host.</summary>
+/// <param name="ClockOffset">How far the host's clock is ahead of the workstation's.</param>
+internal sealed record HostFacts(IReadOnlyDictionary<string, string> Values, NodeIdentity? Node, TimeSpan ClockOffset)
+{
+    /// <summary>Whether the host is a node with no unfinished bootstrap, restore or join. A node without journals counts as one.</summary>
+    public bool IsNode => Node is not null && (Has("finished") || !Has("begun"));
+
+    /// <summary>Whether the host has neither finished nor begun to become a node of cpctl.</summary>
+    public bool IsBare => Node is null && !Has("begun") && !Has("finished");
+
+    /// <summary>Whether a bootstrap or restore is unfinished here.</summary>
+    public bool IsFounding => !IsNode && this["begun"] == "bootstrap";
+
+    public string Architecture =>
+        this["architecture"] switch
+        {
+            "x86_64" => "amd64",
+            "aarch64" => "arm64",
+            var other => other ?? "unknown",
+        };
+
+    public string? this[string name] => Values.GetValueOrDefault(name) is { Length: > 0 } value ? value : null;
+
+    /// <exception cref="CpctlException">Failed (1): the host's node.json is damaged.</exception>
+    public static HostFacts Parse(string printed, DateTimeOffset now)
+    {
+        var values = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var pair in printed.Split('\n').Select(line => line.Split('=', 2)).Where(pair => pair.Length == 2))
+            values[pair[0]] = pair[1];
+        _ = long.TryParse(values.GetValueOrDefault("time"), CultureInfo.InvariantCulture, out var seconds);
+        var node = values.TryGetValue("node", out var json) ? Identity(json) : null;
+        return new HostFacts(values, node, TimeSpan.FromSeconds(seconds - now.ToUnixTimeSeconds()));
+    }
+
+    public bool Has(string name) => this[name] is not null;
+
+    private static NodeIdentity Identity(string json)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(json, HostsJson.Default.NodeIdentity) is { Name: not null, Ip: not null } node
+                ? node
+                : throw new JsonException("a field is missing");
+        }
+        catch (JsonException e)
+        {
+            throw new CpctlException(
+                ExitCode.Failed,
+                "/var/lib/cpctl/node.json is damaged",
+                e.Message,
+                "Run `cpctl machine repair` on the host: it repairs the file or says what to do.",
+                e
+            );
+        }
+    }
+}

@@ -1,0 +1,151 @@
+using System.Security.Cryptography;
+using System.Text;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.Workstation.Files;
+using Cpctl.Workstation.Ssh;
+
+namespace Cpctl.Workstation.Hosts;
+
+/// <summary>Installs what a host lacks, and runs its preflight checks. In a dry run, it only records what it would change.</summary>
+internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun, Action<RemoteHost, string> warn)
+{
+    /// <summary>The folder for large files on their way to a command. Only root can write there.</summary>
+    public const string Inbox = "/var/cache/cpctl";
+
+    private const string Images = "images";
+
+    public IEnumerable<string> Ignored => (file.Hosts.Ignore ?? []).Select(check => $"--ignore={check}");
+
+    /// <summary>Gives the host the workstation's cpctl. On a node, this changes only the command, not the agent.</summary>
+    public async Task InstallCpctlAsync(RemoteHost host, CancellationToken cancellationToken)
+    {
+        var program = uploads.CpctlFor(host.Facts!.Architecture);
+        if (host.Facts["cpctl"] != uploads.HashOf(program) && !host.Changes.Contains("cpctl", StringComparer.Ordinal))
+            await ChangeAsync(host, "cpctl", uploads.Copy(program, "/usr/local/bin/cpctl", "755"), cancellationToken);
+    }
+
+    /// <summary>Makes a host that is not a node ready to become one.</summary>
+    /// <param name="configuration">The configuration of a cluster that may be created on this host; null if the host joins one.</param>
+    public async Task PrepareAsync(RemoteHost host, string? configuration, CancellationToken cancellationToken)
+    {
+        await InstallCpctlAsync(host, cancellationToken);
+        await InstallRuntimeAsync(host, cancellationToken);
+        await InstallKubeletAsync(host, cancellationToken);
+
+        // A dry run can't check what it has not installed. An unfinished command makes its own checks when it continues.
+        var canCheck = host.Facts!.IsBare && !(isDryRun && (host.Changes.Count > 0 || file.Hosts.Images is { Count: > 0 }));
+        foreach (var archive in file.Hosts.Images ?? [])
+        {
+            await ChangeAsync(host, Images, uploads.Copy(file.Beside(archive), $"{Inbox}/images.tar", "600"), cancellationToken);
+            var load = new RemoteScript("""trap 'rm -f "$1"' EXIT; cpctl images load "$1" """, $"{Inbox}/images.tar");
+            await ChangeAsync(host, Images, load, cancellationToken);
+        }
+
+        if (canCheck)
+            await PreflightAsync(host, configuration, cancellationToken);
+        host.Rest(canCheck ? "ready" : "not checked yet");
+    }
+
+    private async Task InstallRuntimeAsync(RemoteHost host, CancellationToken cancellationToken)
+    {
+        var facts = host.Facts!;
+        var usesContainerd = !facts.Has("crio");
+        var lacksContainerd = usesContainerd && !facts.Has("has-containerd");
+        string[] packages =
+        [
+            .. lacksContainerd ? ["containerd", "containernetworking-plugins", "ca-certificates"] : Array.Empty<string>(),
+            .. facts.Has("has-nft") ? Array.Empty<string>() : ["nftables"],
+            .. KubeletUrl(facts) is null || facts.Has("has-curl") ? Array.Empty<string>() : ["curl"],
+        ];
+        if (packages.Length > 0)
+            await ChangeAsync(host, "packages", HostScripts.Named("packages", packages), cancellationToken);
+        if (!usesContainerd)
+            return;
+        var configuration = ContainerdConfiguration.Render(file.Spec, facts.Has("restricted"));
+        var wanted = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(configuration)));
+        if (facts["containerd-config"] is { } replaceable && replaceable != wanted)
+            await ChangeAsync(host, "containerd", HostScripts.Named("containerd", configuration), cancellationToken);
+        else if (!facts.Has("containerd-runs"))
+            await ChangeAsync(host, "containerd", new RemoteScript("systemctl --quiet enable --now containerd"), cancellationToken);
+    }
+
+    /// <summary>A cluster that upgrades its kubelets as packages needs the package, which preflight then asks for.</summary>
+    private bool NeedsKubelet(HostFacts facts) =>
+        !facts.Has("has-kubelet") && file.Spec.Kubelet?.Source?.Type != KubeletSourceSpec.PackageType;
+
+    private string? KubeletUrl(HostFacts facts) =>
+        !NeedsKubelet(facts) ? null
+        : file.Hosts.Kubelet is null ? $"https://dl.k8s.io/release/{file.Spec.Version}/bin/linux/{facts.Architecture}/kubelet"
+        : file.KubeletUrl;
+
+    private async Task InstallKubeletAsync(RemoteHost host, CancellationToken cancellationToken)
+    {
+        const string target = "/usr/local/bin/kubelet";
+        if (KubeletUrl(host.Facts!) is { } url)
+        {
+            await ChangeAsync(host, "kubelet", HostScripts.Named("receive", target, "755", "", url), cancellationToken);
+        }
+        else if (NeedsKubelet(host.Facts!) && file.Beside(file.Hosts.Kubelet!) is var program)
+        {
+            var copy = uploads.Copy(program, target, "755");
+            if (!Uploads.RunsOn(program, host.Facts!.Architecture))
+            {
+                throw new CpctlException(
+                    ExitCode.BadInput,
+                    $"{program} does not run on the host",
+                    $"it is no program for Linux on {host.Facts.Architecture}",
+                    "Name another kubelet in the file's Hosts, or none."
+                );
+            }
+
+            await ChangeAsync(host, "kubelet", copy, cancellationToken);
+        }
+    }
+
+    private async Task PreflightAsync(RemoteHost host, string? configuration, CancellationToken cancellationToken)
+    {
+        host.Report("preflight");
+        List<string> arguments = ["preflight", "--fix", "--output=json", .. host.Naming, .. Ignored];
+        arguments.AddRange(
+            configuration is not null ? ["--config=-"]
+            : host.IsControlPlane ? ["--join"]
+            : ["--worker", "--join"]
+        );
+
+        // Without a configuration, preflight assumes systemd's driver, and would turn swap off.
+        if (configuration is null && !ContainerdConfiguration.UsesSystemd(file.Spec))
+            arguments.Add("--ignore=cgroup-driver");
+        if (configuration is null && file.Spec.Kubelet?.Configuration?["failSwapOn"]?.ToString() == "false")
+            arguments.Add("--ignore=swap");
+        if (isDryRun)
+            arguments.Add("--dry-run");
+        var result = await host.RunAsync(RemoteScript.Cpctl(arguments).With(configuration ?? ""), cancellationToken);
+        if (result.Output.Length == 0)
+            throw result.Failure("preflight");
+        if (result.Error.Split('\n').Any(line => line.StartsWith(isDryRun ? "would fix " : "fix ", StringComparison.Ordinal)))
+            host.Changes.Add("fixes");
+        var findings = StrictJson.Parse(result.Output)!["items"]!.AsArray().Where(item => !(isDryRun && (bool)item!["fixable"]!)).ToList();
+        var errors = findings.FindAll(item => (string?)item!["level"] == "error" && !(bool)item["ignored"]!);
+        foreach (var warning in findings.Except(errors))
+            warn(host, $"{warning!["check"]}: {warning["message"]}");
+        if (errors.Count > 0)
+        {
+            throw new CpctlException(
+                (ExitCode)result.ExitCode,
+                "the host is not ready",
+                string.Join('\n', errors.Select(item => $"{item!["check"]}: {item["message"]}")),
+                string.Join('\n', errors.Select(item => $"{item!["remedy"]}"))
+            );
+        }
+    }
+
+    private async Task ChangeAsync(RemoteHost host, string what, RemoteScript script, CancellationToken cancellationToken)
+    {
+        if (!isDryRun)
+            await host.DoAsync($"installing {what}", script, cancellationToken);
+        if (!host.Changes.Contains(what, StringComparer.Ordinal))
+            host.Changes.Add(what);
+    }
+}

@@ -1,0 +1,83 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Node;
+using Cpctl.Workstation.Files;
+using Cpctl.Workstation.Ssh;
+
+namespace Cpctl.Workstation.Hosts;
+
+/// <summary>A host of the file during one command: its connection, its facts, and what the command did to it.</summary>
+internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
+{
+    public HostEntry Entry { get; } = entry;
+
+    public string Label => Entry.Target.ToString();
+
+    public SshSession? Session { get; set; }
+
+    /// <summary>Null until the host has answered.</summary>
+    public HostFacts? Facts { get; set; }
+
+    /// <summary>Why the command left this host out from some point on; null if it did not.</summary>
+    public CpctlException? Failure { get; private set; }
+
+    /// <summary>What the command changed, or in a dry run would change.</summary>
+    public List<string> Changes { get; } = [];
+
+    /// <summary>The node's name; null if the host has not answered and the file gives none.</summary>
+    public string? Name => Facts?.Node?.Name ?? Entry.Name ?? Facts?["hostname"]?.ToLowerInvariant();
+
+    public string? Ip =>
+        Facts?.Node?.Ip
+        ?? Entry.NodeIP?.Split(',')[0]
+        ?? Facts?["address"]
+        ?? (IpAddressRules.TryParse(Entry.Address, out _) ? Entry.Address : null);
+
+    /// <summary>The role that the node has, or else the one that it is to get.</summary>
+    public NodeRole Role => Facts?.Node?.Role ?? Entry.Role;
+
+    public bool IsNode => Facts is { IsNode: true };
+
+    public bool IsControlPlane => Role == NodeRole.ControlPlane;
+
+    /// <summary>The options that give preflight, bootstrap, join and restore the file's name and address of the node.</summary>
+    public IEnumerable<string> Naming =>
+        [
+            .. Entry.Name is { } name ? [$"--node-name={name}"] : Array.Empty<string>(),
+            .. Entry.NodeIP is { } ip ? [$"--node-ip={ip}"] : Array.Empty<string>(),
+        ];
+
+    public void Report(string message) => progress.Report(Label, message);
+
+    public void Rest(string message) => progress.Rest(Label, message);
+
+    public void Fail(CpctlException failure)
+    {
+        Failure ??= failure;
+        progress.Fail(Label, failure.What);
+    }
+
+    public Task<RemoteResult> RunAsync(RemoteScript script, CancellationToken cancellationToken) =>
+        Session!.RunAsync(script, cancellationToken);
+
+    /// <summary>Runs a script, and shows the phases that cpctl prints in it as the host's progress.</summary>
+    /// <returns>The script's standard output.</returns>
+    /// <exception cref="CpctlException">The script failed, or the connection dropped.</exception>
+    public async Task<string> DoAsync(string work, RemoteScript script, CancellationToken cancellationToken)
+    {
+        Report(work);
+        return (await RunAsync(script with { OnError = ReportPhase }, cancellationToken)).OrThrow(work);
+
+        void ReportPhase(string line)
+        {
+            if (line.StartsWith('[') && line.Split("s] ", 2) is [_, var phase] && !phase.Contains(": done in ", StringComparison.Ordinal))
+                Report($"{work}: {phase.Replace(": started", "", StringComparison.Ordinal)}");
+        }
+    }
+
+    public async Task SurveyAsync(TimeProvider time, CancellationToken cancellationToken)
+    {
+        // The script prints the host's time first.
+        var now = time.GetUtcNow();
+        Facts = HostFacts.Parse((await RunAsync(HostScripts.Named("survey"), cancellationToken)).OrThrow("examining the host"), now);
+    }
+}

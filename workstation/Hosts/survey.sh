@@ -1,0 +1,42 @@
+# shellcheck shell=sh
+# Prints what cpctl needs to know of a host, as NAME=VALUE lines. Changes nothing, and needs no cpctl on the host.
+has() { command -v "$1" >/dev/null; }
+say() { printf '%s=%s\n' "$1" "$(printf %s "$2" | tr -d '\n')"; }
+
+say time "$(date +%s)"
+say machine "$(cat /etc/machine-id 2>/dev/null || true)"
+say hostname "$(uname -n)"
+say architecture "$(uname -m)"
+[ ! -d /run/systemd/system ] || say systemd yes
+
+# These are lookups in the routing table, for addresses that are reserved for documentation. No packet is sent.
+route=$(ip -o route get 203.0.113.1 2>/dev/null || ip -o route get 2001:db8::1 2>/dev/null || true)
+say address "$(printf %s "$route" | sed -n 's/.* src \([^ ]*\).*/\1/p')"
+
+for program in containerd kubelet nft curl; do
+  ! has $program || say "has-$program" yes
+done
+! has cpctl || say cpctl "$(sha256sum <"$(command -v cpctl)" | cut -c1-64)"
+[ ! -e /run/crio/crio.sock ] || say crio yes
+[ ! -e /run/containerd/containerd.sock ] || say containerd-runs yes
+
+[ ! -e /var/lib/cpctl/node.json ] || say node "$(cat /var/lib/cpctl/node.json)"
+[ ! -e /etc/kubernetes/kubelet.conf ] || say kubelet-configured yes
+for command in bootstrap join; do
+  journal=/var/lib/cpctl/journal/$command.jsonl
+  [ -s $journal ] || continue
+  if grep -q '"phase":"done","state":"done"' $journal; then say finished yes; else say begun $command; fi
+done
+
+# containerd's configuration may be replaced only if nobody has edited it.
+config=/etc/containerd/config.toml
+if [ ! -e $config ] || grep -q '^# Written by cpctl apply' $config; then
+  say containerd-config "$(cat $config 2>/dev/null | sha256sum | cut -c1-64)"
+elif has dpkg-query && dpkg-query --show --showformat='${Conffiles}\n' 'containerd*' 2>/dev/null | grep -q "$config $(md5sum <$config | cut -c1-32)"; then
+  say containerd-config packaged
+elif has rpm && rpm --query --file $config >/dev/null 2>&1 && ! rpm --verify --file $config | grep -q "5.* $config"; then
+  say containerd-config packaged
+fi
+
+# Bit 24 is CAP_SYS_RESOURCE, which a host that is itself a container may lack.
+[ $((0x$(sed -n 's/^CapBnd:\t*//p' /proc/self/status) >> 24 & 1)) = 1 ] || say restricted yes

@@ -1,0 +1,37 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Cpctl.Recovery.Quorum;
+
+namespace Cpctl.Workstation.OnNode;
+
+/// <summary>What a workstation asks of the cluster through a control-plane node, so that it needs no route to the API.</summary>
+/// <param name="Objects">The objects to apply, as YAML documents; null for none.</param>
+/// <param name="Placements">Pools and zones. Nodes that have not joined yet are skipped.</param>
+/// <param name="MarksVerified">Whether to record that the present nodes have passed <c>cpctl verify</c>.</param>
+internal sealed record ClusterRequest(string? Objects, IReadOnlyList<Placement> Placements, bool IsDryRun, bool MarksVerified = false);
+
+/// <summary>The pool and zone of a node. Null leaves the node's own.</summary>
+internal sealed record Placement(string Name, string? Pool, string? Zone);
+
+/// <summary>The cluster as the request found it.</summary>
+/// <param name="Changes">What the request changed, or in a dry run would change.</param>
+/// <param name="Refusals">Why the operator would not accept the objects. If there are any, nothing was changed.</param>
+/// <param name="IsVerified">Whether exactly these nodes have passed <c>cpctl verify</c>.</param>
+internal sealed record ClusterAnswer(
+    IReadOnlyList<Member> Members,
+    IReadOnlyList<string> Changes,
+    IReadOnlyList<string> Refusals,
+    bool IsVerified,
+    bool HasNoNetworkPlugin
+);
+
+/// <summary>A node as the cluster knows it.</summary>
+/// <param name="IsVoter">Whether it has a voting member of etcd.</param>
+/// <param name="IsHealthy">Whether its etcd member is healthy; for a worker, whether its Node is ready.</param>
+internal sealed record Member(string Name, string Ip, bool IsControlPlane, bool IsVoter, bool IsHealthy);
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(ClusterRequest))]
+[JsonSerializable(typeof(ClusterAnswer))]
+[JsonSerializable(typeof(Survivor))]
+internal sealed partial class RequestJson : JsonSerializerContext;

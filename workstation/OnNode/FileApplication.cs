@@ -1,0 +1,92 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Http;
+using Cpctl.StaticPods.Upgrades;
+using Cpctl.Updates.Previews;
+
+namespace Cpctl.Workstation.OnNode;
+
+/// <summary>
+/// Writes a file's objects as <c>kubectl apply</c> does, with the same annotation, so that both can take turns and <c>cpctl diff</c>
+/// predicts either. It writes nothing that the operator would reject.
+/// </summary>
+internal sealed class FileApplication(KubernetesClient api, ChangeFile file)
+{
+    private const string FieldManager = "cpctl-apply";
+
+    public async Task<(List<string> Changes, List<string> Refusals)> RunAsync(bool isDryRun, CancellationToken cancellationToken)
+    {
+        var preview = await new FilePreview(api, api, file).ReadAsync(cancellationToken);
+        List<string> changes = [.. preview.Deletions.Select(deletion => $"DELETES {deletion}"), .. preview.Fields];
+
+        // A cluster that is degraded refuses changes, but a file that changes nothing must still be able to repair its nodes.
+        if (!preview.Possible && preview.Fields.Count > 0)
+        {
+            var refused = preview.Findings.Where(finding => finding.Level == UpgradeFindingLevel.Refused);
+            return ([], [.. refused.Select(finding => $"{finding.About}: {finding.Text}. {finding.Remedy}")]);
+        }
+
+        if (isDryRun)
+            return (changes, []);
+        foreach (var map in changes.Count > 0 ? file.ConfigMaps : [])
+            await api.ApplyAsync(map, FieldManager, cancellationToken);
+        await WriteAsync(ResourceTypes.ControlPlanes, ControlPlane.OnlyName, file.Cluster!, cancellationToken);
+        foreach (var (name, spec) in file.Pools)
+        {
+            if (await api.TryGetAsync(ResourceTypes.NodePools, null, name, cancellationToken) is null)
+            {
+                var pool = new NodePool
+                {
+                    Metadata = new() { Name = name },
+                    Spec = spec.Deserialize(ApiJson.Default.NodePoolSpec)!,
+                };
+                await api.CreateAsync(ResourceTypes.NodePools, pool, cancellationToken);
+            }
+
+            await WriteAsync(ResourceTypes.NodePools, name, spec, cancellationToken);
+        }
+
+        return (changes, []);
+    }
+
+    /// <summary>A merge patch that sets what is written, and removes what was written last time and is not now.</summary>
+    internal static JsonObject Patch(JsonObject written, JsonObject? last)
+    {
+        var patch = written.DeepClone().AsObject();
+        foreach (var (name, before) in last ?? [])
+        {
+            if (!written.ContainsKey(name))
+                patch[name] = null;
+            else if (written[name] is JsonObject inner)
+                patch[name] = Patch(inner, before as JsonObject);
+        }
+
+        return patch;
+    }
+
+    /// <summary>The API server stores nothing for a patch that changes nothing.</summary>
+    private async Task WriteAsync<T>(ResourceType<T> type, string name, JsonObject spec, CancellationToken cancellationToken)
+        where T : class, IKubeObject
+    {
+        var last = WrittenFields.LastApplied((await api.GetAsync(type, null, name, cancellationToken)).Metadata);
+        var applied = new JsonObject
+        {
+            ["apiVersion"] = OwnApi.Current,
+            ["kind"] = type.Kind,
+            ["metadata"] = new JsonObject { ["name"] = name },
+            ["spec"] = spec.DeepClone(),
+        };
+        var patch = new JsonObject
+        {
+            ["metadata"] = new JsonObject
+            {
+                ["annotations"] = new JsonObject { [WrittenFields.LastAppliedAnnotation] = applied.ToJsonString() },
+            },
+            ["spec"] = Patch(spec, last?["spec"] as JsonObject),
+        };
+        await api.MergePatchAsync(type, null, name, patch, cancellationToken);
+    }
+}

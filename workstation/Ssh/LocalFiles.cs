@@ -1,0 +1,47 @@
+using System.Security.Cryptography;
+using System.Text;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Node;
+
+namespace Cpctl.Workstation.Ssh;
+
+/// <summary>Creates the workstation's secret files. Unlike <see cref="AtomicFile"/>, it needs nothing of Linux.</summary>
+public static class LocalFiles
+{
+    /// <exception cref="CpctlException">Refused (3): the path exists.</exception>
+    public static void RequireAbsent(string file)
+    {
+        if (Path.Exists(file))
+            throw new CpctlException(ExitCode.Refused, $"{file} is not overwritten", "the file exists", "Choose another name with -o.");
+    }
+
+    /// <summary>Creates a file that only its owner can read. On Windows, it has the permissions of its folder.</summary>
+    /// <exception cref="CpctlException">Bad input (2): the file can't be created.</exception>
+    public static FileStream Create(string file)
+    {
+        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.ReadWrite };
+        if (!OperatingSystem.IsWindows())
+            options.UnixCreateMode = FileModes.Secret;
+        try
+        {
+            return new FileStream(file, options);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new CpctlException(ExitCode.BadInput, $"{file} can't be written", e.Message, "Use a folder that you can write to.", e);
+        }
+    }
+
+    /// <summary>Writes a new file, which appears only when it is complete.</summary>
+    public static void Write(string file, string text)
+    {
+        var partial = $"{file}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}.partial";
+        using (var stream = Create(partial))
+        {
+            stream.Write(Encoding.UTF8.GetBytes(text));
+            stream.Flush(flushToDisk: true);
+        }
+
+        File.Move(partial, file);
+    }
+}

@@ -1,0 +1,195 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using Cpctl.Api.Contract;
+
+namespace Cpctl.Workstation.Ssh;
+
+/// <summary>
+/// One connection of the system's ssh to a root shell, which runs scripts one after the other. Scripts and their input travel on the
+/// shell's standard input, and a random marker ends their output. Nothing is sent before the shell has asked for it, so the shell's own
+/// buffering can't swallow input.
+/// </summary>
+internal sealed class SshSession : IDisposable
+{
+    /// <summary>The PATH of all scripts. sudo's own lacks /usr/local/bin on some systems.</summary>
+    private const string RemotePath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+    private static readonly TimeSpan LoginLimit = TimeSpan.FromMinutes(1);
+
+    private readonly Process _ssh;
+    private readonly SemaphoreSlim _turn = new(1, 1);
+    private readonly string _marker = NewMarker();
+    private CpctlException? _dropped;
+
+    private SshSession(Process ssh) => _ssh = ssh;
+
+    /// <exception cref="CpctlException">The host can't be reached, its key is wrong, or the user can't become root.</exception>
+    public static async Task<SshSession> OpenAsync(
+        SshTarget target,
+        SshOptions options,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        if (target.Problem is { } problem)
+        {
+            throw new CpctlException(
+                ExitCode.BadInput,
+                $"{target} is not a host",
+                problem,
+                "Use [USER@]ADDRESS, or an alias of ~/.ssh/config."
+            );
+        }
+
+        var session = new SshSession(Start(target, options));
+        try
+        {
+            using var limit = new CancellationTokenSource(LoginLimit, time);
+            await using var tooLate = limit.Token.Register(session.Kill);
+            await session.BecomeRootAsync(cancellationToken);
+            return session;
+        }
+        catch
+        {
+            session.Dispose();
+            throw;
+        }
+    }
+
+    /// <exception cref="CpctlException">Unreachable (4): the connection dropped. The script may still run on the host.</exception>
+    public Task<RemoteResult> RunAsync(RemoteScript script, CancellationToken cancellationToken) => RunAsync(script, "", cancellationToken);
+
+    /// <summary>Runs a script with a file open as descriptor 9. The file stays open, and a lock on it held, until the session ends.</summary>
+    /// <param name="file">A constant path.</param>
+    public Task<RemoteResult> RunHoldingAsync(string file, RemoteScript script, CancellationToken cancellationToken) =>
+        RunAsync(script, $"exec 9>>{file}\n", cancellationToken);
+
+    public void Dispose()
+    {
+        Kill();
+        _ssh.Dispose();
+        _turn.Dispose();
+    }
+
+    private static string NewMarker() => $"cpctl-{RandomNumberGenerator.GetHexString(32)}";
+
+    private static Process Start(SshTarget target, SshOptions options)
+    {
+        try
+        {
+            return Programs.Start(
+                new ProcessStartInfo(options.Program, options.ArgumentsFor(target))
+                {
+                    UseShellExecute = false,
+                    RedirectStandardInput = true,
+                    RedirectStandardOutput = true,
+                    RedirectStandardError = true,
+                    StandardOutputEncoding = Encoding.UTF8,
+                    StandardErrorEncoding = Encoding.UTF8,
+                }
+            );
+        }
+        catch (Win32Exception e)
+        {
+            throw new CpctlException(ExitCode.BadInput, "ssh can't be started", e.Message, "Install OpenSSH's client.", e);
+        }
+    }
+
+    /// <summary>Skips banners and whatever login scripts print, on both streams.</summary>
+    private async Task BecomeRootAsync(CancellationToken cancellationToken)
+    {
+        await using var interruption = cancellationToken.Register(Kill);
+
+        // sudo's arguments stay visible on the host, so the login has a marker of its own.
+        var marker = NewMarker();
+        var shell = $"sh -c 'export PATH={RemotePath} LC_ALL=C; umask 022; cd /; echo {marker}; echo {marker} >&2; exec sh'";
+        var printed = new StringBuilder();
+        var errors = ReadAsync(_ssh.StandardError, marker, line => printed.Append(line).Append('\n'));
+        await SendAsync($"if [ \"$(id -u)\" = 0 ]; then exec {shell}; else exec env LC_ALL=C sudo -n {shell}; fi\n");
+        var isRoot = await ReadAsync(_ssh.StandardOutput, marker, _ => { }) is not null;
+        await errors;
+        cancellationToken.ThrowIfCancellationRequested();
+        if (!isRoot)
+            throw SshErrors.NotConnected(printed.ToString());
+    }
+
+    private async Task<RemoteResult> RunAsync(RemoteScript script, string preamble, CancellationToken cancellationToken)
+    {
+        await _turn.WaitAsync(cancellationToken);
+        try
+        {
+            if (_dropped is not null)
+                throw _dropped;
+            await using var interruption = cancellationToken.Register(Kill);
+            return await ExchangeAsync(script, preamble, cancellationToken);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    private async Task<RemoteResult> ExchangeAsync(RemoteScript script, string preamble, CancellationToken cancellationToken)
+    {
+        await using var input = script.Input?.Invoke();
+        var (output, error) = (new StringBuilder(), new StringBuilder());
+        var errors = ReadAsync(_ssh.StandardError, _marker, line =>
+        {
+            error.Append(line).Append('\n');
+            script.OnError?.Invoke(line);
+        });
+
+        // The shell runs the braces only once it has read all of them. Input that the script leaves is discarded, never executed.
+        var run = input is null
+            ? $"{script.ToSubshell()} </dev/null"
+            : $"echo {_marker}\n{{ head -c {input.Length} || kill $$; }} | {{ {script.ToSubshell()}; code=$?; cat >/dev/null; exit $code; }}";
+        await SendAsync($"{{\n{preamble}{run}\necho {_marker}$?\necho {_marker} >&2\n}}\n");
+        var sending = input is not null && await ReadAsync(_ssh.StandardOutput, _marker, _ => { }) is not null ? SendAsync(input) : null;
+        var code = await ReadAsync(_ssh.StandardOutput, _marker, script.OnOutput ?? (line => output.Append(line).Append('\n')));
+        await Task.WhenAll(errors, sending ?? Task.CompletedTask);
+        cancellationToken.ThrowIfCancellationRequested();
+        return int.TryParse(code, CultureInfo.InvariantCulture, out var number)
+            ? new RemoteResult(number, output.ToString(), error.ToString())
+            : throw (_dropped = SshErrors.Dropped(error.ToString()));
+    }
+
+    /// <returns>The text after the marker; null if the stream ended first.</returns>
+    private static async Task<string?> ReadAsync(StreamReader stream, string marker, Action<string> onLine)
+    {
+        while (await stream.ReadLineAsync(CancellationToken.None) is { } line)
+        {
+            var at = line.IndexOf(marker, StringComparison.Ordinal);
+            if (at != 0)
+                onLine(at < 0 ? line : line[..at]);
+            if (at >= 0)
+                return line[(at + marker.Length)..];
+        }
+
+        return null;
+    }
+
+    private async Task SendAsync(string text)
+    {
+        using var bytes = new MemoryStream(Encoding.UTF8.GetBytes(text));
+        await SendAsync(bytes);
+    }
+
+    private async Task SendAsync(Stream bytes)
+    {
+        try
+        {
+            await bytes.CopyToAsync(_ssh.StandardInput.BaseStream, CancellationToken.None);
+            await _ssh.StandardInput.BaseStream.FlushAsync(CancellationToken.None);
+        }
+        catch (IOException)
+        {
+            // Either ssh has ended, or a file can't be read and the host would wait for its rest. The readers report the end.
+            Kill();
+        }
+    }
+
+    private void Kill() => _ssh.Kill();
+}

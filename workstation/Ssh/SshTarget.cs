@@ -1,0 +1,53 @@
+using System.Globalization;
+using Cpctl.Bootstrap.Install;
+
+namespace Cpctl.Workstation.Ssh;
+
+/// <summary>Where ssh connects. What is null here comes from ssh's own configuration.</summary>
+/// <param name="Address">A host name, an IP address, or an alias of ssh's configuration.</param>
+public sealed record SshTarget(string Address, string? User = null, int? Port = null)
+{
+    /// <summary>
+    /// Why ssh must not get this target; null if it may. ssh puts both names into the shell commands of its configuration, such as
+    /// ProxyCommand, and takes a leading dash for an option.
+    /// </summary>
+    public string? Problem =>
+        !IsPlain(Address, ".-_:") ? "an address has only letters, digits and . - _ : and does not begin with a dash"
+        : User is not null && !IsPlain(User, ".-_@") ? "a user has only letters, digits and . - _ @ and does not begin with a dash"
+        : null;
+
+    /// <summary>Parses [USER@]ADDRESS.</summary>
+    public static SshTarget Parse(string text) => text.LastIndexOf('@') is >= 0 and var at ? new(text[(at + 1)..], text[..at]) : new(text);
+
+    public override string ToString() => Port is null ? Address : $"{Address}:{Port}";
+
+    private static bool IsPlain(string text, string signs) =>
+        text is [not '-', ..] && text.All(letter => char.IsAsciiLetterOrDigit(letter) || signs.Contains(letter, StringComparison.Ordinal));
+}
+
+/// <summary>How ssh is started.</summary>
+/// <param name="ConfigFile">A file in place of ~/.ssh/config; null for ssh's default.</param>
+/// <param name="AcceptsNewKeys">Whether the key of a host that ssh does not know yet is accepted. A changed key never is.</param>
+public sealed record SshOptions(string? ConfigFile = null, bool AcceptsNewKeys = false)
+{
+    internal string Program { get; init; } = "ssh";
+
+    /// <summary>The remote command is a constant, so that no text of ours passes through the user's login shell.</summary>
+    internal IEnumerable<string> ArgumentsFor(SshTarget target) =>
+        [
+            .. ConfigFile is null ? Array.Empty<string>() : ["-F", ConfigFile],
+            .. target.User is null ? Array.Empty<string>() : ["-l", target.User],
+            .. target.Port is { } port ? ["-p", port.ToString(CultureInfo.InvariantCulture)] : Array.Empty<string>(),
+            "-Tax",
+            "-oBatchMode=yes",
+            $"-oStrictHostKeyChecking={(AcceptsNewKeys ? "accept-new" : "yes")}",
+            "-oConnectTimeout=10",
+            "-oServerAliveInterval=5",
+            "-oServerAliveCountMax=6",
+            "-oClearAllForwardings=yes",
+            "-oRemoteCommand=none",
+            "--",
+            target.Address,
+            "sh",
+        ];
+}
