@@ -72,6 +72,8 @@ internal sealed class Release(ReleaseOptions options, Progress progress, Cancell
             await progress.StepAsync($"writing packages for {program.Architecture.Name}", () => WritePackagesAsync(content, files));
         }
 
+        await progress.StepAsync("packing the .NET tool", () => PackToolAsync(source, commit, notices, work, files));
+
         var libraries = programs.SelectMany(program => ImagePackage.ReadAll(program.ImageRoot)).ToArray();
         await File.WriteAllTextAsync(
             Path.Combine(files, $"cpctl-{version}.cdx.json"),
@@ -99,18 +101,7 @@ internal sealed class Release(ReleaseOptions options, Progress progress, Cancell
     private async Task<PublishedProgram> PublishAsync(MachineArchitecture architecture, string source, SourceCommit commit, string work)
     {
         var folder = Path.Combine(work, architecture.Name);
-        var publish = new Command(
-            "bash",
-            Path.Combine(source, "tools/binaries/publish-cpctl.sh"),
-            folder,
-            architecture.Name,
-            "BuiltAt=" + commit.Time.UtcDateTime.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
-            "CpctlImageRepository=" + options.ImageRepository
-        )
-        {
-            Environment = commit.Environment,
-        };
-        (await publish.RunAsync(cancellationToken)).EnsureSuccess();
+        await BuildAsync(Path.Combine(source, "tools/binaries/publish-cpctl.sh"), commit, folder, architecture.Name);
         var root = Path.Combine(work, "root-" + architecture.Name);
         await new ImageFactory(progress, cancellationToken).FetchProgramRootAsync(root, architecture);
         return new PublishedProgram(
@@ -119,6 +110,27 @@ internal sealed class Release(ReleaseOptions options, Progress progress, Cancell
             RestoredPackage.Read(Path.Combine(folder, "project.assets.json")),
             root
         );
+    }
+
+    private async Task PackToolAsync(string source, SourceCommit commit, string notices, string work, string files)
+    {
+        // A commit from before the tool has no such script.
+        var (script, file) = (Path.Combine(source, "tools/binaries/pack-tool.sh"), Path.Combine(work, "THIRD-PARTY-NOTICES"));
+        if (!File.Exists(script))
+            return;
+        await File.WriteAllTextAsync(file, notices, cancellationToken);
+        await BuildAsync(script, commit, files, file);
+    }
+
+    /// <summary>Runs a build script with the release's MSBuild properties after its arguments.</summary>
+    private async Task BuildAsync(string script, SourceCommit commit, params string[] arguments)
+    {
+        var builtAt = commit.Time.UtcDateTime.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        var build = new Command("bash", [script, .. arguments, $"BuiltAt={builtAt}", $"CpctlImageRepository={options.ImageRepository}"])
+        {
+            Environment = commit.Environment,
+        };
+        (await build.RunAsync(cancellationToken)).EnsureSuccess();
     }
 
     private Task<string> WriteImageAsync(IReadOnlyList<PublishedProgram> programs, string version, SourceCommit commit, string files)
