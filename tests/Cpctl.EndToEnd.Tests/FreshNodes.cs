@@ -5,6 +5,7 @@ using Cpctl.DevCluster.Images;
 using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.DevCluster.Releases;
+using Cpctl.DevCluster.Workstations;
 
 namespace Cpctl.EndToEnd.Tests;
 
@@ -44,6 +45,27 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
 
     public Task<Node> AddAsync(string name) =>
         _cluster.AddNodeAsync(name, Toolchain, cancellationToken: TestContext.Current.CancellationToken);
+
+    /// <summary>Runs a test that adds its machines through a workstation, and removes them afterwards.</summary>
+    public async Task WithWorkstationAsync(Func<SshWorkstation, Task> test)
+    {
+        var before = (await _cluster.NodesAsync(TestContext.Current.CancellationToken)).Select(node => node.Name).ToList();
+        using var workstation = new SshWorkstation(_cluster, Toolchain, Log.Progress);
+        try
+        {
+            await test(workstation);
+        }
+        finally
+        {
+            foreach (
+                var node in (await _cluster.NodesAsync(CancellationToken.None)).ExceptBy(before, node => node.Name, StringComparer.Ordinal)
+            )
+            {
+                await Evidence.KeepAsync(node);
+                await RemoveAsync(node);
+            }
+        }
+    }
 
     public Task RemoveAsync(Node node) => _cluster.RemoveNodeAsync(node.Name, TestContext.Current.CancellationToken);
 

@@ -8,5 +8,5 @@ here=$(dirname "$(readlink -f "$0")")
 . "$here/debian-packages.sh"
 "$here/../s3/s3-server.sh" --prepare
 "$here/docker-registry.sh" --prepare
-need_tools nft:nftables ip:iproute2 unshare:util-linux python3 openssl age zstd readelf:binutils rpmbuild:rpm minisign shellcheck
+need_tools nft:nftables ip:iproute2 unshare:util-linux python3 openssl age zstd readelf:binutils rpmbuild:rpm minisign shellcheck ssh:openssh-client
 need_tools /usr/bin/jsonschema:python3-jsonschema

@@ -18,14 +18,18 @@ internal sealed class EngineImages(Progress progress, CancellationToken cancella
 
     public Task<string> RegistryAsync() => FindAsync("registry", system: null);
 
+    /// <summary>A node's image with sshd and sudo.</summary>
+    public Task<string> HostAsync(string nodeImage) => FindAsync("host", system: null, nodeImage);
+
     /// <summary>Builds tools/images/NAME unless the engine has an image of the same content and system.</summary>
     /// <param name="system">The node's operating system; null for other images.</param>
+    /// <param name="nodeImage">The image on which this one builds; null for one of Debian.</param>
     /// <returns>The image's name.</returns>
-    private async Task<string> FindAsync(string name, NodeSystem? system)
+    private async Task<string> FindAsync(string name, NodeSystem? system, string? nodeImage = null)
     {
         var folder = DevPaths.Tool($"images/{name}");
         var sources = await Fingerprint.OfSourcesAsync(folder, Directory.EnumerateFiles(folder), cancellationToken);
-        var image = $"{ImageNames.Repository}/dev-{name}:{Fingerprint.OfText(sources + system?.Name)}";
+        var image = $"{ImageNames.Repository}/dev-{name}:{Fingerprint.OfText(sources + system?.Name + nodeImage)}";
         var suite = (system ?? NodeSystem.Default).Suite;
         await Building.WaitAsync(cancellationToken);
         try
@@ -36,7 +40,7 @@ internal sealed class EngineImages(Progress progress, CancellationToken cancella
             await progress.StepAsync($"checking the base image of Debian {suite}", () =>
                 Scripts.RunAsync("images/base-image.sh", [suite], progress, cancellationToken)
             );
-            await progress.StepAsync($"building the {name} image", () => BuildAsync(image, folder, system));
+            await progress.StepAsync($"building the {name} image", () => BuildAsync(image, folder, system, nodeImage));
             return image;
         }
         finally
@@ -45,7 +49,7 @@ internal sealed class EngineImages(Progress progress, CancellationToken cancella
         }
     }
 
-    private async Task BuildAsync(string image, string folder, NodeSystem? system)
+    private async Task BuildAsync(string image, string folder, NodeSystem? system, string? nodeImage)
     {
         var context = Directory.CreateTempSubdirectory("cpctl-image-");
         try
@@ -70,6 +74,8 @@ internal sealed class EngineImages(Progress progress, CancellationToken cancella
                 .WithCreateParameterModifier(parameters => parameters.NetworkMode = "host");
             foreach (var (name, value) in system?.BuildArguments ?? new Dictionary<string, string>())
                 builder = builder.WithBuildArgument(name, value);
+            if (nodeImage is not null)
+                builder = builder.WithBuildArgument("NODE_IMAGE", nodeImage);
             await builder.Build().CreateAsync(cancellationToken);
         }
         finally

@@ -50,7 +50,12 @@ internal sealed class KubeadmBaseline(Cluster cluster, Toolchain toolchain, Prog
         KubeadmJoin? join = null;
         await TimeAsync($"{nodes[0].Name}: kubeadm init", async () => join = await kubeadm.InitAsync(nodes[0], cancellationToken));
         foreach (var node in nodes.Skip(1))
-            await TimeAsync($"{node.Name}: kubeadm join", () => kubeadm.JoinAsync(node, join!, isWorker: false, cancellationToken));
+        {
+            await TimeAsync($"{node.Name}: kubeadm join", () =>
+                kubeadm.JoinAsync(node, join!, isWorker: node.Name.StartsWith('w'), cancellationToken)
+            );
+        }
+
         return new Installation(steps, total.Elapsed);
 
         async Task TimeAsync(string title, Func<Task> step)

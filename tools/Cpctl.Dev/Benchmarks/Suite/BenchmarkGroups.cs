@@ -20,6 +20,7 @@ internal static class BenchmarkGroups
             new StatusGroup(options),
             OneNodeChangeGroup.Setting(options),
             new JoinGroup(options),
+            new ApplyGroup(options),
             InstallGroup.ThreeNodes(options),
             new IdleGroup(options),
             new RolloutGroup(options),

@@ -1,0 +1,146 @@
+using System.Text.Json.Nodes;
+using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Processes;
+
+namespace Cpctl.EndToEnd.Tests.FromWorkstation;
+
+/// <summary><c>cpctl apply</c> on machines with a real sshd and sudo.</summary>
+[Collection(FreshNodes.Collection)]
+[Trait("Category", "Nodes")]
+public sealed class ApplyTests(FreshNodes fresh)
+{
+    private const string Pool = """
+        ---
+        apiVersion: cpctl.dev/v1beta1
+        kind: NodePool
+        metadata: {name: batch}
+        spec: {labels: {example.org/use: batch}}
+        """;
+
+    /// <summary>A file name that would run a command, or end a quotation, in a careless remote command.</summary>
+    private const string Hostile = "it's \"$(touch ran)\" `touch ran`.tar";
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public Task Apply_BareMachines_BecomeAVerifiedClusterThatFollowsTheFile() =>
+        fresh.WithWorkstationAsync(async workstation =>
+        {
+            var cp1 = await workstation.AddAsync("cp1", isBare: true, Cancel);
+            var w1 = await workstation.AddAsync("w1", isBare: true, Cancel);
+            await cp1.BashAsync(
+                "echo 'error: authorized use only' > /etc/banner; echo 'Banner /etc/banner' > /etc/ssh/sshd_config.d/banner.conf; "
+                    + "echo 'printf hello; echo noise >&2' > /home/admin/.ssh/rc; systemctl restart ssh"
+            );
+            File.Copy(fresh.Toolchain.CpctlImage!.Path, workstation.PathOf(Hostile));
+            await File.WriteAllTextAsync(
+                workstation.PathOf("extra.yaml"),
+                "{apiVersion: v1, kind: Namespace, metadata: {name: extra}}",
+                Cancel
+            );
+            await WriteAsync([cp1, w1], (_, _) => { });
+
+            (await workstation.ApplyAsync("--dry-run")).Says(
+                0,
+                "cpctl, packages, containerd, kubelet, images, bootstrap",
+                "Nothing was changed."
+            );
+            Assert.Equal("", await cp1.BashAsync("command -v cpctl containerd kubelet || true"));
+            Assert.False(File.Exists(workstation.PathOf("recovery.key")));
+
+            (await workstation.ApplyAsync()).Says(0, "images, join", "The cluster passed `cpctl verify`.");
+            var kubectl = new Command(
+                fresh.Toolchain.Kubernetes.Binary("kubectl"),
+                "--kubeconfig",
+                workstation.PathOf("cluster.kubeconfig"),
+                "get",
+                "namespace",
+                "extra"
+            );
+            (await kubectl.RunAsync(Cancel)).EnsureSuccess();
+            var labels = (await cp1.GetAsync("nodes", "w1"))["metadata"]!["labels"]!;
+            Assert.Equal(("batch", "b"), ((string?)labels["example.org/use"], (string?)labels["topology.kubernetes.io/zone"]));
+            var recipient = (string)(await cp1.ControlPlaneAsync())["spec"]!["backup"]!["recipients"]![0]!;
+            Assert.Contains(recipient, await File.ReadAllTextAsync(workstation.PathOf("recovery.key"), Cancel), StringComparison.Ordinal);
+
+            var generation = await GenerationAsync();
+            (await workstation.ApplyAsync()).Says(0, "Nothing was changed.");
+            Assert.Equal(generation, await GenerationAsync());
+
+            (await workstation.CpctlAsync("etcd", "members", "--host", $"admin@{cp1.Address}", "-o", "json")).Says(0, "\"cp1\"");
+            (await workstation.CpctlAsync("etcd", "defrag", Hostile, "--dry-run", $"--host=admin@{cp1.Address}")).Says(2, Hostile);
+            Assert.Equal("", await cp1.BashAsync("ls /ran /home/admin/ran 2>/dev/null || true"));
+
+            await WriteAsync([cp1], (spec, _) => spec["archives"] = new JsonObject { ["prune"] = false });
+            (await workstation.ApplyAsync()).Says(0, "archives", "Node w1", "--prune removes it");
+            Assert.False((bool)(await cp1.ControlPlaneAsync())["spec"]!["archives"]!["prune"]!);
+            (await workstation.ApplyAsync("--prune", "--dry-run")).Says(0, $"node w1 ({w1.Address}): removed");
+            Assert.Equal("cp1 w1", await cp1.NodeNamesAsync());
+            (await workstation.ApplyAsync("--prune")).Says(0);
+            Assert.Equal("cp1", await cp1.NodeNamesAsync());
+
+            async Task<long> GenerationAsync() => (long)(await cp1.ControlPlaneAsync())["metadata"]!["generation"]!;
+
+            Task WriteAsync(Node[] nodes, Action<JsonObject, JsonObject> change) =>
+                workstation.WriteAsync(
+                    nodes,
+                    (spec, hosts) =>
+                    {
+                        hosts["images"] = new JsonArray(Hostile);
+                        hosts["manifests"] = new JsonArray("extra.yaml");
+                        if (hosts["hosts"] is JsonArray and [_, JsonObject worker])
+                            (worker["pool"], worker["zone"]) = ("batch", "b");
+                        change(spec, hosts);
+                    },
+                    Pool
+                );
+        });
+
+    [Fact]
+    [Trait("Category", "Full")]
+    public Task Apply_HostsThatAreNotAsTheyShouldBe_AreExplainedAndTheSameCommandContinues() =>
+        fresh.WithWorkstationAsync(async workstation =>
+        {
+            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancel);
+            var w1 = await workstation.AddAsync("w1", isBare: true, Cancel);
+            await workstation.WriteAsync([cp1, w1], (_, hosts) => hosts["images"] = new JsonArray(fresh.Toolchain.CpctlImage!.Path));
+
+            await cp1.BashAsync(
+                "cd /etc/ssh; rm ssh_host_*; ssh-keygen -q -t ed25519 -N '' -f ssh_host_ed25519_key; systemctl restart ssh"
+            );
+            (await workstation.ApplyAsync("--accept-new-host-keys")).Says(3, "the host's key has changed", "no new cluster is created");
+            await workstation.TrustAsync(cp1, Cancel);
+
+            await cp1.BashAsync("sed -i 's/NOPASSWD/PASSWD/' /etc/sudoers.d/admin");
+            (await workstation.ApplyAsync()).Says(3, "sudo asks for a password");
+            await cp1.BashAsync("sed -i 's/PASSWD/NOPASSWD/' /etc/sudoers.d/admin");
+
+            var id = await w1.ReadFileAsync("/etc/machine-id", Cancel);
+            await w1.WriteFileAsync("/etc/machine-id", await cp1.ReadFileAsync("/etc/machine-id", Cancel), Cancel);
+            (await workstation.ApplyAsync()).Says(3, "have the machine id");
+            await w1.WriteFileAsync("/etc/machine-id", id, Cancel);
+
+            await w1.BashAsync("printf %s \"a'\\$(touch /ran)\" > /proc/sys/kernel/hostname");
+            (await workstation.ApplyAsync("--dry-run")).Says(3, "a'$(touch /ran) can't be the name of a node");
+            await w1.BashAsync("test ! -e /ran && echo w1 > /proc/sys/kernel/hostname");
+
+            await w1.BashAsync("mount -t tmpfs -o size=1m tmpfs /usr/local/bin");
+            (await workstation.ApplyWithDropAsync(cp1, "bootstrap: etcd")).Says(1, "the connection dropped", "Free some disk space");
+            (await workstation.ApplyAsync()).Says(1, "No space left on device", "cluster.kubeconfig");
+            Assert.Equal("cp1", await cp1.NodeNamesAsync());
+            await w1.BashAsync("test -z \"$(ls /usr/local/bin)\" && umount /usr/local/bin");
+
+            foreach (
+                var step in new[] { "installing cpctl", "installing packages", "installing kubelet", "installing images", "join: kubelet" }
+            )
+            {
+                Assert.Contains("the connection dropped", (await workstation.ApplyWithDropAsync(w1, step)).Error, StringComparison.Ordinal);
+            }
+
+            var both = await Task.WhenAll(workstation.ApplyAsync(), workstation.ApplyAsync());
+            Assert.All(both, run => run.Says(0));
+            Assert.Single(both, run => run.Output.Contains("passed `cpctl verify`", StringComparison.Ordinal));
+            Assert.Contains(both, run => run.Error.Contains("another cpctl command holds the host", StringComparison.Ordinal));
+            Assert.Equal("cp1 w1", await cp1.NodeNamesAsync());
+        });
+}

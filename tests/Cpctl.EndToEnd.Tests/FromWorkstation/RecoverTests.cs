@@ -1,0 +1,75 @@
+using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Processes;
+
+namespace Cpctl.EndToEnd.Tests.FromWorkstation;
+
+/// <summary>One, two and then all three control-plane machines are destroyed, and one command from the workstation brings each back.</summary>
+[Collection(FreshNodes.Collection)]
+[Trait("Category", "Nodes")]
+[Trait("Category", "Full")]
+public sealed class RecoverTests(FreshNodes fresh)
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public Task Recover_OneTwoAndThreeMachinesDestroyed_EndsWithAllNodesServing() =>
+        fresh.WithWorkstationAsync(async workstation =>
+        {
+            var nodes = new Node[3];
+            foreach (var index in Enumerable.Range(0, nodes.Length))
+                nodes[index] = await workstation.AddAsync($"cp{index + 1}", isBare: false, Cancel);
+            await workstation.WriteAsync(nodes);
+            await TimeAsync("three machines installed", () => workstation.ApplyAsync());
+            await nodes[0].KubectlAsync("create configmap before --from-literal a=b");
+            var recipient = (string)(await nodes[0].ControlPlaneAsync())["spec"]!["backup"]!["recipients"]![0]!;
+            (
+                await workstation.CpctlAsync(
+                    "backup",
+                    "create",
+                    "-r",
+                    recipient,
+                    "-o",
+                    "today.tar.age",
+                    "--host",
+                    $"admin@{nodes[0].Address}"
+                )
+            ).Says(0);
+            await nodes[0].KubectlAsync("create configmap after --from-literal a=b");
+
+            await DestroyAsync(0, 1);
+            (await workstation.RecoverAsync()).Says(2, "Recover etcd's quorum on cp3", "needs a confirmation");
+            await TimeAsync("two of three destroyed", () => workstation.RecoverAsync("--yes"));
+            await nodes[0].KubectlAsync("get configmap before after");
+
+            await DestroyAsync(0, 1, 2);
+            (await workstation.ApplyAsync()).Says(3, "no new cluster is created", "cpctl recover -f");
+            (await workstation.RecoverAsync("--yes")).Says(2, "needs a backup");
+            await TimeAsync("all three destroyed", () => workstation.RecoverAsync("--yes", "--backup", "today.tar.age"));
+            await nodes[2].KubectlAsync("get configmap before");
+            const string search =
+                "grep -rlsE 'AGE-SECRET-KEY-1[0-9A-Z]{58}' /etc /root /home /tmp /var/tmp /var/cache /var/log /var/lib/cpctl || true";
+            Assert.Equal("", await nodes[0].BashAsync(search));
+
+            await DestroyAsync(0);
+            (await workstation.RecoverAsync("--dry-run")).Says(0, "etcd has its quorum", "Remove the lost nodes cp1");
+            await TimeAsync("one of three destroyed", () => workstation.ApplyAsync());
+            await ControlPlaneHealth.IsWholeAsync(nodes);
+
+            async Task DestroyAsync(params int[] indexes)
+            {
+                foreach (var index in indexes)
+                    await fresh.RemoveAsync(nodes[index]);
+                foreach (var index in indexes)
+                    nodes[index] = await workstation.AddAsync(nodes[index].Name, isBare: false, Cancel);
+            }
+
+            async Task TimeAsync(string what, Func<Task<CommandResult>> command)
+            {
+                await Log.Progress.StepAsync(what, async () => (await command()).Says(0, "The cluster passed `cpctl verify`."));
+                Assert.Equal(
+                    3,
+                    (await nodes[0].EtcdctlAsync("member list")).Split('\n').Count(line => line.EndsWith("false", StringComparison.Ordinal))
+                );
+            }
+        });
+}

@@ -1,0 +1,48 @@
+using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Processes;
+using Cpctl.DevCluster.Workstations;
+
+namespace Cpctl.EndToEnd.Tests.FromWorkstation;
+
+/// <summary>The workstation's commands, with the checks that their tests share.</summary>
+internal static class WorkstationCommands
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public static Task<CommandResult> CpctlAsync(this SshWorkstation workstation, params string[] arguments) =>
+        workstation.RunAsync(arguments, onLine: null, Cancel);
+
+    public static Task<CommandResult> ApplyAsync(this SshWorkstation workstation, params string[] options) =>
+        workstation.CpctlAsync(["apply", "-f", "cluster.yaml", .. options]);
+
+    public static Task<CommandResult> RecoverAsync(this SshWorkstation workstation, params string[] options) =>
+        workstation.CpctlAsync(["recover", "-f", "cluster.yaml", .. options]);
+
+    /// <summary>Runs apply, and ends the node's ssh sessions as soon as apply reports a step for it.</summary>
+    public static async Task<CommandResult> ApplyWithDropAsync(this SshWorkstation workstation, Node node, string step)
+    {
+        Task? drop = null;
+        var result = await workstation.RunAsync(
+            ["apply", "-f", "cluster.yaml"],
+            line =>
+            {
+                if (line.Contains($"{node.Address}: {step}", StringComparison.Ordinal))
+                    drop ??= node.BashAsync("kill $(ps -u admin -o pid=,comm= | awk '$2 == \"sshd\" {print $1}')");
+            },
+            Cancel
+        );
+        await (drop ?? throw new InvalidOperationException($"apply did not reach {step} on {node.Name}: {result.Error}"));
+        return result;
+    }
+
+    public static CommandResult Says(this CommandResult result, int exitCode, params string[] texts)
+    {
+        var printed = result.Output + result.Error;
+        Assert.True(result.ExitCode == exitCode, $"exit code {result.ExitCode} instead of {exitCode}:\n{printed}");
+        Assert.All(texts, text => Assert.Contains(text, printed, StringComparison.Ordinal));
+        return result;
+    }
+
+    public static async Task<string> NodeNamesAsync(this Node node) =>
+        string.Join(' ', (await node.ListAsync("controlplanenodes")).Select(one => (string?)one["metadata"]!["name"]));
+}

@@ -1,0 +1,60 @@
+using System.Diagnostics;
+using Cpctl.Dev.Benchmarks.Results;
+using Cpctl.Dev.Benchmarks.Suite;
+using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Workstations;
+
+namespace Cpctl.Dev.Benchmarks.Installs;
+
+/// <summary>Three control-plane hosts and two workers, which have their packages and images, by <c>cpctl apply</c> and by kubeadm.</summary>
+internal sealed class ApplyGroup(SuiteOptions options) : IBenchmarkGroup
+{
+    private static readonly string[] Names = ["cp1", "cp2", "cp3", "w1", "w2"];
+
+    private static readonly Row First = new(
+        "apply-five",
+        "five machines by cpctl apply, verified",
+        Unit.Seconds,
+        Goal.TimesRival(0.6),
+        "kubeadm init and four joins"
+    );
+
+    private static readonly Row Second = new("apply-again", "a second cpctl apply", Unit.Seconds, Goal.AtMost(5));
+
+    public string Name => "apply";
+
+    public IReadOnlyList<Row> Rows => [First, Second];
+
+    public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
+    {
+        shared.Forget();
+        for (var round = 0; round < options.Rounds; round++)
+        {
+            using var workstation = new SshWorkstation(shared.Cluster, shared.Toolchain, shared.Progress);
+            await shared.Cluster.RemoveAsync(cancellationToken);
+            await shared.Cluster.AddLoadBalancerAsync(shared.Toolchain, cancellationToken);
+            var kubeadm = new KubeadmBaseline(shared.Cluster, shared.Toolchain, shared.Progress);
+            var theirs = await kubeadm.InstallAsync(await AddAsync(workstation, cancellationToken), cancellationToken);
+
+            await shared.Cluster.RemoveAsync(cancellationToken);
+            await workstation.WriteAsync(await AddAsync(workstation, cancellationToken));
+            measured.Add(First, await ApplyAsync(workstation, cancellationToken), theirs.Total.TotalSeconds);
+            measured.Add(Second, await ApplyAsync(workstation, cancellationToken));
+        }
+    }
+
+    private static async Task<List<Node>> AddAsync(SshWorkstation workstation, CancellationToken cancellationToken)
+    {
+        var nodes = new List<Node>();
+        foreach (var name in Names)
+            nodes.Add(await workstation.AddAsync(name, isBare: false, cancellationToken));
+        return nodes;
+    }
+
+    private static async Task<double> ApplyAsync(SshWorkstation workstation, CancellationToken cancellationToken)
+    {
+        var watch = Stopwatch.StartNew();
+        (await workstation.RunAsync(["apply", "-f", workstation.FilePath], onLine: null, cancellationToken)).EnsureSuccess();
+        return watch.Elapsed.TotalSeconds;
+    }
+}
