@@ -96,7 +96,15 @@ internal sealed class OperatorControllers(
     {
         var (paths, time) = (services.Paths, services.Time);
         var identities = Owned(
-            new NodeIdentityController(client, _signers.Required, identity.Endpoint, time, loggers.CreateLogger<NodeIdentityController>())
+            new NodeIdentityController(
+                client,
+                caches.Nodes,
+                caches.KubeNodes,
+                _signers.Required,
+                identity.Endpoint,
+                time,
+                loggers.CreateLogger<NodeIdentityController>()
+            )
         );
         var cluster = ComposeCluster(caches, recorder);
         var members = Owned(new EtcdMemberPool(EtcdCredentialFiles.Operator(paths)));

@@ -23,7 +23,8 @@ internal static class BootstrapTokenSecret
         DateTimeOffset expires,
         string? description,
         string? pool = null,
-        string? adopts = null
+        string? adopts = null,
+        int? count = null
     )
     {
         var data = new Dictionary<string, string>(StringComparer.Ordinal)
@@ -43,6 +44,8 @@ internal static class BootstrapTokenSecret
             annotations[ClusterNames.PoolAnnotation] = pool;
         if (adopts is not null)
             annotations[ClusterNames.AdoptsAnnotation] = adopts;
+        if (count is { } workers)
+            annotations[ClusterNames.CountAnnotation] = workers.ToString(CultureInfo.InvariantCulture);
         return new Secret
         {
             Metadata = new ObjectMeta
@@ -78,8 +81,18 @@ internal static class BootstrapTokenSecret
             singleUse,
             annotations?.GetValueOrDefault(ClusterNames.UsedByAnnotation),
             Text(secret, "description")
-        );
+        )
+        {
+            // An unreadable number admits nobody.
+            Count = Number(secret, ClusterNames.CountAnnotation, unreadable: 0),
+            Admitted = Number(secret, ClusterNames.AdmittedAnnotation, unreadable: int.MaxValue) ?? 0,
+        };
     }
+
+    private static int? Number(Secret secret, string annotation, int unreadable) =>
+        secret.Metadata.Annotations?.GetValueOrDefault(annotation) is not { } text ? null
+        : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number
+        : unreadable;
 
     private static DateTimeOffset? Expiry(Secret secret)
     {

@@ -20,7 +20,10 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
     /// <summary>The running worker that gets an agent with a token created here, which admits no other node; null for new nodes.</summary>
     public string? Adopts { get; init; }
 
-    /// <summary>Creates a new token; control-plane tokens admit one node, worker tokens any number until they expire.</summary>
+    /// <summary>How many workers a token created here admits; null for any number.</summary>
+    public int? Count { get; init; }
+
+    /// <summary>Creates a new token; control-plane tokens admit one node, worker tokens <see cref="Count"/> until they expire.</summary>
     /// <param name="lifetime">Null for the role's default.</param>
     public async Task<BootstrapToken> CreateAsync(
         NodeRole role,
@@ -50,7 +53,7 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
     )
     {
         var life = lifetime ?? (role == NodeRole.ControlPlane ? ControlPlaneLifetime : WorkerLifetime);
-        var secret = BootstrapTokenSecret.Create(token, role, time.GetUtcNow() + life, description, Pool, Adopts);
+        var secret = BootstrapTokenSecret.Create(token, role, time.GetUtcNow() + life, description, Pool, Adopts, Count);
         return client.TryCreateAsync(ResourceTypes.Secrets, secret, cancellationToken);
     }
 
@@ -91,4 +94,11 @@ public sealed record BootstrapTokenInfo(
     bool SingleUse,
     string? UsedBy,
     string? Description
-);
+)
+{
+    /// <summary>How many workers the token admits in all; null if it has no count.</summary>
+    public int? Count { get; init; }
+
+    /// <summary>How many workers a token with a count has admitted.</summary>
+    public int Admitted { get; init; }
+}

@@ -62,6 +62,15 @@ public static class ClusterNames
     /// </summary>
     internal const string PoolAnnotation = "cpctl.dev/node-pool";
 
+    /// <summary>The annotation on a worker token with the number of workers that it admits in all.</summary>
+    internal const string CountAnnotation = "cpctl.dev/count";
+
+    /// <summary>The annotation on a token with a count that says how many workers it has admitted.</summary>
+    internal const string AdmittedAnnotation = "cpctl.dev/admitted";
+
+    /// <summary>The annotation on a token with a count that names the last worker and its key, so that a retry is not counted.</summary>
+    internal const string LastAdmittedAnnotation = "cpctl.dev/last-admitted";
+
     /// <summary>The annotation of a bootstrap token that names the running worker whose identity the token's holder may take.</summary>
     internal const string AdoptsAnnotation = "cpctl.dev/adopts";
 

@@ -7,9 +7,10 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// Reads the inputs of the join policies directly from the API server, because a cache may miss a node that has just joined.
+/// Reads the inputs of the join policies directly from the API server, because a cache may miss a node that has just joined. It
+/// reads only the nodes that have the requested name or address, so that a join costs the same in a cluster of any size.
 /// </summary>
-internal sealed class JoinFactsReader(IKubernetesClient client, TimeProvider time)
+internal sealed class JoinFactsReader(IKubernetesClient client, AddressBook addresses, TimeProvider time)
 {
     internal async Task<JoinFacts> ReadAsync(
         CertificateSigningRequest request,
@@ -20,31 +21,44 @@ internal sealed class JoinFactsReader(IKubernetesClient client, TimeProvider tim
     {
         var facts = new JoinFacts { Request = request, Now = time.GetUtcNow() };
         var (terms, _) = JoinRequestReader.Read(request.Spec.Request);
-        var nodes = await client.ListAllAsync(ResourceTypes.Nodes, ns: null, labelSelector: null, cancellationToken);
-        var controlPlaneNodes = await client.ListAllAsync(
-            ResourceTypes.ControlPlaneNodes,
-            ns: null,
-            labelSelector: null,
-            cancellationToken
-        );
+        var name = terms?.Node ?? (KubeletRequestPolicy.NodeOf(request) is { } agent && NodeName.IsLabel(agent) ? agent : null);
+        var own = await ReadAllAsync(ResourceTypes.ControlPlaneNodes, [name], cancellationToken);
+
+        // A kubelet's certificate may only contain the address with which its worker was admitted.
+        var owners = await addresses.OwnersAsync(terms?.Ip ?? own.FirstOrDefault()?.Spec.Ip, cancellationToken);
+        var others = await ReadAllAsync(ResourceTypes.ControlPlaneNodes, owners.Where(owner => owner != name), cancellationToken);
+        var nodes = await ReadAllAsync(ResourceTypes.Nodes, owners.Prepend(name), cancellationToken);
+        List<ControlPlaneNode> controlPlaneNodes = [.. own, .. others];
         facts = facts with
         {
             Addresses = Addresses(nodes, controlPlaneNodes),
             ApiServerNames = ApiServerNames(settings, controlPlaneNodes),
             Spec = spec,
             Evicted = await new EvictedNodes(client).ListAsync(cancellationToken),
-            ControlPlaneNode = controlPlaneNodes.FirstOrDefault(node =>
-                node.Metadata.Name == (terms?.Node ?? KubeletRequestPolicy.NodeOf(request))
-            ),
+            ControlPlaneNode = own.FirstOrDefault(),
         };
         return terms is null
             ? facts
             : facts with
             {
                 Token = await TokenAsync(request, cancellationToken),
-                KubeNode = nodes.FirstOrDefault(node => node.Metadata.Name == terms.Node),
+                KubeNode = nodes.Find(node => node.Metadata.Name == terms.Node),
                 SealedTo = await new SealedSigners(client).RecipientAsync(terms.Node, cancellationToken),
             };
+    }
+
+    /// <summary>Reads those of the named objects that exist.</summary>
+    private async Task<List<T>> ReadAllAsync<T>(ResourceType<T> type, IEnumerable<string?> names, CancellationToken cancellationToken)
+        where T : class, IKubeObject
+    {
+        var found = new List<T>();
+        foreach (var name in names.OfType<string>().Distinct(StringComparer.Ordinal))
+        {
+            if (await client.TryGetAsync(type, ns: null, name, cancellationToken) is { } one)
+                found.Add(one);
+        }
+
+        return found;
     }
 
     private async Task<Secret?> TokenAsync(CertificateSigningRequest request, CancellationToken cancellationToken) =>
@@ -57,13 +71,13 @@ internal sealed class JoinFactsReader(IKubernetesClient client, TimeProvider tim
         var owners = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var node in nodes)
         {
-            foreach (var address in node.Status?.Addresses.Where(address => address.Type is "InternalIP" or "ExternalIP") ?? [])
-                owners[IpAddressRules.Normal(address.Address) ?? address.Address] = node.Metadata.Name ?? "";
+            foreach (var address in AddressBook.AddressesOf(node))
+                owners[AddressBook.Normal(address)] = node.Metadata.Name ?? "";
         }
 
         // These come last so that they win: the operator writes them, while a Node's addresses are reported by its kubelet.
         foreach (var node in controlPlaneNodes)
-            owners[IpAddressRules.Normal(node.Spec.Ip) ?? node.Spec.Ip] = node.Metadata.Name ?? "";
+            owners[AddressBook.Normal(node.Spec.Ip)] = node.Metadata.Name ?? "";
 
         return owners;
     }
@@ -115,7 +129,7 @@ internal sealed record JoinFacts
     /// </summary>
     public string? SealedTo { get; init; }
 
-    /// <summary>Maps each address in use, in normalized form, to its node.</summary>
+    /// <summary>Maps addresses in use, in normalized form, to their nodes. It has the requested address if a node has that.</summary>
     public IReadOnlyDictionary<string, string> Addresses { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>Names and addresses of the API server, which a worker's certificate must never contain.</summary>

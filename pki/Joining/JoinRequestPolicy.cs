@@ -59,6 +59,11 @@ internal static class JoinRequestPolicy
             ? user[TokenUserPrefix.Length..]
             : null;
 
+    /// <summary>Whether the request repeats that of a worker which its token's count already includes.</summary>
+    internal static bool IsCounted(JoinFacts facts, JoinTerms terms) =>
+        facts.Token?.Metadata.Annotations?.GetValueOrDefault(ClusterNames.LastAdmittedAnnotation) == terms.NameAndKey
+        || (facts.ControlPlaneNode is { } node && WorkerIdentityRule.JoinedKey(node) == terms.KeyFingerprint);
+
     private static JoinDecision Renewal(JoinFacts facts, JoinTerms terms)
     {
         var spec = facts.Request.Spec;
@@ -110,6 +115,9 @@ internal static class JoinRequestPolicy
 
         if (token.ExpiresAt is not { } expires || expires <= facts.Now)
             return JoinDecision.Deny("TokenExpired", $"token {id} has expired");
+
+        if (token.Admitted >= token.Count && !IsCounted(facts, terms))
+            return JoinDecision.Deny("TokenUsed", $"token {id} has admitted all the workers that it was made for ({token.Count})");
 
         return token.SingleUse && token.UsedBy is { } used && used != terms.KeyFingerprint
             ? JoinDecision.Deny("TokenUsed", $"token {id} has already admitted a node; it admits only one")
@@ -218,4 +226,7 @@ internal sealed record JoinTerms(
     PublicKey PublicKey,
     string KeyFingerprint,
     SealingPublicKey? Sealing
-);
+)
+{
+    public string NameAndKey => $"{Node} {KeyFingerprint}";
+}

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
@@ -11,19 +12,18 @@ namespace Cpctl.Pki.Joining;
 /// Creates the API objects that a joining node needs once its certificate request is approved. Every step is idempotent. The certificate is
 /// signed last, because the node starts as soon as it has it.
 /// </summary>
-internal sealed class NodeAdmission(IKubernetesClient client)
+internal sealed class NodeAdmission(IKubernetesClient client, AddressBook addresses)
 {
     private const string FieldManager = "cpctl-operator";
 
     /// <summary>
     /// Binds a single-use bootstrap token to the joining node's key, so that no other node can join with it. The token stays valid for that
-    /// node to fetch its certificate.
+    /// node to fetch its certificate. A token with a count counts the node instead.
     /// </summary>
     /// <returns>False when another request claimed the token first.</returns>
-    internal async Task<bool> ClaimTokenAsync(Secret token, JoinTerms terms, CancellationToken cancellationToken)
+    internal async Task<bool> ClaimTokenAsync(JoinFacts facts, JoinTerms terms, CancellationToken cancellationToken)
     {
-        var info = BootstrapTokenSecret.Read(token);
-        if (info is not { SingleUse: true } || info.UsedBy == terms.KeyFingerprint)
+        if (facts.Token is not { } token || Claim(facts, terms, BootstrapTokenSecret.Read(token)) is not { } claim)
             return true;
 
         var patch = new JsonObject
@@ -32,7 +32,7 @@ internal sealed class NodeAdmission(IKubernetesClient client)
             {
                 // The version that the policy evaluated, so that a concurrent request gets a conflict.
                 ["resourceVersion"] = token.Metadata.ResourceVersion,
-                ["annotations"] = new JsonObject { [ClusterNames.UsedByAnnotation] = terms.KeyFingerprint },
+                ["annotations"] = claim,
             },
         };
         try
@@ -86,6 +86,25 @@ internal sealed class NodeAdmission(IKubernetesClient client)
         bool mayCreate,
         CancellationToken cancellationToken
     ) => EnsureNodeAsync(terms, token, revision: 0, mayCreate, cancellationToken);
+
+    /// <summary>The annotations that record this node on its token; null if there is nothing to record.</summary>
+    private static JsonObject? Claim(JoinFacts facts, JoinTerms terms, BootstrapTokenInfo? token) =>
+        token switch
+        {
+            { SingleUse: true } when token.UsedBy != terms.KeyFingerprint => new()
+            {
+                [ClusterNames.UsedByAnnotation] = terms.KeyFingerprint,
+            },
+
+            // The operator counts a request before it approves it.
+            { Count: not null }
+                when !JoinRequestPolicy.IsCounted(facts, terms) && !RequestAnswers.Has(facts.Request, RequestAnswers.Approved) => new()
+            {
+                [ClusterNames.AdmittedAnnotation] = (token.Admitted + 1).ToString(CultureInfo.InvariantCulture),
+                [ClusterNames.LastAdmittedAnnotation] = terms.NameAndKey,
+            },
+            _ => null,
+        };
 
     private async Task GrantAsync(ControlPlaneNode node, CancellationToken cancellationToken)
     {
@@ -164,6 +183,7 @@ internal sealed class NodeAdmission(IKubernetesClient client)
             await client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, ns: null, terms.Node, patch, cancellationToken);
         }
 
+        addresses.Add(stored, terms.Ip);
         await GrantAsync(stored, cancellationToken);
         return stored;
     }

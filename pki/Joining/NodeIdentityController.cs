@@ -25,6 +25,7 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
     private readonly string _endpoint;
     private readonly ILogger _logger;
     private readonly Informer<CertificateSigningRequest> _requests;
+    private readonly AddressBook _addresses;
     private readonly JoinFactsReader _facts;
     private readonly NodeAdmission _admission;
     private readonly RequestAnswers _answers;
@@ -33,7 +34,15 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
     /// <param name="signers">Reads the signers from this node's disk. Called each time, because they may be rotated.</param>
     /// <param name="endpoint">The endpoint when the spec names none.</param>
     /// <param name="logger">Logs admitted and denied requests.</param>
-    public NodeIdentityController(IKubernetesClient client, Func<SignerSet> signers, string endpoint, TimeProvider time, ILogger logger)
+    public NodeIdentityController(
+        IKubernetesClient client,
+        Informer<ControlPlaneNode> nodes,
+        Informer<KubeNode> kubeNodes,
+        Func<SignerSet> signers,
+        string endpoint,
+        TimeProvider time,
+        ILogger logger
+    )
         : base(Declaration.Name, time, logger)
     {
         _client = client;
@@ -47,10 +56,13 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
             time,
             logger
         );
-        _facts = new JoinFactsReader(client, time);
-        _admission = new NodeAdmission(client);
+        _addresses = new AddressBook(client);
+        _facts = new JoinFactsReader(client, _addresses, time);
+        _admission = new NodeAdmission(client, _addresses);
         _answers = new RequestAnswers(client, time);
         _requests.Subscribe(change => Enqueue(change.Object));
+        nodes.Subscribe(_addresses.Follow);
+        kubeNodes.Subscribe(_addresses.Follow);
     }
 
     public static ControllerDeclaration Declaration { get; } =
@@ -76,6 +88,8 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
 
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
+        _addresses.Invalidate();
+
         // Requeue the cached requests, so that a controller which regained leadership misses none.
         foreach (var request in _requests.List())
             Enqueue(request);
@@ -152,7 +166,7 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
         if (decision is { Approved: false } || terms is null)
             return await RefuseAsync(request, decision ?? JoinDecision.Deny("Malformed", problem), cancellationToken);
 
-        if (facts.Token is not null && !await _admission.ClaimTokenAsync(facts.Token, terms, cancellationToken))
+        if (!await _admission.ClaimTokenAsync(facts, terms, cancellationToken))
         {
             return ReconcileResult.After(TimeSpan.FromMilliseconds(100)); // Decides again with the changed token.
         }

@@ -283,6 +283,59 @@ public sealed class NodeIdentityControllerTests : IDisposable
         Assert.Contains("cpctl token create", error.Remedy);
     }
 
+    [Fact]
+    public async Task Reconcile_TokenWithACount_AdmitsThatManyWorkersAndTheirRetries()
+    {
+        await ArrangeClusterAsync(_api, 7);
+        var tokens = new BootstrapTokens(_api, _node.Time) { Count = 2 };
+        var (token, key) = (await tokens.CreateAsync(NodeRole.Worker, null, null, Token), NewKey());
+        using var controller = Controller(_api);
+
+        Assert.Null(await AskAsync(controller, token, "w1", "10.0.0.21", key));
+        Assert.Equal("NameTaken", await AskAsync(controller, token, "w1", "10.0.0.22", NewKey()));
+        Assert.Null(await AskAsync(controller, token, "w2", "10.0.0.22", key));
+        Assert.Equal("TokenUsed", await AskAsync(controller, token, "w3", "10.0.0.23", key));
+        Assert.Null(await AskAsync(controller, token, "w1", "10.0.0.21", key));
+
+        Assert.Equal(2, Assert.Single(await tokens.ListAsync(Token)).Admitted);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Reconcile_TokenWithACountAndKilledAtAnyWrite_CountsTheWorkerOnce(bool afterEffect)
+    {
+        for (var write = 1; write <= 6; write++)
+        {
+            using var join = new JoinCase(NodeRole.Worker);
+            join.TokenSecret = BootstrapTokenSecret.Create(join.Token, NodeRole.Worker, JoinCase.Now.AddHours(1), null, count: 1);
+            var api = new FakeKubernetes();
+            var key = await ArrangeAsync(join, api);
+            (api.FailAtWrite, api.FailAfterEffect) = (api.Writes.Count + write, afterEffect);
+            await Assert.ThrowsAsync<KubernetesTransportException>(() => ReconcileAsync(key, api));
+
+            await ReconcileAsync(key, api);
+
+            Assert.NotEmpty((await RequestAsync(key, api)).Status!.Certificate!);
+            Assert.Equal(1, Assert.Single(await new BootstrapTokens(api, _node.Time).ListAsync(Token)).Admitted);
+        }
+    }
+
+    [Fact]
+    public async Task Reconcile_WhileTheCachesLearnNothing_KnowsWhichAddressesAreTaken()
+    {
+        await ArrangeClusterAsync(_api, 7);
+        var token = await new BootstrapTokens(_api, _node.Time).CreateAsync(NodeRole.Worker, null, null, Token);
+        using var controller = Controller(_api);
+
+        Assert.Equal("AddressTaken", await AskAsync(controller, token, "w1", "10.0.0.11", NewKey()));
+        Assert.Equal("NameReserved", await AskAsync(controller, token, "cp1", "10.0.0.21", NewKey()));
+        Assert.Null(await AskAsync(controller, token, "w1", "10.0.0.21", NewKey()));
+        Assert.Equal("AddressTaken", await AskAsync(controller, token, "w2", "10.0.0.21", NewKey()));
+        await _api.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, "w1", Token);
+        Assert.Null(await AskAsync(controller, token, "w2", "10.0.0.21", NewKey()));
+    }
+
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>Makes the fake API record this user and these groups in new certificate requests, as a real one does.</summary>
@@ -330,7 +383,34 @@ public sealed class NodeIdentityControllerTests : IDisposable
     }
 
     private NodeIdentityController Controller(IKubernetesClient api) =>
-        new(api.For(NodeIdentityController.Declaration), () => _node.Signers, "10.0.0.11:6443", _node.Time, NullLogger.Instance);
+        new(
+            api.For(NodeIdentityController.Declaration),
+            Unstarted(api, ResourceTypes.ControlPlaneNodes),
+            Unstarted(api, ResourceTypes.Nodes),
+            () => _node.Signers,
+            "10.0.0.11:6443",
+            _node.Time,
+            NullLogger.Instance
+        );
+
+    /// <summary>A cache that learns nothing, as one whose watch is broken.</summary>
+    private Informer<T> Unstarted<T>(IKubernetesClient api, ResourceType<T> type)
+        where T : class, IKubeObject => new(api, type, new InformerOptions(), _node.Time, NullLogger.Instance);
+
+    /// <summary>Lets a worker ask for its identity with a token.</summary>
+    /// <returns>The reason of the refusal; null if the worker is admitted.</returns>
+    private async Task<string?> AskAsync(NodeIdentityController controller, BootstrapToken token, string name, string ip, PrivateKey key)
+    {
+        var pem = JoinRequest.Create(name, ip, NodeRole.Worker, key, null);
+        var request = JoinRequest.ToObject($"join-{_api.Writes.Count}", name, ClusterNames.NodeSigner, LeafUse.Client, pem);
+        RequestAs($"system:bootstrap:{token.Id}", ClusterNames.WorkerBootstrappers);
+        await _api.CreateAsync(ResourceTypes.CertificateSigningRequests, request, Token);
+        await controller.ReconcileAsync(ObjectKey.Of(request), Token);
+        var status = (await RequestAsync(ObjectKey.Of(request))).Status!;
+        return status.Certificate is null ? status.Conditions![^1].Reason : null;
+    }
+
+    private static PrivateKey NewKey() => PrivateKey.Create(KeyAlgorithm.EcdsaP256);
 
     private async Task<ReconcileResult> ReconcileAsync(ObjectKey key, FakeKubernetes? api = null)
     {

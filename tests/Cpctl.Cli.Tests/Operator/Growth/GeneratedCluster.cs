@@ -40,9 +40,9 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
                 .Select(_ => new JsonObject { ["names"] = new JsonArray(new string('x', 130), new string('y', 50)) }),
         ];
 
-    private static string NameOf(int node) => node < ControlPlaneNodes ? $"cp{node + 1}" : $"worker-{node:D4}";
+    public static string NameOf(int node) => node < ControlPlaneNodes ? $"cp{node + 1}" : $"worker-{node:D4}";
 
-    private static string AddressOf(int node) => $"198.18.{node / 250}.{(node % 250) + 1}";
+    public static string AddressOf(int node) => $"198.18.{node / 250}.{(node % 250) + 1}";
 
     private static GeneratedObject Lease(int node) => new("leases", "kube-node-lease", NameOf(node), () => []) { IsForeign = true };
 
@@ -95,7 +95,7 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
         [
             .. Due(Leases, KubeletRenews).Select(Lease),
             .. Due(Nodes, AgentReports).Select(node => Report(node)),
-            .. Due(Nodes, KubeletReports).Select(KubeNode),
+            .. Due(Nodes, KubeletReports).Select(node => KubeNode(node)),
         ];
 
         IEnumerable<int> Due(int count, TimeSpan interval)
@@ -157,7 +157,7 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
         });
     }
 
-    private static JsonObject Json<T>(ResourceType<T> type, T one)
+    public static JsonObject Json<T>(ResourceType<T> type, T one)
         where T : class, IKubeObject => JsonSerializer.SerializeToNode(one, type.Json)!.AsObject();
 
     private CertificateStatus Certificate(int node, int number) =>
@@ -177,7 +177,7 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
         };
 
     /// <summary>Builds a Node as its kubelet would report it.</summary>
-    private GeneratedObject KubeNode(int node)
+    public GeneratedObject KubeNode(int node, bool isNew = false)
     {
         var now = time.GetUtcNow();
         string[] conditions = ["MemoryPressure", "DiskPressure", "PIDPressure", "Ready"];
@@ -189,6 +189,7 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
                 {
                     Metadata =
                     {
+                        CreationTimestamp = isNew ? now : null,
                         Labels = new Dictionary<string, string>
                         {
                             ["kubernetes.io/arch"] = "amd64",

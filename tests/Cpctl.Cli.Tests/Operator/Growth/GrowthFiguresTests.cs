@@ -26,6 +26,15 @@ public sealed class GrowthFiguresTests(ITestOutputHelper output)
         output.WriteLine(table.ToString());
     }
 
+    [Fact]
+    public void Operator_WorkersJoinAtOnce_AdmitsThemAll()
+    {
+        // The first run pays for the compiler.
+        JoiningWorkers.Measure(500);
+        foreach (var workers in new[] { 125, 250, 500, 1000 })
+            output.WriteLine(JoiningWorkers.Describe(workers, JoiningWorkers.Measure(workers)));
+    }
+
     private static string Measure(int workers)
     {
         using var simulated = new SimulatedOperator(workers);

@@ -60,6 +60,20 @@ public sealed class GrowthTests
         Assert.Equal(1, after.Reconciles["rollout"]);
     }
 
+    [Fact]
+    [Trait("Category", "Long")]
+    public void Join_FiveTimesTheWorkersAtOnce_CostsAtMostFiveTimesAsMuch()
+    {
+        var (few, many) = (JoiningWorkers.Measure(100), JoiningWorkers.Measure(500));
+
+        TestContext.Current.TestOutputHelper!.WriteLine($"{JoiningWorkers.Describe(100, few)}\n{JoiningWorkers.Describe(500, many)}");
+        Assert.InRange(many.Traffic.Requests, few.Traffic.Requests, 5 * few.Traffic.Requests);
+        Assert.InRange(many.Traffic.Bytes, few.Traffic.Bytes, 5.5 * few.Traffic.Bytes);
+
+        // Allocations stand for the processor's work, and do not depend on the machine's load.
+        Assert.InRange(many.Cost.Allocated, few.Cost.Allocated, 5.5 * few.Cost.Allocated);
+    }
+
     private static IEnumerable<int> Pages(ApiTraffic traffic, string plural) =>
         traffic.Pages.Where(page => page.Plural == plural).Select(page => page.Objects);
 

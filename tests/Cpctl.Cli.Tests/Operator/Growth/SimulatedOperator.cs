@@ -81,13 +81,14 @@ internal sealed class SimulatedOperator : IDisposable
     /// </summary>
     public Period Start() => Measure(() => Spend(() => Run(controller => !LeftOut.Contains(controller.Name))));
 
-    public Period Pass(TimeSpan span) =>
+    /// <param name="more">Returns what others write in each tick, beside the cluster's nodes.</param>
+    public Period Pass(TimeSpan span, Func<IEnumerable<GeneratedObject>>? more = null) =>
         Measure(() =>
         {
             for (var passed = TimeSpan.Zero; passed < span; passed += GeneratedCluster.Tick)
             {
                 Spend(() => _time.Advance(GeneratedCluster.Tick));
-                foreach (var write in Cluster.NextWrites())
+                foreach (var write in Cluster.NextWrites().Concat(more?.Invoke() ?? []))
                 {
                     Api.Put(write);
                     Spend(null);
