@@ -11,6 +11,9 @@ namespace Cpctl.Bootstrap.Join;
 /// <summary><c>cpctl token create</c>: creates a join token, and the complete <c>cpctl join</c> command that uses it.</summary>
 public sealed class RequestedToken(IKubernetesClient api, TimeProvider time)
 {
+    /// <summary>How many workers the token admits; null for any number.</summary>
+    public int? Count { get; init; }
+
     /// <param name="role">The role of the nodes that the token admits.</param>
     /// <param name="lifetime">Null for the role's default.</param>
     /// <param name="description">Free text that the token list shows.</param>
@@ -28,9 +31,27 @@ public sealed class RequestedToken(IKubernetesClient api, TimeProvider time)
         return await ClusterErrors.ExplainAsync(async () =>
         {
             var (endpoint, pin) = await TargetAsync(cancellationToken);
-            var tokens = new BootstrapTokens(api, time) { Pool = pool };
+            var tokens = new BootstrapTokens(api, time) { Pool = pool, Count = Count };
             var token = (await tokens.CreateAsync(role, lifetime, description, cancellationToken)).Value;
             return (token, JoinCommandLine.Text(endpoint, token, pin, isWorker: role == NodeRole.Worker));
+        });
+    }
+
+    /// <summary>Creates a worker token, and the user data with which machines use it.</summary>
+    /// <param name="dryRun">Stores no token, so the user data admits nobody.</param>
+    /// <exception cref="CpctlException">Bad input (2): there is no such pool. Failed (1): this cluster was not made by cpctl.</exception>
+    public async Task<UserData> CreateUserDataAsync(string pool, TimeSpan lifetime, bool dryRun, CancellationToken cancellationToken)
+    {
+        await new PoolAssignment(api).RequirePoolAsync(pool, cancellationToken);
+        return await ClusterErrors.ExplainAsync(async () =>
+        {
+            var (endpoint, pin) = await TargetAsync(cancellationToken);
+            UserData.RequirePlain(endpoint);
+            var tokens = new BootstrapTokens(api, time) { Pool = pool, Count = Count };
+            var token = dryRun
+                ? BootstrapToken.Generate()
+                : await tokens.CreateAsync(NodeRole.Worker, lifetime, $"user data for NodePool {pool}", cancellationToken);
+            return new UserData(endpoint, pin, token);
         });
     }
 

@@ -17,6 +17,7 @@ internal static class NodeCommand
             CreateReboot(services),
             CreatePool(services),
             CreateDescribe(services),
+            UserDataCommand.Create(services),
         };
 
     private static DetailedCommand CreateRemove(CliServices services)

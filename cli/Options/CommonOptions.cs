@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Completions;
+using System.Globalization;
 using Cpctl.Bootstrap.Preflight;
 
 namespace Cpctl.Cli.Options;
@@ -73,6 +74,20 @@ internal static class CommonOptions
         };
 
     public static Option<bool> Yes() => new("--yes", "-y") { Description = "Do not ask for confirmation." };
+
+    public static Option<int?> WorkerCount(string description) =>
+        new("--count")
+        {
+            Description = description,
+            HelpName = "N",
+            CustomParser = result =>
+            {
+                if (int.TryParse(result.Tokens[0].Value, NumberStyles.None, CultureInfo.InvariantCulture, out var count) && count > 0)
+                    return count;
+                result.AddError($"'{result.Tokens[0].Value}' is not a number of workers for --count: write 1 or more");
+                return null;
+            },
+        };
 
     public static Option<bool> DryRun(string what) => new("--dry-run") { Description = what };
 }

@@ -20,6 +20,7 @@ internal static class TokenCommand
             HelpName = "TEXT",
         };
         var pool = new Option<string?>("--pool") { Description = "NodePool of the nodes that join with the token.", HelpName = "NAME" };
+        var count = CommonOptions.WorkerCount("Number of workers that the token admits. Requires --worker. [default: any number]");
         var output = CommonOptions.Output();
         var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
@@ -27,7 +28,7 @@ internal static class TokenCommand
             "Create a join token and print the complete join command.",
             """
             A control-plane token admits one node. Whoever holds it can become root of the cluster: keep it secret. A worker token
-            admits any number of workers until it expires.
+            admits any number of workers, or as many as --count says, until it expires.
 
             Examples:
               cpctl token create
@@ -40,9 +41,15 @@ internal static class TokenCommand
             ttl,
             description,
             pool,
+            count,
             output,
             kubeconfig,
         };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(count) is not null && result.GetResult(worker) is not { Implicit: false })
+                result.AddError("--count requires --worker: a control-plane token admits one node.");
+        });
         command.SetAction(
             (parsed, cancellationToken) =>
                 new TokenHandler(services, parsed.GetValue(kubeconfig)).CreateAsync(
@@ -50,6 +57,7 @@ internal static class TokenCommand
                     parsed.GetValue(ttl),
                     parsed.GetValue(description),
                     parsed.GetValue(pool),
+                    parsed.GetValue(count),
                     output.Of(parsed),
                     cancellationToken
                 )

@@ -19,13 +19,20 @@ internal sealed class TokenHandler(CliServices services, string? kubeconfig)
         TimeSpan? ttl,
         string? description,
         string? pool,
+        int? count,
         OutputFormat format,
         CancellationToken cancellationToken
     )
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
         var role = isWorker ? NodeRole.Worker : NodeRole.ControlPlane;
-        var (token, command) = await new RequestedToken(api, services.Time).CreateAsync(role, ttl, description, pool, cancellationToken);
+        var (token, command) = await new RequestedToken(api, services.Time) { Count = count }.CreateAsync(
+            role,
+            ttl,
+            description,
+            pool,
+            cancellationToken
+        );
         if (format == OutputFormat.Table)
         {
             if (!isWorker)
@@ -93,6 +100,8 @@ internal sealed class TokenHandler(CliServices services, string? kubeconfig)
             ["expiresAt"] = token.ExpiresAt is { } expires ? Rfc3339.Seconds(expires) : null,
             ["singleUse"] = token.SingleUse,
             ["used"] = token.UsedBy is not null,
+            ["count"] = token.Count,
+            ["admitted"] = token.Count is null ? null : token.Admitted,
             ["description"] = token.Description,
         };
 
@@ -109,6 +118,7 @@ internal sealed class TokenHandler(CliServices services, string? kubeconfig)
         {
             { UsedBy: not null } => "used",
             { SingleUse: true } => "one node",
+            { Count: { } count } => $"{token.Admitted} of {count}",
             _ => "any number",
         };
 

@@ -48,6 +48,24 @@ fetch_debs() (
   apt-get "${APT_OPTS[@]}" -qq download "$@"
 )
 
+# run_unpacked PACKAGE PROGRAM [--prepare | ARGUMENT…]: replaces the shell by a program of /usr/bin from a package that is unpacked, not installed.
+run_unpacked() {
+  local package=$1 name=$2 cache="${XDG_CACHE_HOME:-$HOME/.cache}/cpctl"
+  shift 2
+  if [ ! -x "$cache/$name" ]; then
+    mkdir -p "$cache"
+    (
+      work=$(mktemp -d "$cache/$name.XXXXXX")
+      trap 'rm -rf "$work"' EXIT
+      fetch_debs "$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)" "$work" "$package"
+      dpkg-deb -x "$work"/*.deb "$work/root"
+      mv "$work/root/usr/bin/$name" "$cache/$name"
+    )
+  fi
+  [ "${1:-}" != --prepare ] || exit 0
+  exec "$cache/$name" "$@"
+}
+
 # need_tools TOOL[:PACKAGE]…: installs what is not on PATH.
 need_tools() {
   local spec missing=()
