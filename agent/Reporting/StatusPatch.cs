@@ -29,7 +29,8 @@ internal static class StatusPatch
         ("etcd", ["memberId", "clusterId", "epoch", "wantsToJoin", "wantsToLeave", "peerURL", "dbSize", "raftIndex", "receivedBytes"]),
         ("keys", ["kmsEndpoints"]),
         ("kubelet", ["version", "image"]),
-        ("machine", ["message", "corrected"]),
+        ("machine", ["message", "corrected", "updates"]),
+        ("machine.updates", ["id", "kernel", "pending", "packages", "problem", "failure"]),
         ("operator", ["problem"]),
         ("signers", ["generation", "authority", "problem"]),
         ("virtualIP", ["problem"]),
@@ -49,7 +50,7 @@ internal static class StatusPatch
             patch.Remove("endpoints");
         foreach (var (name, names) in ClearableParts)
         {
-            if (patch[name] is JsonObject part)
+            if (name.Split('.').Aggregate((JsonNode?)patch, (parent, child) => parent?[child]) is JsonObject part)
                 Clear(part, names);
         }
 

@@ -11,6 +11,9 @@ namespace Cpctl.Machines.Configuration;
 /// <summary>Everything that the cluster decides about a node's operating system.</summary>
 public sealed record MachineConfiguration
 {
+    /// <summary>Stands between the two parts of the id of an update. No id of settings contains it.</summary>
+    private const char UpdateMark = 'U';
+
     public string Id { get; set; } = MachineAssignment.NoneId;
 
     public MachineSpec Spec { get; set; } = new();
@@ -34,14 +37,26 @@ public sealed record MachineConfiguration
         if (pool.Machine is null && kubeletPackage is null)
             return new();
 
+        // Only the operator reads the windows, so a change of them changes no machine.
+        var machine = pool.Machine ?? new();
         var configuration = new MachineConfiguration
         {
-            Spec = pool.Machine ?? new(),
+            Spec = machine with { Updates = machine.Updates is { } updates ? updates with { Windows = [] } : null },
             CorrectsDrift = pool.Drift == NodePoolSpec.CorrectDrift,
             KubeletPackage = kubeletPackage,
         };
         return configuration with { Id = PoolKubelet.IdOf(string.Join('\n', versions.Prepend(configuration.Write())))! };
     }
+
+    /// <summary>Splits a configuration's id into that of its settings and that of the updates which it installs, if any.</summary>
+    public static (string Settings, string? Update) Split(string id) =>
+        id.Split(UpdateMark, 2) is [var settings, var update] ? (settings, update) : (id, null);
+
+    /// <summary>Returns the variant of this configuration that also installs the pending updates with this id.</summary>
+    public MachineConfiguration WithUpdate(string update) => this with { Id = $"{Id}{UpdateMark}{update}" };
+
+    /// <summary>The updates that the machine installs when it applies this configuration; null for none.</summary>
+    public MachineUpdatesSpec? UpdatesToInstall() => Split(Id).Update is null ? null : Spec.Updates;
 
     /// <summary>Parses the configuration without the content of Secrets; null when the text is malformed.</summary>
     public static MachineConfiguration? Read(MachineAssignment assignment)

@@ -27,6 +27,7 @@ internal static class MachineDescription
             ("containerd sandbox image", spec.Containerd?.SandboxImage),
             ("containerd cgroup driver", spec.Containerd?.CgroupDriver),
             ("containerd config", spec.Containerd?.Config is null ? null : "text"),
+            ("updates", spec.Updates?.Automatic),
             ("package kubelet", configuration.KubeletPackage),
         ];
         var from = node.Pool is { } pool ? $"NodePool {pool}" : "ControlPlane";
@@ -42,8 +43,15 @@ internal static class MachineDescription
     public static IEnumerable<string> Notes(ControlPlaneNode node)
     {
         var machine = node.Status?.Machine;
+        var what = MachineConfiguration.Split(MachineProgress.Given(node)).Update is null ? "machine configuration" : "update";
         if (MachineProgress.Phase(node) is not MachinePhases.Applied and var phase)
-            yield return $"its machine configuration is {phase}{(machine?.Message is { } message ? $": {message}" : "")}";
+            yield return $"its {what} is {phase}{(machine?.Message is { } message ? $": {message}" : "")}";
+        if (machine?.Updates is { } updates)
+            yield return Summary(updates);
+        if (machine?.Updates?.Problem is { } problem)
+            yield return $"its check for updates failed: {problem}";
+        if (machine?.Updates?.Failure is { } failure && failure != machine.Message)
+            yield return $"its last update failed: {failure}";
         foreach (var drift in machine?.Drift ?? [])
             yield return $"drift: {drift}";
         if (machine?.Corrected is { } corrected)
@@ -51,4 +59,13 @@ internal static class MachineDescription
         if (DrainProgress.Of(node) is { } progress)
             yield return progress;
     }
+
+    private static string Summary(MachineUpdatesStatus updates) =>
+        $"kernel {updates.Kernel ?? "unknown"}; pending reboot: {(updates.RebootPending ? "yes" : "no")}; pending updates: "
+        + updates.Pending switch
+        {
+            null => "unknown",
+            0 => "none",
+            _ => updates.Packages,
+        };
 }

@@ -53,6 +53,7 @@ internal static partial class MachineRules
                 .Sysctls.Select(sysctl => Sysctl(sysctl.Key, sysctl.Value))
                 .Concat(machine.Files.Select((file, i) => File($"{Field}.files[{i}]", file, secrets)))
                 .Concat(machine.Units.Select((unit, i) => Unit($"{Field}.units[{i}]", unit)))
+                .Concat(ControlPlaneRules.CheckWindows($"{Field}.updates.windows", machine.Updates?.Windows ?? []))
                 .Append(Containerd(machine.Containerd))
                 .Append(Size(machine, secrets))
                 .OfType<ConfigProblem>();

@@ -27,6 +27,15 @@ internal static class NodeChanges
             .ToDictionary(node => node.Metadata.Name!, _ => DrainPlan.ForReboot, StringComparer.Ordinal);
         foreach (var pool in pools)
         {
+            foreach (var name in pool.Updates.Drained)
+                drains.TryAdd(name, DrainPlan.ForUpdates);
+            foreach (var node in pool.Nodes.Where(node => IsTurnOf(node, pool.Updates.Step)))
+            {
+                drains.TryAdd(node.Metadata.Name!, DrainPlan.ForUpdates);
+                if (node.Spec is { Drain.State: NodeDrain.Done, Reboot: null })
+                    changes.Add(new NodeChange.GiveMachine(node, pool.Machine.WithUpdateOf(node)));
+            }
+
             foreach (var (change, kubelet) in Turns(pool))
             {
                 var name = change.Node.Metadata.Name!;

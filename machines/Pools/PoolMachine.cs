@@ -31,13 +31,25 @@ public sealed record PoolMachine(MachineConfiguration Configuration, Dictionary<
     /// </summary>
     /// <param name="node">The node's object.</param>
     /// <param name="kubelet">The same node as input to the plan for kubelets.</param>
-    internal static WaveMember Member(ControlPlaneNode node, WaveMember kubelet) =>
-        kubelet with
+    internal static WaveMember Member(ControlPlaneNode node, WaveMember kubelet)
+    {
+        // A node gets an update only when it has proved the settings. UpdateWave judges how the update ends.
+        var (settings, update) = MachineConfiguration.Split(MachineProgress.Given(node));
+        return kubelet with
         {
             IsControlPlane = false,
-            Given = MachineProgress.Given(node),
-            Runs = MachineProgress.Phase(node) == MachinePhases.Applied ? MachineProgress.Given(node) : null,
-            Failure = MachineProgress.Failure(node),
+            Given = settings,
+            Runs = update is not null || MachineProgress.Phase(node) == MachinePhases.Applied ? settings : null,
+            Failure = update is null ? MachineProgress.Failure(node) : null,
+            IsOccupied = kubelet.IsOccupied || (update is not null && kubelet.Answers && MachineProgress.IsUnderWay(node)),
+        };
+    }
+
+    /// <summary>Returns the variant of the configuration with which the node installs the updates that it reports as pending.</summary>
+    internal PoolMachine WithUpdateOf(ControlPlaneNode node) =>
+        this with
+        {
+            Configuration = Configuration.WithUpdate(node.Status!.Machine!.Updates!.Id!),
         };
 
     /// <summary>
@@ -45,6 +57,6 @@ public sealed record PoolMachine(MachineConfiguration Configuration, Dictionary<
     /// </summary>
     public bool NeedsSealing(ControlPlaneNode node) =>
         node is { Spec.PoolMachine: { SealedTo: { } sealedTo } given, Status.Machine.SealingKey: { } key }
-        && given.Id == Configuration.Id
+        && MachineConfiguration.Split(given.Id).Settings == Configuration.Id
         && sealedTo != key;
 }

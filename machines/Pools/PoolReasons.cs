@@ -22,6 +22,12 @@ public static class PoolReasons
     /// <summary>A machine could not apply its configuration, or was unhealthy with it. No other node gets it.</summary>
     public const string MachineFailed = "MachineFailed";
 
+    /// <summary>A machine could not install its distribution's updates, or was unhealthy with them. No other node gets any.</summary>
+    public const string UpdateFailed = "UpdateFailed";
+
+    /// <summary>A machine can't find or download its distribution's updates.</summary>
+    public const string UpdateCheckFailed = "UpdateCheckFailed";
+
     /// <summary>Pods are still on a node after the drain's timeout.</summary>
     public const string DrainBlocked = "DrainBlocked";
 
@@ -36,5 +42,5 @@ public static class PoolReasons
 
     /// <summary>The reasons that require a user's action.</summary>
     public static IReadOnlyList<string> Obstacles { get; } =
-    [Invalid, KubeletFailed, MachineFailed, DrainBlocked, Drifted, MarksRefused, MarksFailed];
+    [Invalid, KubeletFailed, MachineFailed, DrainBlocked, Drifted, MarksRefused, MarksFailed, UpdateFailed, UpdateCheckFailed];
 }

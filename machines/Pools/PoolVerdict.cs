@@ -9,6 +9,7 @@ namespace Cpctl.Machines.Pools;
 internal static class PoolVerdict
 {
     private const int MostNamed = 5;
+    private const string UpdateRemedy = $"correct the cause, and give the pool's annotation {PoolMachine.Retry} a new value";
 
     /// <param name="pool">The pool and its nodes.</param>
     /// <param name="refusal">Why the API server rejects a node's labels or taints; null when it accepts them.</param>
@@ -24,17 +25,22 @@ internal static class PoolVerdict
             return (PoolReasons.MarksRefused, refusal);
         if (pool.Marks?.Step is WaveStep.Stopped marks)
             return (PoolReasons.MarksFailed, $"{marks.Reason} (correct the pool, or run `cpctl rollout retry` when the cause is gone)");
+        if (pool.Updates.Step is WaveStep.Stopped update)
+            return (PoolReasons.UpdateFailed, $"{update.Reason}; it stays cordoned, and no other node is updated ({UpdateRemedy})");
         if (DrainProgress.Blocked(pool.Nodes) is { } blocked)
             return (PoolReasons.DrainBlocked, blocked);
         if (pool.OpenStep is { } open)
             return (PoolReasons.RollingOut, Some(pool.Nodes.Select(Progress)) ?? open.Reason);
 
-        return
-            Some(pool.Nodes.SelectMany(node => (node.Status?.Machine?.Drift ?? []).Select(drift => $"on {node.Metadata.Name}, {drift}")))
-                is { } drifted
-            ? (PoolReasons.Drifted, drifted)
-            : (PoolReasons.AsExpected, "every node has the pool's settings");
+        if (Some(pool.Nodes.SelectMany(node => (node.Status?.Machine?.Drift ?? []).Select(drift => On(node, drift)))) is { } drifted)
+            return (PoolReasons.Drifted, drifted);
+        if (Some(pool.Nodes.Select(node => On(node, node.Status?.Machine?.Updates?.Problem))) is { } problems)
+            return (PoolReasons.UpdateCheckFailed, problems);
+
+        return (PoolReasons.AsExpected, Some(["every node has the pool's settings", pool.Updates.Waiting])!);
     }
+
+    private static string? On(ControlPlaneNode node, string? problem) => problem is null ? null : $"on {node.Metadata.Name}, {problem}";
 
     private static string? Progress(ControlPlaneNode node) =>
         DrainProgress.Of(node)

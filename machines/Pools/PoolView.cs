@@ -41,11 +41,15 @@ public sealed record PoolView(
     /// <summary>The rollout of the pool's labels and taints; null for <see cref="Unpooled"/>.</summary>
     internal MarksWave? Marks { get; private init; }
 
+    /// <summary>The rollout of the distribution's updates.</summary>
+    internal UpdateWave Updates { get; private init; } = new(new WaveStep.Settled(), []);
+
     /// <summary>
-    /// The next step of the pool's first unfinished rollout, in the order machine configuration, kubelet, labels and taints; null if all
-    /// are complete.
+    /// The next step of the pool's first unfinished rollout, in the order machine configuration, kubelet, labels and taints, updates; null
+    /// if all are complete.
     /// </summary>
-    internal WaveStep? OpenStep => Array.Find([MachineStep, Step, Marks?.Step], step => step is not (null or WaveStep.Settled));
+    internal WaveStep? OpenStep =>
+        Array.Find([MachineStep, Step, Marks?.Step, Updates.Step], step => step is not (null or WaveStep.Settled));
 
     /// <summary>Whether the nodes without a pool (<see cref="Unpooled"/>) have any settings to assign or remove.</summary>
     public static bool IsUnpooledManaged(ControlPlane cluster, IEnumerable<ControlPlaneNode> nodes) =>
@@ -94,7 +98,7 @@ public sealed record PoolView(
         var changesPackage = nodes.Any(node =>
             (node.Spec.PoolMachine is { } given ? MachineConfiguration.Read(given)?.KubeletPackage : null) != package
         );
-        return new(
+        var view = new PoolView(
             pool,
             nodes,
             problems,
@@ -106,6 +110,7 @@ public sealed record PoolView(
         {
             Marks = pool == Unpooled ? null : MarksWave.Of(pool.Spec, cluster, nodes, kubeNodes, now),
         };
+        return view with { Updates = UpdateWave.Of(view, cluster, members, now) };
 
         // A kubelet from an image comes with the kubelet's settings, one from a package with the machine's. The choice of the program
         // depends on the cluster's spec, so that must be valid.
@@ -142,6 +147,7 @@ public sealed record PoolView(
                 is PoolReasons.Invalid
                     or PoolReasons.KubeletFailed
                     or PoolReasons.MachineFailed
+                    or PoolReasons.UpdateFailed
                     or PoolReasons.MarksRefused
                     or PoolReasons.MarksFailed
                 ? new WaveStep.Stopped(condition.Message!)

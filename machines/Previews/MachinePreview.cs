@@ -27,6 +27,8 @@ internal static class MachinePreview
             yield return $"cpctl writes {FewNames.Of(written.Select(file => file.Path))}";
         if (restarts.Count > 0)
             yield return $"cpctl restarts {FewNames.Of(restarts)}";
+        if (wanted?.Updates is { } updates && updates.Installs() && updates.Automatic != present?.Updates?.Automatic)
+            yield return $"each node with pending updates ({updates.Automatic}) is drained, installs them, and reboots if they need it";
         if (effects.Exists(effect => effect.Reboot))
             yield return "each node is drained and rebooted";
         else if (containerd?.CgroupDriver != next?.CgroupDriver || HasCgroupDriver(containerd) || HasCgroupDriver(next))

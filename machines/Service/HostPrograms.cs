@@ -11,12 +11,14 @@ internal sealed class HostPrograms(
     /// <summary>Exit code of timeout(1).</summary>
     private const int TimedOut = 124;
 
+    private const string DefaultLimit = "200s";
+
     /// <param name="command">The program and its arguments.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <param name="limit">
     /// A duration in the format of timeout(1). The default is longer than systemd gives a unit to stop and start.
     /// </param>
-    public async Task<ProgramRun> TryAsync(IReadOnlyList<string> command, CancellationToken cancellationToken, string limit = "200s")
+    public async Task<ProgramRun> TryAsync(IReadOnlyList<string> command, CancellationToken cancellationToken, string limit = DefaultLimit)
     {
         string[] arguments = ["LC_ALL=C", "DEBIAN_FRONTEND=noninteractive", "timeout", "--kill-after=10s", limit, .. command];
         progress?.BeginProgram(command, limit);
@@ -28,15 +30,18 @@ internal sealed class HostPrograms(
     /// <returns>What the program printed.</returns>
     /// <exception cref="MachineException">It failed.</exception>
     /// <inheritdoc cref="TryAsync"/>
-    public async Task<string> RunAsync(IReadOnlyList<string> command, CancellationToken cancellationToken, string limit = "200s")
+    public async Task<string> RunAsync(IReadOnlyList<string> command, CancellationToken cancellationToken, string limit = DefaultLimit)
     {
         var result = await TryAsync(command, cancellationToken, limit);
-        if (result.ExitCode == 0)
-            return result.Output;
-
-        var why = result.ExitCode == TimedOut ? $"it did not end within {limit}" : string.Join(' ', Lines(result.Error).TakeLast(3));
-        throw new MachineException($"`{string.Join(' ', command)}` failed: {why}");
+        return result.ExitCode == 0 ? result.Output : throw Failure($"`{string.Join(' ', command)}`", result, limit);
     }
+
+    /// <summary>Describes why a program failed.</summary>
+    /// <param name="what">The program or its purpose.</param>
+    public static MachineException Failure(string what, ProgramRun run, string limit = DefaultLimit) =>
+        new(
+            $"{what} failed: {(run.ExitCode == TimedOut ? $"it did not end within {limit}" : string.Join(' ', Lines(run.Error).TakeLast(3)))}"
+        );
 
     public static string[] Lines(string output) =>
         output.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Machines.Configuration;
 
 namespace Cpctl.Machines.Service;
@@ -22,7 +23,7 @@ public sealed class MachineProgress(TimeProvider time)
             : null;
 
     internal void BeginProgram(IReadOnlyList<string> command, string limit) =>
-        _work = new($"`{string.Join(' ', command)}`", time.GetTimestamp(), GoDuration.Parse(limit) + SlowAfter);
+        _work = new($"`{FewNames.Of(command, " ")}`", time.GetTimestamp(), GoDuration.Parse(limit) + SlowAfter);
 
     /// <summary>Records that a step begins or a program has ended. Between programs, the service only reads and writes files.</summary>
     internal void BeginFileAccess() => _work = new(FileAccess, time.GetTimestamp(), FileLimit);

@@ -24,15 +24,21 @@ public sealed class MachineService
     /// </summary>
     private static readonly TimeSpan AfterFailedCorrection = TimeSpan.FromMinutes(2);
 
+    private static readonly TimeSpan UpdatesInterval = TimeSpan.FromHours(1);
+    private static readonly TimeSpan AfterFailedUpdatesCheck = TimeSpan.FromMinutes(5);
+
     private readonly NodePaths _paths;
     private readonly TimeProvider _time;
     private readonly Action<string> _log;
     private readonly MachineLedger _ledger;
     private readonly Systemd _systemd;
     private readonly MachineSettings _settings;
+    private readonly SystemUpdates _updates;
     private readonly string _boot;
     private MachineState _state;
     private TimeSpan _nextCheck;
+    private TimeSpan _nextUpdatesCheck;
+    private MachineUpdatesStatus _found = new();
     private IReadOnlyList<string> _drift = [];
     private string? _corrected;
     private string? _rebootProblem;
@@ -44,10 +50,11 @@ public sealed class MachineService
         _ledger = new MachineLedger(paths);
         _systemd = new Systemd(programs);
         _settings = new MachineSettings(paths, _ledger, programs, log);
+        _updates = new SystemUpdates(paths, programs, log);
         _state = MachineFiles.State(paths, new FileRepair(paths, time, log));
         _boot = BootId.OfMachineService(paths);
         // Delay the first drift check: after a boot, units may not have started yet.
-        _nextCheck = Uptime + DriftInterval;
+        _nextCheck = _nextUpdatesCheck = Uptime + DriftInterval;
     }
 
     internal MachineReport Report =>
@@ -60,6 +67,7 @@ public sealed class MachineService
                 Drift = _drift,
                 Corrected = _corrected,
                 Rebooted = _state.Rebooted,
+                Updates = _state.Target.Spec.Updates is null ? null : _found with { Failure = _state.UpdateFailure },
             },
             _state.Phase is MachinePhases.Verifying or MachinePhases.RebootRequired ? _state.Since.Ticks : null,
             _spareProblem
@@ -121,6 +129,12 @@ public sealed class MachineService
         };
         if (step is MachineStep.CheckDrift && Uptime >= _nextCheck)
             await CheckDriftAsync(cancellationToken);
+        if (step is MachineStep.CheckDrift && Uptime >= _nextUpdatesCheck && _state.Good.Spec.Updates is { } policy)
+        {
+            _found = await _updates.CheckAsync(policy, cancellationToken);
+            _nextUpdatesCheck = Uptime + (_found.Problem is null ? UpdatesInterval : AfterFailedUpdatesCheck);
+        }
+
         return Save(next);
     }
 
@@ -132,19 +146,31 @@ public sealed class MachineService
 
     private async Task<MachineState> BeginAsync(MachineConfiguration configuration, CancellationToken cancellationToken)
     {
-        _drift = [];
+        (_drift, _found, _nextUpdatesCheck) = ([], new() { Kernel = _found.Kernel }, TimeSpan.Zero);
         var begun = _state with { Target = configuration, Phase = MachinePhases.Applying, Failure = null };
         if (!_state.IsSettled())
             return begun;
 
         _ledger.Update(entries => entries.KubeletBefore = null);
-        return await _settings.CompareAsync(configuration, cancellationToken) is [] ? begun.Committed() : begun;
+        return configuration.UpdatesToInstall() is null && await _settings.CompareAsync(configuration, cancellationToken) is []
+            ? begun.Committed()
+            : begun;
     }
 
-    private async Task<MachineState> ApplyAsync(CancellationToken cancellationToken) =>
-        await _settings.ApplyAsync(_state.Target, cancellationToken) is { } problem ? _state.GivenUp(problem)
-        : _settings.NeedsReboot ? _state with { Phase = MachinePhases.RebootRequired, Since = Uptime }
-        : _state.Verifying(Uptime);
+    private async Task<MachineState> ApplyAsync(CancellationToken cancellationToken)
+    {
+        var updatesNeedReboot = false;
+        var problem = _state.Target.UpdatesToInstall() is { } policy
+            ? await MachineException.ProblemOfAsync(async () =>
+            {
+                await _updates.InstallAsync(policy, cancellationToken);
+                updatesNeedReboot = await _updates.NeedsRebootAsync(policy, cancellationToken);
+            })
+            : await _settings.ApplyAsync(_state.Target, cancellationToken);
+        return problem is not null ? _state.GivenUp(problem)
+            : updatesNeedReboot || _settings.NeedsReboot ? _state with { Phase = MachinePhases.RebootRequired, Since = Uptime }
+            : _state.Verifying(Uptime);
+    }
 
     private async Task<MachineState> CommitAsync(CancellationToken cancellationToken) =>
         await _settings.UnitProblemAsync(_state.Target, cancellationToken) is { } problem ? _state.GivenUp(problem) : _state.Committed();

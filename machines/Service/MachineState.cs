@@ -43,11 +43,28 @@ internal sealed record MachineState
     /// </summary>
     public string? Doubted { get; set; }
 
+    /// <summary>Why the last installation of updates failed. Packages stay installed, so only a proved installation clears it.</summary>
+    public string? UpdateFailure { get; set; }
+
     public bool IsSettled() => Phase is MachinePhases.Applied or MachinePhases.Failed;
 
     public MachineState Verifying(TimeSpan uptime) => this with { Phase = MachinePhases.Verifying, Since = uptime };
 
-    public MachineState Committed() => this with { Good = Target, Phase = MachinePhases.Applied, Failure = null, BootedWithTarget = false };
+    public MachineState Committed() =>
+        this with
+        {
+            Good = Target,
+            Phase = MachinePhases.Applied,
+            Failure = null,
+            BootedWithTarget = false,
+            UpdateFailure = Target.UpdatesToInstall() is null ? UpdateFailure : null,
+        };
 
-    public MachineState GivenUp(string reason) => this with { Phase = MachinePhases.FallingBack, Failure = reason };
+    public MachineState GivenUp(string reason) =>
+        this with
+        {
+            Phase = MachinePhases.FallingBack,
+            Failure = reason,
+            UpdateFailure = Target.UpdatesToInstall() is null ? UpdateFailure : reason,
+        };
 }

@@ -575,6 +575,35 @@ spec:
                     description: Public key to which the operator encrypts files from Secrets.
                     pattern: ^[^\x00]*$
                     maxLength: 1024
+                  updates:
+                    type: object
+                    description: What the machine found when it last checked for updates; absent unless its pool has `machine.updates`.
+                    properties:
+                      id:
+                        type: string
+                        description: Id of the pending packages with their versions; absent until they are known and downloaded.
+                        # The operator copies this into the spec, too.
+                        pattern: ^[A-Za-z0-9]+$
+                        maxLength: 32
+                      kernel:
+                        type: string
+                        description: Release of the running kernel.
+                      pending:
+                        type: integer
+                        format: int32
+                        description: Number of packages that have an update.
+                      packages:
+                        type: string
+                        description: Names of the first ten of them.
+                      rebootPending:
+                        type: boolean
+                        description: Whether an installed package asks for a reboot.
+                      problem:
+                        type: string
+                        description: Why the check failed, or is incomplete.
+                      failure:
+                        type: string
+                        description: Why the last installation failed. It stays until the node is healthy after another one.
               duplicate:
                 type: object
                 description: A second machine with this node's identity, such as a clone of its disks; absent if there is none.

@@ -320,6 +320,45 @@ spec:
                         description: More settings, as TOML in the version of the machine's file.
                         pattern: ^[^\x00]*$
                         maxLength: 65536
+                  updates:
+                    type: object
+                    description: >-
+                      Updates of the distribution, by apt or dnf. Each node is drained first, and rebooted if the
+                      updates need it. Packages can't be rolled back: the pool stops at the first node that fails.
+                    properties:
+                      automatic:
+                        type: string
+                        description: >-
+                          Which updates are installed. With None, the nodes only report what is pending. Held
+                          packages and the kubelet are left out.
+                        default: None
+                        enum: [None, Security, All]
+                      windows:
+                        type: array
+                        description: When a node may begin. If empty, at any time.
+                        default: []
+                        maxItems: 16
+                        items:
+                          type: object
+                          description: A window that opens again and again.
+                          required: [schedule, duration]
+                          properties:
+                            schedule:
+                              type: string
+                              description: "When it opens, in cron format: minute, hour, day of the month, month, day of the week."
+                              pattern: ^[^ ]+( [^ ]+){4}$
+                              maxLength: 128
+                            duration:
+                              type: string
+                              description: How long it stays open. A node that has begun to install finishes after it has closed.
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              maxLength: 64
+                            timeZone:
+                              type: string
+                              description: "Time zone of the schedule: an IANA name."
+                              default: UTC
+                              pattern: ^[A-Za-z]+([A-Za-z0-9_+/-]*[A-Za-z0-9])?$
+                              maxLength: 64
               drift:
                 type: string
                 description: >-

@@ -14,6 +14,25 @@ public sealed record MachineSpec
     public IReadOnlyList<string> TimeServers { get; set; } = [];
 
     public ContainerdSpec? Containerd { get; set; }
+
+    /// <summary>How the machine gets its distribution's updates; null if cpctl does not look for any.</summary>
+    public MachineUpdatesSpec? Updates { get; set; }
+}
+
+/// <summary>Which of the distribution's updates the machines install, and when.</summary>
+public sealed record MachineUpdatesSpec
+{
+    public const string None = "None";
+    public const string Security = "Security";
+    public const string All = "All";
+
+    /// <summary>Which updates are installed: None, Security or All. With None, the machines only report what is pending.</summary>
+    public string Automatic { get; set; } = None;
+
+    /// <summary>When a node may begin; empty for any time.</summary>
+    public IReadOnlyList<UpdateWindow> Windows { get; set; } = [];
+
+    public bool Installs() => Automatic is Security or All;
 }
 
 /// <summary>A file on the machine, with either <see cref="Content"/> or <see cref="Secret"/>.</summary>
@@ -124,4 +143,31 @@ public sealed record MachineStatus
 
     /// <summary>The public key to which the operator encrypts files from Secrets.</summary>
     public string? SealingKey { get; set; }
+
+    /// <summary>The state of the distribution's updates; null unless the machine's configuration asks for it.</summary>
+    public MachineUpdatesStatus? Updates { get; set; }
+}
+
+/// <summary>What a machine found when it last checked for its distribution's updates.</summary>
+public sealed record MachineUpdatesStatus
+{
+    /// <summary>Identifies the pending packages with their versions; null until they are known and downloaded.</summary>
+    public string? Id { get; set; }
+
+    /// <summary>The release of the running kernel.</summary>
+    public string? Kernel { get; set; }
+
+    /// <summary>The number of packages that have an update; null until it is known.</summary>
+    public int? Pending { get; set; }
+
+    /// <summary>The names of the first pending packages.</summary>
+    public string? Packages { get; set; }
+
+    public bool RebootPending { get; set; }
+
+    /// <summary>Why the check failed, or is incomplete.</summary>
+    public string? Problem { get; set; }
+
+    /// <summary>Why the last installation failed. It stays until the node is healthy after another one.</summary>
+    public string? Failure { get; set; }
 }

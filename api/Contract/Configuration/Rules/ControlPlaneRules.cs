@@ -55,6 +55,10 @@ public static class ControlPlaneRules
     /// <summary>Validates only spec.updates.</summary>
     public static IReadOnlyList<ConfigProblem> CheckUpdates(ControlPlaneSpec spec) => [.. UpdateRules.Check(spec)];
 
+    /// <summary>Validates the schedules and durations of the windows in a field of another object.</summary>
+    public static IReadOnlyList<ConfigProblem> CheckWindows(string path, IEnumerable<UpdateWindow> windows) =>
+        [.. windows.SelectMany((window, index) => UpdateRules.CheckWindow($"{path}[{index}]", window, rollout: null))];
+
     /// <summary>Validates a change from one spec to another: immutable fields and version steps.</summary>
     public static IReadOnlyList<ConfigProblem> CheckChange(ControlPlaneSpec from, ControlPlaneSpec to) => [.. ChangeRules.Check(from, to)];
 

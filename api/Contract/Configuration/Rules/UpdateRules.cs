@@ -78,14 +78,19 @@ internal static class UpdateRules
         }
     }
 
-    private static IEnumerable<ConfigProblem> CheckWindow(string path, UpdateWindow window, RolloutSpec rollout)
+    public static IEnumerable<ConfigProblem> CheckWindow(string path, UpdateWindow window, RolloutSpec? rollout)
     {
         foreach (var problem in ScheduleField.Check($"{path}.schedule", window.Schedule, window.TimeZone))
             yield return problem;
         var duration = new DurationField($"{path}.duration", window.Duration);
         foreach (var problem in duration.MustBe(ShortestWindow, LongestWindow, "an update takes minutes"))
             yield return problem;
-        if (duration.Value is { } length && new DurationField("", rollout.VerifyTimeout).Value is { } verify && length < verify)
+        if (
+            rollout is not null
+            && duration.Value is { } length
+            && new DurationField("", rollout.VerifyTimeout).Value is { } verify
+            && length < verify
+        )
         {
             yield return new ConfigProblem(
                 duration.Path,

@@ -6,6 +6,7 @@ using Cpctl.Api.Kubernetes;
 using Cpctl.Machines.Configuration;
 using Cpctl.Machines.Pools;
 using Cpctl.Pki.Sealing;
+using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Tests.Machines.Configuration;
 using Cpctl.StaticPods.Tests.Machines.Drains;
 using Cpctl.StaticPods.Tests.Rendering;
@@ -21,6 +22,9 @@ public sealed class MachineRolloutTests
 {
     private const string Motd = "machine: {files: [{path: /etc/motd, content: a}]}";
 
+    private const string Updates = "machine: {updates: {automatic: All}}";
+
+    private readonly List<string> _workers = [];
     private readonly FakeCluster _cluster = new(TestSpecs.Spec());
 
     public MachineRolloutTests()
@@ -31,36 +35,8 @@ public sealed class MachineRolloutTests
             Conditions = [Waves.SpecValid(_cluster.ControlPlane.Metadata.Generation)],
         };
         _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, _cluster.ControlPlane with { Status = status });
-        foreach (var name in new[] { "w1", "w2" })
-        {
-            var machine = MachineReport.Untouched.Status;
-            _cluster.Kubernetes.Put(
-                ResourceTypes.ControlPlaneNodes,
-                new ControlPlaneNode
-                {
-                    Metadata = new() { Name = name },
-                    Spec = new() { Role = NodeRoles.Worker, Pool = "pool" },
-                    Status = new()
-                    {
-                        Phase = AgentPhases.Ready,
-                        LastHeartbeat = _cluster.Time.GetUtcNow(),
-                        Machine = machine,
-                    },
-                }
-            );
-            _cluster.Kubernetes.Put(
-                ResourceTypes.Nodes,
-                new KubeNode
-                {
-                    Metadata = new() { Name = name },
-                    Status = new()
-                    {
-                        Conditions = [new() { Type = "Ready", Status = "True" }],
-                        NodeInfo = new() { KubeletVersion = "v1.20.1" },
-                    },
-                }
-            );
-        }
+        AddWorker("w1");
+        AddWorker("w2");
     }
 
     private Condition Verdict => _cluster.Kubernetes.Get(ResourceTypes.NodePools, null, "pool").Status!.Conditions[0];
@@ -187,6 +163,172 @@ public sealed class MachineRolloutTests
         Assert.Equal((PoolReasons.AsExpected, MachineAssignment.NoneId), (Verdict.Reason, Spec("w2").PoolMachine!.Id));
     }
 
+    [Fact]
+    public async Task Updates_OnFourNodes_AreInstalledDrainedOnOneAndThenInBatches()
+    {
+        AddWorker("w3");
+        AddWorker("w4");
+        await PutPoolWithPendingUpdatesAsync($"{Updates}\nmaxUnavailable: 2", "w1", "w2", "w3", "w4");
+        Assert.Equal(["w1"], Updating());
+        Assert.Equal((PoolReasons.RollingOut, "w1 is drained for updates"), (Verdict.Reason, Verdict.Message));
+
+        await ReportAsync("w1", Applied);
+        Assert.Equal(["w2", "w3"], Updating());
+        Assert.False(IsCordoned("w1"));
+
+        await ReportAsync("w2", RebootRequired);
+        Assert.NotNull(Spec("w2").Reboot);
+        await ReportAsync("w3", Applied);
+        Assert.Equal(["w2"], Updating());
+
+        await ReportAsync("w2", Applied);
+        await ReportAsync("w4", Applied);
+        Assert.Equal((PoolReasons.AsExpected, false), (Verdict.Reason, IsCordoned("w4")));
+    }
+
+    [Fact]
+    public async Task Updates_OtherPackagesThanThoseProved_GoToOneNodeFirstAgain()
+    {
+        AddWorker("w3");
+        await PutPoolWithPendingUpdatesAsync($"{Updates}\nmaxUnavailable: 2", "w1", "w2", "w3");
+        await ReportPendingAsync("w2", "later");
+        await ReportPendingAsync("w3", "later");
+
+        await ReportAsync("w1", Applied);
+
+        Assert.Equal(["w2"], Updating());
+    }
+
+    [Fact]
+    public async Task Updates_ThatFail_StopThePoolAndKeepTheNodeCordonedUntilItsRetrySucceeds()
+    {
+        await PutPoolWithPendingUpdatesAsync(Updates, "w1", "w2");
+
+        await ReportAsync("w1", Failed, status => status.Updates = new() { Failure = "containerd.service does not start" });
+        Assert.Equal((PoolReasons.UpdateFailed, true), (Verdict.Reason, IsCordoned("w1")));
+        Assert.StartsWith("the update of w1 failed: containerd.service does not start", Verdict.Message, StringComparison.Ordinal);
+
+        await PutPoolAsync(Updates, retry: "1");
+        await ReportAsync("w1", Applied, status => status.Updates = new() { Failure = "the same" });
+        await ReportPendingAsync("w2");
+        Assert.Empty(Updating());
+        await ReportAsync("w1", Applied, status => status.Updates = new()
+            {
+                Id = "none",
+                Pending = 0,
+                Failure = "the same",
+            });
+        Assert.Equal(["w1"], Updating());
+
+        await ReportAsync("w1", Applied);
+        Assert.Equal(["w2"], Updating());
+    }
+
+    [Fact]
+    public async Task Updates_NodeDoesNotComeBack_StopThePool()
+    {
+        await PutPoolWithPendingUpdatesAsync($"{Updates}\nmaxUnavailable: 2", "w1", "w2");
+        await ReportAsync("w1", RebootRequired);
+
+        _cluster.Time.Advance(TimeSpan.FromMinutes(7));
+        await ReportPendingAsync("w2");
+
+        Assert.Equal((PoolReasons.UpdateFailed, false), (Verdict.Reason, IsCordoned("w2")));
+        Assert.StartsWith("w1 has not come back", Verdict.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Updates_OutsideTheirWindow_WaitUntilItOpens()
+    {
+        var opens = _cluster.Time.GetUtcNow().AddHours(2);
+        await PutPoolWithPendingUpdatesAsync(
+            $"machine: {{updates: {{automatic: Security, windows: [{{schedule: '{opens.Minute} {opens.Hour} * * *', duration: 1h}}]}}}}",
+            "w1",
+            "w2"
+        );
+        Assert.Equal((PoolReasons.AsExpected, false), (Verdict.Reason, IsCordoned("w1")));
+        Assert.Contains("updates are pending on w1, w2: the next window opens", Verdict.Message, StringComparison.Ordinal);
+
+        _cluster.Time.Advance(TimeSpan.FromHours(2));
+        await ReportPendingAsync("w1");
+        Assert.Equal(["w1"], Updating());
+
+        _cluster.Time.Advance(TimeSpan.FromHours(2));
+        await ReportPendingAsync("w2");
+        await ReportAsync("w1", Applied);
+        Assert.Empty(Updating());
+    }
+
+    [Theory]
+    [InlineData("{automatic: None}", PoolReasons.AsExpected)]
+    [InlineData("{automatic: All, windows: [{schedule: '0 25 * * *', duration: 1h}]}", PoolReasons.Invalid)]
+    public async Task Updates_TurnedOffOrInvalid_BeginOnNoFurtherNode(string updates, string reason)
+    {
+        await PutPoolWithPendingUpdatesAsync(Updates, "w1", "w2");
+
+        await PutPoolAsync($"machine: {{updates: {updates}}}");
+        await ReportPendingAsync("w1");
+        await ReportPendingAsync("w1");
+        await ReportPendingAsync("w2");
+
+        Assert.Equal((reason, false, false), (Verdict.Reason, IsCordoned("w1"), IsCordoned("w2")));
+    }
+
+    /// <summary>The nodes that were told to install updates and have not finished. Each of them must be drained.</summary>
+    private string[] Updating()
+    {
+        string[] names =
+        [
+            .. _workers.Where(name =>
+                MachineConfiguration.Split(Spec(name).PoolMachine!.Id).Update is not null && MachineProgress.IsUnderWay(_cluster.Node(name))
+            ),
+        ];
+        Assert.All(names, name => Assert.Equal((true, NodeDrain.Done), (IsCordoned(name), Spec(name).Drain?.State)));
+        return names;
+    }
+
+    private async Task PutPoolWithPendingUpdatesAsync(string spec, params string[] names)
+    {
+        await PutPoolAsync(spec);
+        foreach (var name in names)
+            await ReportPendingAsync(name);
+    }
+
+    private Task ReportPendingAsync(string name, string id = "first") =>
+        ReportAsync(name, Applied, status => status.Updates = new() { Id = id, Pending = 3 });
+
+    private void AddWorker(string name)
+    {
+        _workers.Add(name);
+        var machine = MachineReport.Untouched.Status;
+        _cluster.Kubernetes.Put(
+            ResourceTypes.ControlPlaneNodes,
+            new ControlPlaneNode
+            {
+                Metadata = new() { Name = name },
+                Spec = new() { Role = NodeRoles.Worker, Pool = "pool" },
+                Status = new()
+                {
+                    Phase = AgentPhases.Ready,
+                    LastHeartbeat = _cluster.Time.GetUtcNow(),
+                    Machine = machine,
+                },
+            }
+        );
+        _cluster.Kubernetes.Put(
+            ResourceTypes.Nodes,
+            new KubeNode
+            {
+                Metadata = new() { Name = name },
+                Status = new()
+                {
+                    Conditions = [new() { Type = "Ready", Status = "True" }],
+                    NodeInfo = new() { KubeletVersion = "v1.20.1" },
+                },
+            }
+        );
+    }
+
     private ControlPlaneNodeSpec Spec(string name) => _cluster.Node(name).Spec;
 
     private bool IsCordoned(string name) => _cluster.Kubernetes.Get(ResourceTypes.Nodes, null, name).Spec?.Unschedulable == true;
@@ -210,6 +352,7 @@ public sealed class MachineRolloutTests
     {
         var node = _cluster.Node(name);
         node.Status!.Machine = new() { Id = node.Spec.PoolMachine!.Id, Phase = phase };
+        node.Status.LastHeartbeat = _cluster.Time.GetUtcNow();
         more?.Invoke(node.Status.Machine);
         _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
         return SettleAsync();

@@ -52,6 +52,9 @@ internal sealed class TestMachine : IDisposable
     /// <summary>A unit that does not start while this is true.</summary>
     public Func<string, bool> Fails { get; set; } = _ => false;
 
+    /// <summary>Runs a program in place of the simulation, unless it returns null.</summary>
+    public Func<string[], Task<ProgramRun>?> RunsInstead { get; set; } = _ => null;
+
     /// <summary>How many programs have run.</summary>
     public int Programs { get; private set; }
 
@@ -111,6 +114,7 @@ internal sealed class TestMachine : IDisposable
         _goesDown = false;
         Reboots++;
         Directory.Delete(Paths.RunDirectory, recursive: true);
+        File.Delete(Paths.At("/run/reboot-required"));
         AtBoot?.Invoke();
         _service = Start();
     }
@@ -148,7 +152,11 @@ internal sealed class TestMachine : IDisposable
     private Task<ProgramRun> RunAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {
         // After the variables, timeout(1), its option and its limit.
-        var output = Run([.. arguments.Skip(5)]);
+        string[] command = [.. arguments.Skip(5)];
+        if (RunsInstead(command) is { } run)
+            return run;
+
+        var output = Run(command);
         return ++Programs == KillAfter
             ? throw new OperationCanceledException()
             : Task.FromResult(output is null ? new ProgramRun(1, "", "it failed") : new ProgramRun(0, output, ""));

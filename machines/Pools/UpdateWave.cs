@@ -1,0 +1,135 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Machines.Configuration;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Machines.Pools;
+
+/// <summary>
+/// Decides which machines of a pool install the distribution's updates. A machine gets an update as a variant of its configuration, so the
+/// gate, the reboot and the proof are those of any configuration. Invariants: each set of packages is proved on one node first; a batch
+/// begins only when the one before has ended; after a failure, only the failed node may try again. Pure.
+/// </summary>
+/// <param name="Step">The next step; settled while no update is under way or may begin.</param>
+/// <param name="Drained">The nodes that stay drained, because their update is under way or has failed.</param>
+/// <param name="Waiting">Which nodes have updates that may not begin, and why, as a clause; null if there are none.</param>
+internal sealed record UpdateWave(WaveStep Step, IReadOnlyList<string> Drained, string? Waiting = null)
+{
+    /// <param name="pool">The pool, with the next steps of its other rollouts.</param>
+    /// <param name="members">The pool's nodes as input to the plan for kubelets, in the same order.</param>
+    public static UpdateWave Of(PoolView pool, ControlPlane cluster, IReadOnlyList<WaveMember> members, DateTimeOffset now)
+    {
+        var all = pool.Nodes.Zip(members, (node, member) => new Machine(node, member, pool.Machine.Configuration.Id)).ToList();
+        var running = all.FindAll(machine => machine.IsUpdating);
+        if (pool.Pool.Spec.Machine?.Updates is not { } policy || !policy.Installs())
+            return new(new WaveStep.Settled(), Names(running));
+
+        var failed = all.FindAll(machine => !machine.IsUpdating && machine.Failure is not null);
+        var drained = Names(running.Concat(failed));
+        var hold = pool.Problems.Count > 0 ? "the pool is invalid" : WaveHold.OfPause(cluster)?.Reason;
+        if (failed is [var first, ..])
+        {
+            // Any change of the pool's machine configuration takes the failed update from the node, and so asks for a retry.
+            return hold is null && running.Count == 0 && first is { Given: null, Pending: not null }
+                ? new(new WaveStep.Give([first.Name]), drained)
+                : new(new WaveStep.Stopped($"the update of {first.Name} failed: {first.Failure}"), drained);
+        }
+
+        if (running.Find(machine => machine.IsLost(cluster, now)) is { } lost)
+            return new(new WaveStep.Stopped($"{lost.Name} has not come back from its update"), drained);
+
+        var due = all.FindAll(machine => machine.IsDue);
+        hold ??= Hold(pool, cluster, policy, all, now);
+        var next = due.Where(machine => hold is null && (running.Count == 0 || machine.IsDraining))
+            .OrderByDescending(machine => machine.IsDraining)
+            .ThenBy(machine => machine.Member.IsControlPlane)
+            .ThenBy(machine => machine.Name, StringComparer.Ordinal)
+            .ToList();
+        var step = next is [{ Pending: { } packages }, ..] ? Plan(packages, PoolView.MaxUnavailable(pool.Pool, cluster), all, next) : null;
+        return step is WaveStep.Give ? new(step, drained)
+            : running.Count > 0 ? new(new WaveStep.Wait($"{FewNames.Of(Names(running))} installs updates"), drained)
+            : new(
+                new WaveStep.Settled(),
+                drained,
+                due.Count == 0 ? null : $"updates are pending on {FewNames.Of(Names(due))}: {hold ?? step?.Reason}"
+            );
+    }
+
+    /// <summary>Plans the rollout of one set of packages, among the nodes that have got it and those that need it.</summary>
+    private static WaveStep Plan(string packages, int maxUnavailable, List<Machine> all, List<Machine> next) =>
+        WavePlan.Next(
+            packages,
+            maxUnavailable,
+            hold: null,
+            [
+                .. all.Where(machine => machine.Given == packages).Select(machine => machine.As(packages)),
+                .. next.Where(machine => machine.Pending == packages).Select(machine => machine.As(null)),
+            ]
+        );
+
+    /// <summary>Why no further node may begin, as a clause; null if one may.</summary>
+    private static string? Hold(PoolView pool, ControlPlane cluster, MachineUpdatesSpec policy, List<Machine> all, DateTimeOffset now) =>
+        policy.Windows.Count > 0 && UpdateWindows.OpenUntil(policy.Windows, now) is null ? UpdateWindows.Next(policy.Windows, now)
+        : UpdateGate.UnderWay(cluster) is not null ? "the cluster is being updated"
+        : pool.MachineStep is WaveStep.Give or WaveStep.Stopped || pool.Step is WaveStep.Give ? "the pool's settings go first"
+        : all.Find(machine => machine.IsBusy) is { } busy ? $"{busy.Name} changes, or is not Ready"
+        : null;
+
+    private static string[] Names(IEnumerable<Machine> machines) => [.. machines.Select(machine => machine.Name)];
+
+    /// <summary>One node as this rollout sees it.</summary>
+    /// <param name="Configuration">The id of the pool's machine configuration.</param>
+    private sealed record Machine(ControlPlaneNode Node, WaveMember Member, string Configuration)
+    {
+        public string Name => Member.Name;
+
+        /// <summary>The id of the set of packages that the node was told to install; null for none.</summary>
+        public string? Given { get; } = MachineConfiguration.Split(MachineProgress.Given(Node)).Update;
+
+        /// <summary>The id of the set of packages that the node would install; null until it has checked with the pool's settings.</summary>
+        public string? Pending =>
+            MachineConfiguration.Split(MachineProgress.Given(Node)).Settings == Configuration
+            && MachineProgress.Phase(Node) == MachinePhases.Applied
+                ? Report?.Id
+                : null;
+
+        public string? Failure => Report?.Failure ?? (Given is null ? null : MachineProgress.Failure(Node));
+
+        public bool IsUpdating => Given is not null && MachineProgress.IsUnderWay(Node);
+
+        public bool IsDraining => Node.Spec.Drain?.Reason == DrainPlan.ForUpdates;
+
+        /// <summary>Whether the node needs an update and is healthy, so that harm done by the update can be seen.</summary>
+        public bool IsDue => Member is { IsReady: true, Answers: true } && Report?.Pending > 0 && Pending is { } id && id != Given;
+
+        /// <summary>Whether the node is on, and is changed by something else or has stopped being Ready since its update.</summary>
+        public bool IsBusy =>
+            Member.Answers
+            && !IsUpdating
+            && (
+                Member.IsOccupied
+                || Node.Spec.Reboot is not null
+                || MachineProgress.IsUnderWay(Node)
+                || (PoolKubelet.IsPending(Node) && Member.Failure is null)
+                || (Given is not null && !Member.IsReady)
+            );
+
+        private MachineUpdatesStatus? Report => Node.Status?.Machine?.Updates;
+
+        /// <summary>Whether the node has been silent for longer than a reboot and its proof may take.</summary>
+        public bool IsLost(ControlPlane cluster, DateTimeOffset now) =>
+            GoDuration.TryParse(cluster.Spec.Rollout.VerifyTimeout, out var limit)
+            && now - Node.Status?.LastHeartbeat > AgentLiveness.Limit + limit;
+
+        /// <summary>Returns the node as input to <see cref="WavePlan"/>. Workers go before control-plane nodes.</summary>
+        public WaveMember As(string? given) =>
+            new(Name, IsControlPlane: false, given, IsUpdating ? null : given, Member.IsReady, Member.Answers, Failure: null)
+            {
+                IsCordoned = IsDraining,
+                Rank = Member.IsControlPlane && !IsDraining ? 1 : 0,
+            };
+    }
+}

@@ -1,0 +1,99 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Api.Node;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Machines.Service;
+
+/// <summary>Finds, downloads and installs the distribution's updates. The kubelet is left out, because it follows the cluster.</summary>
+internal sealed class SystemUpdates(NodePaths paths, HostPrograms programs, Action<string> log)
+{
+    /// <summary>The file with which packages ask for a reboot (Debian Policy 9.12). It disappears at the next boot.</summary>
+    private const string RebootMarker = "/run/reboot-required";
+
+    /// <summary>The exit code with which dnf says that it has found updates.</summary>
+    private const int UpdatesFound = 100;
+
+    /// <summary>Refreshes the package lists, and downloads what is pending, so that no drained node waits for a mirror.</summary>
+    public async Task<MachineUpdatesStatus> CheckAsync(MachineUpdatesSpec policy, CancellationToken cancellationToken)
+    {
+        var status = new MachineUpdatesStatus();
+        var problem = await MachineException.ProblemOfAsync(async () =>
+        {
+            status.Kernel = (await programs.RunAsync(["uname", "--kernel-release"], cancellationToken)).Trim();
+            var commands = Commands(policy);
+
+            // One unreachable source fails the refresh, and must not keep the updates of the others away.
+            status.Problem = await MachineException.ProblemOfAsync(() => programs.RunAsync(commands.Refresh, cancellationToken));
+            status.RebootPending = await NeedsRebootAsync(policy, cancellationToken);
+            var pending = await PendingAsync(commands, cancellationToken);
+            (status.Pending, status.Packages) = (pending.Count, FewNames.Of(pending.Select(update => update.Name)));
+            if (policy.Installs() && pending.Count > 0)
+                await RunAsync("the download", [.. commands.Install(pending), commands.DownloadOnly], "10m", cancellationToken);
+            status.Id = PoolKubelet.IdOf(string.Join('\n', pending));
+        });
+        return status with { Problem = status.Problem ?? problem };
+    }
+
+    /// <summary>Installs what the last check has found. Safe to repeat.</summary>
+    /// <exception cref="MachineException">The installation failed, or containerd does not start afterwards.</exception>
+    public async Task InstallAsync(MachineUpdatesSpec policy, CancellationToken cancellationToken)
+    {
+        const string limit = "30m";
+        var commands = Commands(policy);
+
+        // This may fail for a broken package that the installation replaces.
+        if (commands.Resume is { } resume)
+            await programs.TryAsync(resume, cancellationToken, limit);
+        var pending = await PendingAsync(commands, cancellationToken);
+        log($"installing updates: {string.Join(", ", pending.Select(update => $"{update.Name} {update.Version}"))}");
+
+        // Debian's kernels ask for a reboot only where unattended-upgrades is installed.
+        if (pending.Exists(update => update.Name.StartsWith("linux-image-", StringComparison.Ordinal)))
+            await File.AppendAllTextAsync(paths.At(RebootMarker), "", cancellationToken);
+
+        // Dependencies must stay marked as such, or `apt autoremove` would never remove them.
+        var automatic = commands.MarksAsManual
+            ? HostPrograms.Lines(await programs.RunAsync(["apt-mark", "showauto"], cancellationToken))
+            : [];
+        var problem = await MachineException.ProblemOfAsync(() =>
+            RunAsync("the installation", commands.Install(pending), limit, cancellationToken)
+        );
+        if (automatic.Intersect(pending.Select(update => update.Name), StringComparer.Ordinal).ToArray() is { Length: > 0 } dependencies)
+            await programs.TryAsync(["apt-mark", "auto", .. dependencies], cancellationToken);
+        if (problem is not null)
+            throw new MachineException(problem);
+
+        // The running containerd says nothing about the installed one, which would otherwise fail at some later boot.
+        var systemd = new Systemd(programs);
+        if ((await systemd.StateAsync(Systemd.Containerd, cancellationToken)).Exists)
+            await systemd.RestartAsync(Systemd.Containerd, cancellationToken);
+    }
+
+    public async Task<bool> NeedsRebootAsync(MachineUpdatesSpec policy, CancellationToken cancellationToken) =>
+        File.Exists(paths.At(RebootMarker))
+        || (
+            Commands(policy).AskForReboot is { } question
+            && await programs.TryAsync(question, cancellationToken) is { ExitCode: 1 } answer
+            && answer.Output.Contains("Reboot is required", StringComparison.Ordinal)
+        );
+
+    private UpdateCommands Commands(MachineUpdatesSpec policy) => UpdateCommands.Of(paths, policy.Automatic == MachineUpdatesSpec.Security);
+
+    private async Task<List<PackageUpdate>> PendingAsync(UpdateCommands commands, CancellationToken cancellationToken)
+    {
+        var run = await programs.TryAsync(commands.List, cancellationToken);
+        List<PackageUpdate> found = [.. commands.Parse(run.Output)];
+        return run.ExitCode == 0 || (run.ExitCode == UpdatesFound && found.Count > 0)
+            ? [.. found.Where(update => update.Name != "kubelet").OrderBy(update => update.Name, StringComparer.Ordinal)]
+            : throw HostPrograms.Failure("listing the updates", run);
+    }
+
+    /// <param name="what">Stands for the command in messages, because the command may name hundreds of packages.</param>
+    private async Task RunAsync(string what, string[] command, string limit, CancellationToken cancellationToken)
+    {
+        if (await programs.TryAsync(command, cancellationToken, limit) is { ExitCode: not 0 } run)
+            throw HostPrograms.Failure(what, run, limit);
+    }
+}

@@ -1,0 +1,101 @@
+using Cpctl.Api.Node;
+
+namespace Cpctl.Machines.Service;
+
+/// <summary>One package manager's commands for the distribution's updates. Pure.</summary>
+/// <param name="Refresh">The command that fetches the lists of the package sources.</param>
+/// <param name="List">The command that lists the updates from the fetched lists. It leaves held packages out.</param>
+/// <param name="Parse">Reads the output of <paramref name="List"/>.</param>
+/// <param name="Install">Returns the command that installs these updates, and that only downloads them with one more option.</param>
+/// <param name="DownloadOnly">That option.</param>
+internal sealed record UpdateCommands(
+    string[] Refresh,
+    string[] List,
+    Func<string, IEnumerable<PackageUpdate>> Parse,
+    Func<IEnumerable<PackageUpdate>, string[]> Install,
+    string DownloadOnly
+)
+{
+    /// <summary>The command that finishes an interrupted installation; null if the package manager needs none.</summary>
+    public string[]? Resume { get; private init; }
+
+    /// <summary>Whether the installation marks the packages that it names as wanted by a person, as apt's does.</summary>
+    public bool MarksAsManual { get; private init; }
+
+    /// <summary>The command that exits with 1 and says so if a reboot is required; null if only a file says that.</summary>
+    public string[]? AskForReboot { get; private init; }
+
+    /// <exception cref="MachineException">The machine has neither apt nor dnf.</exception>
+    public static UpdateCommands Of(NodePaths paths, bool onlySecurity) =>
+        PackageCommands.Of(paths) switch
+        {
+            null => throw new MachineException("updates need apt or dnf, and the machine has neither"),
+            { Program: "/usr/bin/apt-get" } apt => Apt(onlySecurity) with { Resume = apt.Prepare, MarksAsManual = true },
+            var dnf => Dnf(Path.GetFileName(dnf.Program), onlySecurity),
+        };
+
+    private static UpdateCommands Apt(bool onlySecurity)
+    {
+        // The target release makes apt prefer a security update to a later version from another suite.
+        string[] release = onlySecurity ? ["--target-release=/-security$/"] : [];
+        return new(
+            ["apt-get", "update", "--error-on=any"],
+            ["apt-get", "upgrade", "--simulate", "--with-new-pkgs", .. release],
+            output => HostPrograms.Lines(output).Select(line => OfApt(line, onlySecurity)).OfType<PackageUpdate>(),
+            updates =>
+                [
+                    // Ubuntu's needrestart could restart this service, and so kill apt.
+                    "env",
+                    "NEEDRESTART_SUSPEND=1",
+                    "apt-get",
+                    "install",
+                    "--yes",
+                    "--only-upgrade",
+                    "--no-remove",
+                    "--option=DPkg::Lock::Timeout=300",
+                    "--option=DPkg::Options::=--force-confdef",
+                    "--option=DPkg::Options::=--force-confold",
+                    .. release,
+                    .. updates.Select(update => $"{update.Name}={update.Version}"),
+                ],
+            "--download-only"
+        );
+    }
+
+    /// <summary>Reads a line such as <c>Inst libc6 [2.36-9] (2.36-9+deb12u4 Debian-Security:12/stable-security [amd64])</c>.</summary>
+    private static PackageUpdate? OfApt(string line, bool onlySecurity) =>
+        line.Split(['(', ')']) is [var package, var offer, ..]
+        && package.Split(' ') is ["Inst", var name, ..]
+        && offer.Split(' ', 2) is [var version, var sources]
+        && (!onlySecurity || sources.Contains("-security", StringComparison.Ordinal))
+            ? new(name, version)
+            : null;
+
+    private static UpdateCommands Dnf(string dnf, bool onlySecurity)
+    {
+        string[] selection = onlySecurity ? ["--exclude=kubelet", "--security"] : ["--exclude=kubelet"];
+        return new(
+            [dnf, "--assumeyes", "--refresh", "makecache"],
+            [dnf, "--quiet", "--cacheonly", "check-update", .. selection],
+            OfDnf,
+            _ => [dnf, "--assumeyes", "--setopt=metadata_expire=never", "upgrade", .. selection],
+            "--downloadonly"
+        )
+        {
+            AskForReboot = [dnf, "--cacheonly", "needs-restarting", "--reboothint"],
+        };
+    }
+
+    /// <summary>Reads lines of NAME.ARCH, VERSION-RELEASE and repository. dnf breaks a line after a long name, and indents the rest.</summary>
+    private static IEnumerable<PackageUpdate> OfDnf(string output) =>
+        output
+            .Split("Obsoleting")[0]
+            .Replace("\n ", " ", StringComparison.Ordinal)
+            .Split('\n')
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            .Where(words => words is [var name, _, _] && name.Contains('.', StringComparison.Ordinal))
+            .Select(words => new PackageUpdate(words[0], words[1]));
+}
+
+/// <summary>A package, and the version to which it would be updated.</summary>
+internal sealed record PackageUpdate(string Name, string Version);

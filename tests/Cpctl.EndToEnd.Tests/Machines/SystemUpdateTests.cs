@@ -1,0 +1,137 @@
+using System.Security.Cryptography;
+using Cpctl.DevCluster.Nodes;
+
+namespace Cpctl.EndToEnd.Tests.Machines;
+
+/// <summary>The nodes of a pool install updates with their apt, from a repository that the test makes on each of them.</summary>
+[Collection(FreshNodes.Collection)]
+[Trait("Category", "Nodes")]
+[Trait("Category", "Full")]
+public sealed class SystemUpdateTests(FreshNodes nodes)
+{
+    /// <summary>
+    /// <c>publish NAME VERSION [PROGRAM]</c> adds a package to the repository. With a program, it is the node's containerd package with
+    /// that program in place of the daemon.
+    /// </summary>
+    private const string Publish = """
+        #!/bin/bash
+        set -euo pipefail
+        package=$(mktemp -d); chmod 755 "$package"; mkdir -p "$package/DEBIAN" /srv/security; cd /srv/security
+        if [ -n "${3:-}" ]; then
+          dpkg --listfiles containerd | grep '^/usr/bin/\|/containerd.service$' | xargs cp --parents --target-directory "$package"
+          cp "$3" "$package/usr/bin/containerd"
+        fi
+        printf 'Package: %s\nVersion: %s\nArchitecture: all\nMaintainer: nobody\nDescription: test\n' "$1" "$2" |
+          tee "$package/DEBIAN/control" >> Packages
+        dpkg-deb -Znone --build "$package" "$1_$2.deb"; rm -r "$package"
+        printf 'Filename: ./%s\nSize: %s\nSHA256: %.64s\n\n' "$1_$2.deb" "$(stat -c %s "$1_$2.deb")" "$(sha256sum "$1_$2.deb")" >> Packages
+        printf 'Suite: stable-security\nDate: %s\nSHA256:\n %.64s %s Packages\n' "$(date -Ru)" "$(sha256sum Packages)" "$(stat -c %s Packages)" > Release
+
+        """;
+
+    private const string Prepare = """
+        set -e; chmod +x /usr/local/bin/publish; cp /usr/bin/containerd /root/containerd
+        rm -f /etc/apt/sources.list.d/*; echo 'deb [trusted=yes] file:/srv/security ./' > /etc/apt/sources.list
+        for name in held linux-image-test; do publish $name 1; dpkg --install /srv/security/${name}_1.deb; publish $name 2; done
+        apt-mark hold held; touch /run/before-the-reboot
+        """;
+
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public Task Updates_WithANewKernel_RebootAWorkerAndAControlPlaneNodeInTurn() => WithPoolAsync(["cp1", "w1"], async (all, pool) =>
+        {
+            var first = all[0];
+            await pool.ApplyAsync("machine: {updates: {automatic: None}}");
+            foreach (var node in all)
+                await pool.AddAsync(node);
+            foreach (var node in all)
+                await DescribesAsync(first, node, "pending reboot: no; pending updates: linux-image-test\n");
+
+            await pool.ApplyAsync("machine: {updates: {automatic: Security}}");
+
+            foreach (var node in all.Reverse())
+            {
+                await DescribesAsync(first, node, "pending reboot: no; pending updates: none");
+                await node.BashAsync("test ! -e /run/before-the-reboot");
+                Assert.Equal("held\t1\nlinux-image-test\t2\n", await node.BashAsync("dpkg-query --show held linux-image-test"));
+            }
+
+            await pool.SaysAsync("AsExpected", nodes: 2);
+            await UncordonedAsync(first);
+        });
+
+    [Fact]
+    public Task Updates_ThatBreakContainerd_StopAtTheFirstNodeUntilACorrectedPackageIsTried() =>
+        WithPoolAsync(["cp1", "w1", "w2"], async (all, pool) =>
+        {
+            var (first, workers) = (all[0], all[1..]);
+            foreach (var worker in workers)
+                await worker.BashAsync("apt-mark hold linux-image-test && publish containerd 90 /bin/false");
+            await pool.ApplyAsync("machine: {updates: {automatic: Security}}\nmaxUnavailable: 2");
+            foreach (var worker in workers)
+                await pool.AddAsync(worker);
+
+            var message = await pool.SaysAsync("UpdateFailed", nodes: 2);
+
+            Assert.Contains("containerd.service does not start", message, StringComparison.Ordinal);
+            var broken = Assert.Single(workers, worker => message.Contains($"update of {worker.Name}", StringComparison.Ordinal));
+            var spared = workers.Single(worker => worker != broken);
+            await DescribesAsync(first, spared, "pending updates: containerd");
+            await DescribesAsync(first, broken, "its update is Failed");
+            Assert.Equal([broken.Name], await CordonedAsync(first));
+            await spared.BashAsync("cmp /usr/bin/containerd /root/containerd");
+
+            foreach (var worker in workers)
+                await worker.BashAsync("publish containerd 91 /root/containerd");
+            await first.KubectlAsync("annotate nodepool updated cpctl.dev/retry=1");
+
+            await Eventually.HoldsAsync("both have the corrected package", 2 * Limit, async () =>
+                await spared.BashAsync("dpkg-query --show containerd") is "containerd\t91\n"
+                    ? null
+                    : (await first.CpctlAsync("node", "describe", broken.Name)).Output
+            );
+            await pool.SaysAsync("AsExpected", nodes: 2);
+            Assert.Equal("containerd\t91\n", await broken.BashAsync("dpkg-query --show containerd"));
+            await UncordonedAsync(first);
+            await first.KubectlAsync("wait --for=condition=Ready nodes --all --timeout=120s");
+        });
+
+    private static async Task<string[]> CordonedAsync(Node first) =>
+        [
+            .. (await first.ListAsync("nodes"))
+                .Where(node => node["spec"]?["unschedulable"] is not null)
+                .Select(node => $"{node["metadata"]!["name"]}"),
+        ];
+
+    private static Task UncordonedAsync(Node first) =>
+        Eventually.HoldsAsync("no node is cordoned", Limit, async () => (await CordonedAsync(first)).FirstOrDefault());
+
+    private static Task DescribesAsync(Node from, Node node, string text)
+    {
+        var last = "";
+        return Eventually.HoldsAsync($"{node.Name}: {text}", Limit, async () =>
+        {
+            if ((await from.CpctlAsync("node", "describe", node.Name)).Output is var said && said != last)
+                Log.Progress.Say(last = said);
+            return said.Contains(text, StringComparison.Ordinal) ? null : said;
+        });
+    }
+
+    private Task WithPoolAsync(string[] names, Func<Node[], TestPool, Task> test) => nodes.WithNodesAsync(names, async all =>
+        {
+            await nodes.AddLoadBalancerAsync();
+            await nodes.Installer.BootstrapAsync(all[0], cancellationToken: Cancellation);
+            await nodes.Installer.JoinAsync(all[0], all[1..], worker: true, Cancellation);
+            foreach (var node in all)
+            {
+                await node.WriteFileAsync("/usr/local/bin/publish", Publish, Cancellation);
+                await node.BashAsync(Prepare);
+            }
+
+            await all[0].KubectlAsync("wait --for=condition=Ready nodes --all --timeout=120s");
+            await test(all, new TestPool(all[0], "updated"));
+        });
+}
