@@ -48,6 +48,7 @@ internal sealed class ActiveAgent : IDisposable
         var parts = Parts(pods);
         var proof = new MachineProof(node.Name, parts.Manifests, view, core.Connect, Room(name => name == MachineProof.PodName), time);
         var machine = new MachineKeeper(paths, node, api, view, proof, parts.Gate, core.Wakeup.Set, time);
+        core.Reporter.Machine = () => machine.Status;
         var reachability = ReachabilityWatch.Of(node.Role, () => api.ControlPlane, Path.Combine(paths.PkiDirectory, "ca.crt"), time);
         var hook = new PreStopHook(paths, pods, core.Cri, core.Shutdown, view, time);
         _local = new LocalApiServer(

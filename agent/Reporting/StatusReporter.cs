@@ -41,6 +41,12 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
 
     public TimeSpan Heartbeat { get; init; } = AgentLiveness.ControlPlaneHeartbeat;
 
+    /// <summary>
+    /// Returns the machine's present status; null while it is unknown. It does not wait for an observation of the node, which fails when an
+    /// update has broken the container runtime.
+    /// </summary>
+    public Func<MachineStatus?> Machine { get; set; } = () => null;
+
     /// <summary>Why the last status report failed; null when it succeeded.</summary>
     public string? Problem => _problem;
 
@@ -51,7 +57,7 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
         {
             var latest = _latest;
             return StatusDiagnosis.Of(
-                latest?.Status ?? new(),
+                latest is null ? new() : latest.Status with { Machine = Machine() ?? latest.Status.Machine },
                 latest is null ? null : time.GetElapsedTime(latest.At),
                 [.. (latest?.Ages ?? []).Select(age => age.Status)],
                 failures.Lasting,

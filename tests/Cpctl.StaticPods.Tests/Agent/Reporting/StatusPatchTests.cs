@@ -99,6 +99,22 @@ public sealed class StatusPatchTests
     }
 
     [Fact]
+    public async Task Reporter_MachineFailsWhileTheNodeCannotBeObserved_SendsThat()
+    {
+        var (api, time) = (new SimulatedApi(), new FakeTimeProvider());
+        var reporter = new StatusReporter(api, new FailureTracker(time), time, NullLogger.Instance);
+        reporter.Publish(new ControlPlaneNodeStatus { Machine = new() { Phase = "Applying" } });
+        await reporter.ReportAsync(TestContext.Current.CancellationToken);
+
+        reporter.Machine = () => new() { Phase = "Failed", Updates = new() { Failure = "containerd.service does not start" } };
+        await reporter.ReportAsync(TestContext.Current.CancellationToken);
+
+        var machine = api.Patches[^1]["status"]!["machine"]!;
+        Assert.Equal("Failed", (string?)machine["phase"]);
+        Assert.True(machine["updates"]!.AsObject().ContainsKey("id"), "the stored id of pending updates is cleared");
+    }
+
+    [Fact]
     public async Task Reporter_APolicyRefusesTheReport_NamesItAndWhatToDo()
     {
         const string Message =
