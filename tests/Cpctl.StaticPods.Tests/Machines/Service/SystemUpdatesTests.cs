@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
 using Cpctl.Machines.Configuration;
 using Cpctl.Machines.Service;
 using static Cpctl.Api.Contract.Status.MachinePhases;
@@ -114,6 +115,22 @@ public sealed class SystemUpdatesTests : IDisposable
 
         Assert.Null(Updates.Pending);
         Assert.Contains("such a release is not available in the sources", Updates.Problem, StringComparison.Ordinal);
+    }
+
+    /// <summary>The answers are those of dnf 4.14.</summary>
+    [Fact]
+    public async Task Update_WithRecordedAnswersOfDnf_ReadsItsListAndItsRebootHint()
+    {
+        File.Move(_machine.Paths.At("/usr/bin/apt-get"), _machine.Paths.At("/usr/bin/dnf"));
+        _machine.RunsInstead = command =>
+            command.Contains("check-update") ? Task.FromResult(new ProgramRun(100, "\nfixed.noarch    2-1 updates\ntool.noarch     2-1 updates\n", ""))
+            : command.Contains("needs-restarting") ? Task.FromResult(new ProgramRun(1, "Reboot is required to fully utilize these updates.\n", ""))
+            : null;
+
+        await ConfigureAsync("Security");
+
+        Assert.Equal(("fixed.noarch, tool.noarch", true), (Updates.Packages, Updates.RebootPending));
+        Assert.Equal(RebootRequired, await UpdateAsync());
     }
 
     private async Task ConfigureAsync(string automatic)
