@@ -67,6 +67,7 @@ internal sealed class SystemUpdates(NodePaths paths, HostPrograms programs, Acti
 
         // The running containerd says nothing about the installed one, which would otherwise fail at some later boot.
         var systemd = new Systemd(programs);
+        await systemd.RunAsync(["daemon-reload"], cancellationToken);
         if ((await systemd.StateAsync(Systemd.Containerd, cancellationToken)).Exists)
             await systemd.RestartAsync(Systemd.Containerd, cancellationToken);
     }
