@@ -66,11 +66,12 @@ internal static class UserDataCommand
                     await services.Console.Out.WriteAsync(data.CloudInit());
                 else
                     ResultWriter.Write(services.Console.Out, OutputFormat.Json, data.Ignition());
+                var expires = ReadableTime.Minutes(services.Time.GetUtcNow() + lifetime);
                 await services.Console.Error.WriteLineAsync(
                     parsed.GetValue(dryRun)
                         ? "No token was created: no machine can join with this user data."
                         : $"Token {data.TokenId} admits {workers} {(workers == 1 ? "worker" : "workers")} to NodePool {name} until "
-                            + $"{ReadableTime.Minutes(services.Time.GetUtcNow() + lifetime)}. To revoke it: cpctl token delete {data.TokenId}"
+                            + $"{expires}. To revoke it: cpctl token delete {data.TokenId}"
                 );
                 return (int)ExitCode.Done;
             }

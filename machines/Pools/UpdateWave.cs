@@ -89,7 +89,7 @@ internal sealed record UpdateWave(WaveStep Step, IReadOnlyList<string> Drained, 
         /// <summary>The id of the set of packages that the node was told to install; null for none.</summary>
         public string? Given { get; } = MachineConfiguration.Split(MachineProgress.Given(Node)).Update;
 
-        /// <summary>The id of the set of packages that the node would install; null until it has checked with the pool's settings.</summary>
+        /// <summary>The id of the packages that the node would install; null until it has checked with the pool's settings.</summary>
         public string? Pending =>
             MachineConfiguration.Split(MachineProgress.Given(Node)).Settings == Configuration
             && MachineProgress.Phase(Node) == MachinePhases.Applied

@@ -38,10 +38,11 @@ internal sealed class HostPrograms(
 
     /// <summary>Describes why a program failed.</summary>
     /// <param name="what">The program or its purpose.</param>
-    public static MachineException Failure(string what, ProgramRun run, string limit = DefaultLimit) =>
-        new(
-            $"{what} failed: {(run.ExitCode == TimedOut ? $"it did not end within {limit}" : string.Join(' ', Lines(run.Error).TakeLast(3)))}"
-        );
+    public static MachineException Failure(string what, ProgramRun run, string limit = DefaultLimit)
+    {
+        var why = run.ExitCode == TimedOut ? $"it did not end within {limit}" : string.Join(' ', Lines(run.Error).TakeLast(3));
+        return new($"{what} failed: {why}");
+    }
 
     public static string[] Lines(string output) =>
         output.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);

@@ -86,7 +86,7 @@ internal sealed record UpdateCommands(
         };
     }
 
-    /// <summary>Reads lines of NAME.ARCH, VERSION-RELEASE and repository. dnf breaks a line after a long name, and indents the rest.</summary>
+    /// <summary>Reads lines of NAME.ARCH, VERSION-RELEASE and repository. dnf may break a line, and indents the rest.</summary>
     private static IEnumerable<PackageUpdate> OfDnf(string output) =>
         output
             .Split("Obsoleting")[0]

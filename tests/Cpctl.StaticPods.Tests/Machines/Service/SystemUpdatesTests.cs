@@ -122,10 +122,12 @@ public sealed class SystemUpdatesTests : IDisposable
     public async Task Update_WithRecordedAnswersOfDnf_ReadsItsListAndItsRebootHint()
     {
         File.Move(_machine.Paths.At("/usr/bin/apt-get"), _machine.Paths.At("/usr/bin/dnf"));
-        _machine.RunsInstead = command =>
-            command.Contains("check-update") ? Task.FromResult(new ProgramRun(100, "\nfixed.noarch    2-1 updates\ntool.noarch     2-1 updates\n", ""))
-            : command.Contains("needs-restarting") ? Task.FromResult(new ProgramRun(1, "Reboot is required to fully utilize these updates.\n", ""))
-            : null;
+        var answers = new Dictionary<string, ProgramRun>
+        {
+            ["check-update"] = new(100, "\nfixed.noarch    2-1 updates\ntool.noarch     2-1 updates\n", ""),
+            ["needs-restarting"] = new(1, "Reboot is required to fully utilize these updates.\n", ""),
+        };
+        _machine.RunsInstead = command => Task.FromResult(answers.GetValueOrDefault(command.FirstOrDefault(answers.ContainsKey) ?? ""));
 
         await ConfigureAsync("Security");
 

@@ -4,7 +4,7 @@ using Cpctl.Api.Node;
 
 namespace Cpctl.StaticPods.Tests.Machines.Service;
 
-/// <summary>The real apt and dpkg for a <see cref="TestMachine"/>, below a temporary root, with the suites stable and stable-security.</summary>
+/// <summary>The real apt and dpkg for a <see cref="TestMachine"/>, below a temporary root, with two suites.</summary>
 internal sealed class TestApt : IDisposable
 {
     public const string Stable = "stable";
@@ -43,8 +43,8 @@ internal sealed class TestApt : IDisposable
         );
         Index(Stable, "");
         Index(Security, "");
-        machine.RunsInstead = command =>
-            command is ["apt-get" or "apt-mark" or "dpkg", ..] or ["env", _, "apt-get", ..] ? RunAsync(command) : null;
+        machine.RunsInstead = async command =>
+            command is ["apt-get" or "apt-mark" or "dpkg", ..] or ["env", _, "apt-get", ..] ? await RunAsync(command) : null;
     }
 
     private string[] DpkgOptions => [$"--root={_root.FullName}", $"--log={At("dpkg.log")}", "--force-not-root", "--force-unsafe-io"];

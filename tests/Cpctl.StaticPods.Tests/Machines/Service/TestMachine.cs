@@ -52,8 +52,8 @@ internal sealed class TestMachine : IDisposable
     /// <summary>A unit that does not start while this is true.</summary>
     public Func<string, bool> Fails { get; set; } = _ => false;
 
-    /// <summary>Runs a program in place of the simulation, unless it returns null.</summary>
-    public Func<string[], Task<ProgramRun>?> RunsInstead { get; set; } = _ => null;
+    /// <summary>Runs a program in place of the simulation, unless its result is null.</summary>
+    public Func<string[], Task<ProgramRun?>> RunsInstead { get; set; } = _ => Task.FromResult<ProgramRun?>(null);
 
     /// <summary>How many programs have run.</summary>
     public int Programs { get; private set; }
@@ -149,17 +149,17 @@ internal sealed class TestMachine : IDisposable
             .Select(file => $"{Paths.OnNode(file.FullName)} {file.LinkTarget ?? $"{file.UnixFileMode} {File.ReadAllText(file.FullName)}"}")
             .Order(StringComparer.Ordinal);
 
-    private Task<ProgramRun> RunAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken)
+    private async Task<ProgramRun> RunAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {
         // After the variables, timeout(1), its option and its limit.
         string[] command = [.. arguments.Skip(5)];
-        if (RunsInstead(command) is { } run)
+        if (await RunsInstead(command) is { } run)
             return run;
 
         var output = Run(command);
-        return ++Programs == KillAfter
-            ? throw new OperationCanceledException()
-            : Task.FromResult(output is null ? new ProgramRun(1, "", "it failed") : new ProgramRun(0, output, ""));
+        return ++Programs == KillAfter ? throw new OperationCanceledException()
+            : output is null ? new ProgramRun(1, "", "it failed")
+            : new ProgramRun(0, output, "");
     }
 
     /// <returns>Null when it fails.</returns>
