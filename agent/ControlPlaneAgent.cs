@@ -8,6 +8,7 @@ using Cpctl.Agent.Failover;
 using Cpctl.Agent.LostObjects;
 using Cpctl.Agent.MainLoop;
 using Cpctl.Agent.Reporting;
+using Cpctl.Agent.Roles;
 using Cpctl.Agent.Scraping;
 using Cpctl.Agent.Slots;
 using Cpctl.Agent.Undoing;
@@ -50,7 +51,9 @@ internal static class ControlPlaneAgent
         );
         var peers = PeerApiServers.Of(node.Name, () => api.ControlPlane, Path.Combine(paths.PkiDirectory, "ca.crt"), time);
         virtualIP = Holder(core);
-        var role = new AgentRole(new ControlPlaneParts(etcd, slots, failover))
+        var parts = new ControlPlaneParts(etcd, slots, failover);
+        var demotion = new Demotion(paths, node, api, parts, core.Cri, () => core.View.Observation, time);
+        var role = new AgentRole(parts)
         {
             Gate = new GateClient(new EtcdGateStore(core.Own(new EtcdMemberPool(EtcdCredentialFiles.Agent(paths)))), time),
             Operators = operators,
@@ -66,7 +69,7 @@ internal static class ControlPlaneAgent
                 NodeMetrics(core),
                 .. options.Duties(new(core.Client, node, () => api.ControlPlane)),
             ],
-            Watches = [address.RunAsync, Leader(core).RunAsync, Route(core, slots).RunAsync],
+            Watches = [address.RunAsync, Leader(core).RunAsync, Route(core, slots).RunAsync, demotion.RunAsync],
         };
         return new(core, role);
     }

@@ -2,6 +2,7 @@ using Cpctl.Agent.Endpoint;
 using Cpctl.Agent.Logging;
 using Cpctl.Agent.Observing;
 using Cpctl.Agent.Repair;
+using Cpctl.Agent.Roles;
 using Cpctl.Agent.Slots;
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
@@ -29,7 +30,13 @@ public static class NodeAgent
     private static readonly TimeSpan AfterHandOver = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Runs the agent until one of its host mounts is replaced, or until cancelled (then it throws
+    /// How long the process serves the kubelet's connections after a change of role, until the kubelet replaces its pod. It then exits,
+    /// because it may itself be the new pod, which has finished an interrupted change.
+    /// </summary>
+    private static readonly TimeSpan AfterRoleChange = TimeSpan.FromSeconds(20);
+
+    /// <summary>
+    /// Runs the agent until its role changes, one of its host mounts is replaced, or until cancelled (then it throws
     /// <see cref="OperationCanceledException"/>).
     /// </summary>
     public static async Task RunAsync(AgentOptions options, CancellationToken cancellationToken)
@@ -117,15 +124,21 @@ public static class NodeAgent
             {
                 using var held = await StandByAsync(options, logger, cancellationToken);
 
+                if (HasChangedRole(options, logger))
+                    break;
+
                 // Reload the identity: the node's address may have changed.
                 var node = await IdentityAsync(options, logger, cancellationToken);
                 foreach (var problem in RepairOf(options, logger).Run(node))
                     AgentLog.NotRepaired(logger, problem);
 
                 AgentLog.Active(logger);
-                using var active = ActiveAgent.Of(options, node, endpoint);
-                using var recovery = options.Failures.SucceedsAfter(Activity, Recovered);
-                await active.RunAsync(cancellationToken);
+                using (var active = ActiveAgent.Of(options, node, endpoint))
+                using (options.Failures.SucceedsAfter(Activity, Recovered))
+                    await active.RunAsync(cancellationToken);
+
+                if (HasChangedRole(options, logger))
+                    break;
             }
             catch (Exception e) when (!cancellationToken.IsCancellationRequested)
             {
@@ -136,6 +149,18 @@ public static class NodeAgent
 
             await Task.Delay(AfterHandOver, options.Time, cancellationToken);
         }
+
+        await Task.Delay(AfterRoleChange, options.Time, cancellationToken);
+    }
+
+    /// <summary>Finishes a committed promotion or demotion, and returns whether there was one.</summary>
+    private static bool HasChangedRole(AgentOptions options, ILogger logger)
+    {
+        if (new RoleSwitch(options.Paths, options.Time).Finish() is not { } node)
+            return false;
+
+        AgentLog.RoleChanged(logger, node.Role);
+        return true;
     }
 
     private static async Task<NodeIdentity> IdentityAsync(AgentOptions options, ILogger logger, CancellationToken cancellationToken)

@@ -1,4 +1,5 @@
 using Cpctl.Agent.Endpoint;
+using Cpctl.Agent.Roles;
 using Cpctl.Agent.Worker;
 using Cpctl.Api.Node;
 
@@ -13,9 +14,22 @@ internal static class WorkerAgent
     public static ActiveAgent Compose(AgentOptions options, NodeIdentity node, LocalEndpoint endpoint)
     {
         var core = new AgentCore(options, node, endpoint, Api, () => false);
-        return new(core, new AgentRole(ControlPlane: null));
+        var promotion = new Promotion(
+            options.Paths,
+            node,
+            (WorkerApi)core.Api,
+            core.Client,
+            core.Cri,
+            () => core.View.Observation is { IsCommitted: true, KubeletTrialIsOpen: false, IsShuttingDown: false },
+            options.Time,
+            core.Logger
+        );
+        return new(core, new AgentRole(ControlPlane: null) { Watches = [promotion.RunAsync] });
     }
 
     private static WorkerApi Api(AgentCore core) =>
-        new(core.Client, core.Node, core.Staged, core.Memory, core.Capabilities, core.Wakeup, core.Options.Time, core.ApiLogger);
+        new(core.Client, core.Node, core.Staged, core.Memory, core.Capabilities, core.Wakeup, core.Options.Time, core.ApiLogger)
+        {
+            IsBeingPromoted = () => Directory.Exists(core.Options.Paths.NextRoleDirectory),
+        };
 }

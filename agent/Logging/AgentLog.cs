@@ -1,3 +1,4 @@
+using Cpctl.Api.Node;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.Logging;
@@ -157,6 +158,9 @@ internal static partial class AgentLog
 
     [LoggerMessage(4072, LogLevel.Warning, "No other machine works as node {Node} any more. This one takes its place.")]
     public static partial void NoLongerSecond(ILogger logger, string node);
+
+    [LoggerMessage(4073, LogLevel.Information, "This node's role is now {Role}. The agent of that role takes over.")]
+    public static partial void RoleChanged(ILogger logger, NodeRole role);
 
     [LoggerMessage(4095, LogLevel.Warning, "repair: {Action}")]
     public static partial void Repaired(ILogger logger, string action);

@@ -139,9 +139,9 @@ internal sealed class AgentLoop(
         var now = time.GetUtcNow();
         node = node with { ObservedAt = now, IsPullBackingOff = node.ImageProblem?.RetryAt > now, FailingStep = _clock.FailingStep };
         Remember(node);
-        if (IsRemoved(node))
+        if (IsRemoved(node) || IsDemoted(node))
         {
-            parts.Memory.Update(state => state with { IsLeaving = true, HasLeft = true });
+            parts.Memory.Update(state => state with { IsLeaving = true, HasLeft = state.HasLeft || api.IsForgotten });
             node = node with { IsLeaving = true };
         }
 
@@ -248,6 +248,10 @@ internal sealed class AgentLoop(
     /// revision is still being installed and does not count.
     /// </summary>
     private bool IsRemoved(NodeObservation node) => api.IsForgotten && node is { LastGood: not null, Etcd.State: MemberState.NotListed };
+
+    /// <summary>Detects a control-plane node that was replaced and made a worker while it was off or cut off.</summary>
+    private bool IsDemoted(NodeObservation node) =>
+        parts.ControlPlane is not null && api.Node?.Spec.Role == NodeRoles.Worker && node.Etcd.State == MemberState.NotListed;
 
     private EtcdHints Hints(RolloutSpec rollout)
     {

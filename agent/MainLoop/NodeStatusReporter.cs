@@ -30,6 +30,7 @@ internal sealed class NodeStatusReporter(
     private static readonly TimeSpan CertificatesCachedFor = TimeSpan.FromMinutes(12);
 
     private readonly string? _bootId = BootId.Of(parts.Paths);
+    private readonly string _role = identity.Role == NodeRole.ControlPlane ? NodeRoles.ControlPlane : NodeRoles.Worker;
     private string? _lastWait;
     private string? _lastFailure;
     private long? _lastTarget;
@@ -53,6 +54,7 @@ internal sealed class NodeStatusReporter(
         ) with
         {
             BootId = _bootId,
+            Role = _role,
             Signers = parts.Preparation.Signers,
             RegistriesId = RegistryWave.IdOf(parts.Memory.State.Registries, parts.Memory.State.CredentialsVersion),
             FailedRegistriesId = parts.Memory.FailedRegistries?.Id,
@@ -78,7 +80,7 @@ internal sealed class NodeStatusReporter(
                     Spec = new ControlPlaneNodeSpec
                     {
                         TargetRevision = parts.Memory.State.Desired ?? 0,
-                        Role = identity.Role == NodeRole.ControlPlane ? NodeRoles.ControlPlane : NodeRoles.Worker,
+                        Role = _role,
                         Ip = identity.Ip,
                         Retry = parts.Memory.State.Retry,
                     },

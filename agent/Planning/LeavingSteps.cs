@@ -26,6 +26,12 @@ internal static class LeavingSteps
     /// </summary>
     public static bool IsReady(NodeObservation node) => StoppingApiServer(node) is null;
 
+    /// <summary>Whether a quorum has confirmed that the leaving node is no member, and none of its components but the agent runs.</summary>
+    public static bool HasStopped(NodeObservation node) =>
+        node is { IsLeaving: true, IsShuttingDown: false, Etcd.State: MemberState.NotListed }
+        && Stopping(node) is ApplyStep.Left
+        && !ComponentNames.ApplyOrder.Any(component => component != ComponentNames.Agent && node.HasLiveRunOf(component));
+
     private static ApplyStep? StoppingApiServer(NodeObservation node) =>
         !OthersGoOn(node) ? null
         : node.ManifestsOf(ComponentNames.ApiServer).FirstOrDefault() is { } manifest ? new ApplyStep.RemoveManifest(manifest.PodName)

@@ -21,6 +21,11 @@ namespace Cpctl.Agent.Worker;
 /// </summary>
 internal sealed class WorkerApi : IAgentApi
 {
+    /// <summary>The fields of the status that a demoted node's former agent has left behind.</summary>
+    private static readonly string[] ControlPlaneFields = ["etcd", "operator", "signers"];
+
+    private static readonly string[] RoleFields = ["role", "currentRevision", "lastGoodRevision", "failedRevision", "highestRevision"];
+
     private readonly IKubernetesClient _client;
     private readonly NodeIdentity _node;
     private readonly StagedRevisions _staged;
@@ -111,6 +116,13 @@ internal sealed class WorkerApi : IAgentApi
     public async Task<ControlPlaneNodeSpec?> ReadAssignedAsync(CancellationToken cancellationToken) =>
         (await _client.MergePatchStatusAsync(ResourceTypes.ControlPlaneNodes, null, _node.Name, [], cancellationToken)).Spec;
 
+    /// <summary>Whether the worker has begun its promotion. It then reports neither a role nor revisions.</summary>
+    public Func<bool> IsBeingPromoted { get; init; } = () => false;
+
+    /// <summary>Removes the worker's revisions from its status, before a rollout can take their numbers for the control plane's.</summary>
+    public Task WithdrawRevisionsAsync(CancellationToken cancellationToken) =>
+        PatchStatusAsync(new JsonObject { ["status"] = new JsonObject() }, cancellationToken);
+
     public Task<Revision> GetRevisionAsync(long number, CancellationToken cancellationToken) =>
         _latest is { } latest && latest.Number == number
             ? Task.FromResult(latest)
@@ -125,6 +137,8 @@ internal sealed class WorkerApi : IAgentApi
         try
         {
             AddSettingsIds(patch["status"]!);
+            foreach (var field in IsBeingPromoted() ? [.. ControlPlaneFields, .. RoleFields] : ControlPlaneFields)
+                patch["status"]![field] = null;
             var node = await _client.MergePatchStatusAsync(ResourceTypes.ControlPlaneNodes, null, _node.Name, patch, cancellationToken);
             _duplicate = node.Status?.Duplicate;
             UpdateAssignment(node);

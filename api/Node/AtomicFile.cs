@@ -56,6 +56,13 @@ public static class AtomicFile
         return true;
     }
 
+    /// <summary>Deletes a file so that it does not reappear after a power loss.</summary>
+    public static void Delete(string path)
+    {
+        File.Delete(path);
+        LibC.SyncDirectory(Path.GetDirectoryName(path)!);
+    }
+
     /// <summary>
     /// Streams a file of any size to a temporary path, and renames it into place only after <paramref name="check"/> has verified it. On
     /// failure nothing is left behind, and an existing file is untouched.

@@ -96,6 +96,9 @@ public sealed class NodePaths
     /// </summary>
     public string LeftMarker => At("var/lib/cpctl/left");
 
+    /// <summary>The directory in which the agent collects the files of the node's next role; 0700, removed afterwards.</summary>
+    public string NextRoleDirectory => At("var/lib/cpctl/next-role");
+
     public string ArchiveDirectory => At("var/lib/cpctl/archive");
 
     /// <summary>

@@ -15,8 +15,7 @@ internal static class KeyDestruction
         var destroyed = new List<string>();
         foreach (var file in Files(paths))
         {
-            Overwrite(file);
-            File.Delete(file);
+            FileShredder.Destroy(file);
             destroyed.Add(file);
         }
 
@@ -29,7 +28,8 @@ internal static class KeyDestruction
     /// </summary>
     private static IEnumerable<string> Files(NodePaths paths) =>
         [
-            .. Below(paths.EncryptionConfigDirectory),
+            .. FileShredder.FilesBelow(paths.EncryptionConfigDirectory),
+            .. FileShredder.FilesBelow(paths.NextRoleDirectory),
             .. new[]
             {
                 paths.CredentialsDirectory,
@@ -38,7 +38,7 @@ internal static class KeyDestruction
                 paths.KubeletPkiDirectory,
                 paths.PkiDirectory,
             }
-                .SelectMany(Below)
+                .SelectMany(FileShredder.FilesBelow)
                 .Where(HoldsKey),
             .. new[]
             {
@@ -53,7 +53,7 @@ internal static class KeyDestruction
                 paths.AgentKubeconfig,
                 paths.OperatorKubeconfig,
             }.Where(File.Exists),
-            .. Below(paths.SignersDirectory),
+            .. FileShredder.FilesBelow(paths.SignersDirectory),
             .. new[] { paths.AdminKubeconfig }.Where(File.Exists),
         ];
 
@@ -61,24 +61,4 @@ internal static class KeyDestruction
     /// Whether the file may contain a private key: a key, a kubeconfig, or a kubelet certificate, which is stored with its key.
     /// </summary>
     private static bool HoldsKey(string file) => Path.GetExtension(file) is ".key" or ".conf" or ".pem";
-
-    /// <summary>Lists the files recursively. Skips symbolic links, through which a file would be found several times.</summary>
-    private static IEnumerable<string> Below(string directory) =>
-        Directory.Exists(directory)
-            ? Directory.EnumerateFiles(
-                directory,
-                "*",
-                new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.ReparsePoint }
-            )
-            : [];
-
-    private static void Overwrite(string path)
-    {
-        using var file = new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.None, bufferSize: 0);
-        var zeroes = new byte[4096];
-        for (var left = file.Length; left > 0; left -= zeroes.Length)
-            file.Write(zeroes, 0, (int)Math.Min(left, zeroes.Length));
-
-        file.Flush(flushToDisk: true);
-    }
 }

@@ -35,6 +35,7 @@ public static class NodeTraces
             paths.RecoveryDirectory,
             paths.KubeadmFilesDirectory,
             new RecoveryFiles(paths).Finished,
+            paths.NextRoleDirectory,
             paths.LocksDirectory,
             Path.Combine(paths.StateDirectory, "join"),
             Path.Combine(paths.StateDirectory, "bootstrap.json"),

@@ -2,10 +2,11 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Cli.Services;
 using Cpctl.Cluster.Nodes.Requests;
+using Cpctl.Cluster.Spares;
 
 namespace Cpctl.Cli.Node;
 
-/// <summary><c>cpctl node remove</c>, <c>replace</c>, <c>restart</c> and <c>reboot</c>.</summary>
+/// <summary><c>cpctl node remove</c>, <c>replace</c>, <c>promote</c>, <c>demote</c>, <c>restart</c> and <c>reboot</c>.</summary>
 internal sealed class NodeActionHandler(CliServices services, string? kubeconfig, bool dryRun, bool wait)
 {
     /// <returns>1 when an evicted node's keys can't be rotated now.</returns>
@@ -19,6 +20,14 @@ internal sealed class NodeActionHandler(CliServices services, string? kubeconfig
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
         return (int)await Removal(api).ReplaceAsync(old, next, dryRun, wait, cancellationToken);
+    }
+
+    public async Task<int> ChangeRoleAsync(string name, string role, CancellationToken cancellationToken)
+    {
+        using var api = ClusterConnection.Open(services, kubeconfig);
+        var request = new RoleRequest(api, services.Time, services.Console.Error);
+        await services.Console.Out.WriteLineAsync(await request.RunAsync(name, role, dryRun, wait, cancellationToken));
+        return (int)ExitCode.Done;
     }
 
     /// <param name="component">Null restarts all components.</param>

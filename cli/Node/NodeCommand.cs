@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
@@ -9,10 +10,12 @@ namespace Cpctl.Cli.Node;
 internal static class NodeCommand
 {
     public static Command Create(CliServices services) =>
-        new("node", "Remove, evict, replace, restart, reboot or describe nodes through the API, and assign them to pools.")
+        new("node", "Remove, evict, replace, promote, demote, restart, reboot or describe nodes through the API, and assign them to pools.")
         {
             CreateRemove(services),
             CreateReplace(services),
+            CreatePromote(services),
+            CreateDemote(services),
             CreateRestart(services),
             CreateReboot(services),
             CreatePool(services),
@@ -91,6 +94,58 @@ internal static class NodeCommand
             (parsed, cancellationToken) =>
                 Handler(services, parsed, dryRun, noWait, kubeconfig)
                     .ReplaceAsync(parsed.GetRequiredValue(old), parsed.GetRequiredValue(next), cancellationToken)
+        );
+        return command;
+    }
+
+    private static DetailedCommand CreatePromote(CliServices services) =>
+        WithRole(
+            services,
+            NodeRoles.ControlPlane,
+            Name("Worker to promote."),
+            new DetailedCommand(
+                "promote",
+                "Make a running worker a control-plane node.",
+                """
+                The node gets the cluster's private keys, joins etcd and starts the control plane. Its pods keep running. The command
+                refuses (exit code 3) a worker that is unhealthy or cordoned, and any worker while an etcd member is down.
+
+                Example:
+                  cpctl node promote w1
+                """
+            )
+        );
+
+    private static DetailedCommand CreateDemote(CliServices services) =>
+        WithRole(
+            services,
+            NodeRoles.Worker,
+            Name("Control-plane node to demote; it may be down."),
+            new DetailedCommand(
+                "demote",
+                "Make a control-plane node a worker.",
+                """
+                The node leaves etcd, archives its data and destroys its copies of the cluster's keys. Its pods keep running. A node that
+                is down does that when it is back. The command refuses (exit code 3) to demote the last control-plane node, or a node
+                without which etcd would lose its quorum.
+
+                Example:
+                  cpctl node demote cp3
+                """
+            )
+        );
+
+    private static DetailedCommand WithRole(CliServices services, string role, Argument<string> name, DetailedCommand command)
+    {
+        var (dryRun, noWait, kubeconfig) = Options();
+        command.Add(name);
+        command.Add(dryRun);
+        command.Add(noWait);
+        command.Add(kubeconfig);
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                Handler(services, parsed, dryRun, noWait, kubeconfig)
+                    .ChangeRoleAsync(parsed.GetRequiredValue(name), role, cancellationToken)
         );
         return command;
     }

@@ -17,6 +17,7 @@ using Cpctl.Cluster.Monitoring;
 using Cpctl.Cluster.Nodes;
 using Cpctl.Cluster.Outcomes;
 using Cpctl.Cluster.OwnObjects;
+using Cpctl.Cluster.Spares;
 using Cpctl.Cluster.Status;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Maintenance;
@@ -108,17 +109,20 @@ internal sealed class OperatorControllers(
         );
         var cluster = ComposeCluster(caches, recorder);
         var members = Owned(new EtcdMemberPool(EtcdCredentialFiles.Operator(paths)));
+        var nodes = new NodeRemovalCaches(caches.ControlPlanes, caches.Nodes, caches.KubeNodes);
+        ObserveEtcd observe = new ClusterObserver(members).ObserveAsync;
         var removal = Owned(
             new NodeRemovalController(
                 client,
                 recorder,
-                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes),
-                new ClusterObserver(members).ObserveAsync,
+                nodes,
+                observe,
                 _signers.Required,
                 time,
                 loggers.CreateLogger<NodeRemovalController>()
             )
         );
+        var spares = Owned(new SpareController(client, recorder, nodes, observe, time, loggers.CreateLogger<SpareController>()));
         var rotation = Owned(
             new RotationController(
                 client,
@@ -154,6 +158,7 @@ internal sealed class OperatorControllers(
             identities,
             rotation,
             removal,
+            spares,
             backup,
             new MembershipController(
                 client,
@@ -263,6 +268,7 @@ internal sealed class OperatorControllers(
                         .. BackupController.Conditions(caches.Clocks.OffsetOf),
                         new ManifestsRule(() => manifests.Report),
                         new NodePoolsRule(() => caches.Pools.HasSynced ? caches.Pools.List() : null, caches.Nodes.List),
+                        new SpareRule(),
                         new UpdateAvailableRule(),
                         new UpdateBlockedRule(),
                     ],
@@ -302,7 +308,16 @@ internal sealed class OperatorControllers(
                     loggers.CreateLogger<DrainController>()
                 )
             ),
-            Owned(new NodeLabelController(client, caches.Nodes, caches.KubeNodes, time, loggers.CreateLogger<NodeLabelController>())),
+            Owned(
+                new NodeLabelController(
+                    client,
+                    caches.ControlPlanes,
+                    caches.Nodes,
+                    caches.KubeNodes,
+                    time,
+                    loggers.CreateLogger<NodeLabelController>()
+                )
+            ),
             Owned(
                 new NodeAddressController(
                     client,

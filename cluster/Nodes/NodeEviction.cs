@@ -35,7 +35,7 @@ internal sealed class NodeEviction(IKubernetesClient client, Func<SignerSet> sig
                     node.Spec.Role == NodeRoles.ControlPlane
                         ? await new SealedSigners(client).RecipientAsync(name, cancellationToken)
                         : null,
-                Unrotated = EvictionRotations.Of(node.Spec.Role),
+                Unrotated = EvictionRotations.Of(node),
             };
         if (known is null)
             await new EvictedNodes(client).PutAsync(evicted, cancellationToken);

@@ -1,18 +1,22 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Pki.Joining;
 using Cpctl.StaticPods.Rendering;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cluster.Nodes;
 
 /// <summary>
-/// Labels control-plane Nodes with their role, which NodeRestriction forbids their kubelets to do. Runs in the leading operator.
+/// Labels control-plane Nodes with their role, which NodeRestriction forbids their kubelets to do. After a promotion or demotion it
+/// also adds or removes the role's taint. Runs in the leading operator.
 /// </summary>
 public sealed partial class NodeLabelController : KeyedController<string>
 {
     private readonly IKubernetesClient _client;
+    private readonly Informer<ControlPlane> _controlPlanes;
     private readonly Informer<ControlPlaneNode> _controlPlaneNodes;
     private readonly Informer<KubeNode> _nodes;
     private readonly ILogger _logger;
@@ -20,6 +24,7 @@ public sealed partial class NodeLabelController : KeyedController<string>
     /// <summary>Creates the controller. The caller runs the informers.</summary>
     public NodeLabelController(
         IKubernetesClient client,
+        Informer<ControlPlane> controlPlanes,
         Informer<ControlPlaneNode> controlPlaneNodes,
         Informer<KubeNode> nodes,
         TimeProvider time,
@@ -28,31 +33,55 @@ public sealed partial class NodeLabelController : KeyedController<string>
         : base(Declaration.Name, time, logger)
     {
         _client = client;
+        _controlPlanes = controlPlanes;
         _controlPlaneNodes = controlPlaneNodes;
         _nodes = nodes;
         _logger = logger;
+        Read(controlPlanes);
         FollowEach(controlPlaneNodes, node => node.Metadata.Name!);
         FollowEach(nodes, node => node.Metadata.Name!);
     }
 
     public static ControllerDeclaration Declaration { get; } =
-        new("node-labels", Reads: ["ControlPlaneNode"], Writes: [SharedState.NodeLabels]);
+        new("node-labels", Reads: ["ControlPlane", "ControlPlaneNode"], Writes: [SharedState.NodeLabels, SharedState.NodeTaints]);
 
     protected override IEnumerable<string> InitialKeys => _nodes.List().Select(node => node.Metadata.Name!);
 
     public override async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
     {
-        var isControlPlane = _controlPlaneNodes.Get(null, name) is { Spec.Role: NodeRoles.ControlPlane };
-        if (isControlPlane && _nodes.Get(null, name) is { } node && node.Metadata.Labels?.ContainsKey(NodeLabels.ControlPlane) != true)
+        if (_controlPlaneNodes.Get(null, name) is { } own && _nodes.Get(null, name) is { } node && Patch(own, node) is { } patch)
         {
-            var patch = new JsonObject { ["metadata"] = new JsonObject { ["labels"] = new JsonObject { [NodeLabels.ControlPlane] = "" } } };
             await _client.MergePatchAsync(ResourceTypes.Nodes, null, name, patch, cancellationToken);
-            LogLabelled(_logger, name);
+            LogLabelled(_logger, name, own.Spec.Role);
         }
 
         return ReconcileResult.Done;
     }
 
-    [LoggerMessage(4120, LogLevel.Information, "Node {Name} labelled as part of the control plane.")]
-    private static partial void LogLabelled(ILogger logger, string name);
+    private JsonObject? Patch(ControlPlaneNode own, KubeNode node)
+    {
+        var isControlPlane = own.Spec.Role == NodeRoles.ControlPlane;
+        var hasChanged = own.Metadata.Annotations?.ContainsKey(ClusterNames.RoleChangedAnnotation) == true;
+        if (isControlPlane == (node.Metadata.Labels?.ContainsKey(NodeLabels.ControlPlane) == true) || !(isControlPlane || hasChanged))
+            return null;
+
+        var labels = new JsonObject { [NodeLabels.ControlPlane] = isControlPlane ? "" : null };
+        var patch = new JsonObject { ["metadata"] = new JsonObject { ["labels"] = labels } };
+        if (!hasChanged)
+            return patch;
+
+        // A kubelet sets taints only when it creates its Node. If the spec names other taints for that, the role has none.
+        var taints = (node.Spec?.Taints ?? []).Where(taint => taint.Key != NodeLabels.ControlPlane).ToList();
+        if (isControlPlane && _controlPlanes.Get(null, ControlPlane.OnlyName)?.Spec.Kubelet?.Configuration?["registerWithTaints"] is null)
+            taints.Add(new Taint { Key = NodeLabels.ControlPlane, Effect = "NoSchedule" });
+        patch["metadata"]!["resourceVersion"] = node.Metadata.ResourceVersion;
+        patch["spec"] = new JsonObject
+        {
+            ["taints"] = new JsonArray([.. taints.Select(taint => JsonSerializer.SerializeToNode(taint, ApiJson.Default.Taint))]),
+        };
+        return patch;
+    }
+
+    [LoggerMessage(4120, LogLevel.Information, "Node {Name} labelled for its role, {Role}.")]
+    private static partial void LogLabelled(ILogger logger, string name, string role);
 }

@@ -6,6 +6,7 @@ using Cpctl.Api.Kubernetes.Runtime;
 using Cpctl.Etcd.Membership;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rollouts;
 using Microsoft.Extensions.Logging;
 
@@ -73,6 +74,8 @@ public sealed partial class NodeRemovalController : KeyedController<string>
                 new(["ControlPlaneNode"], StatePart.AnyName, ["spec.registerNode"], "the request to recreate a deleted Node"),
                 new(["Node"], StatePart.AnyName, [StatePart.Existence], "a removed node's is deleted"),
                 SharedState.NodeLeave,
+                SharedState.NodeRole,
+                SharedState.NodeTarget,
                 SharedState.NodeObjects,
                 SharedState.Signers,
                 SharedState.EvictedNodes,
@@ -140,6 +143,9 @@ public sealed partial class NodeRemovalController : KeyedController<string>
                     cancellationToken
                 );
                 return ReconcileResult.Done;
+            case NodeRemovalStep.Demote:
+                await DemoteAsync(node, name, cancellationToken);
+                return ReconcileResult.Done;
             case NodeRemovalStep.Wait:
                 return ReconcileResult.After(Soon);
             default:
@@ -177,6 +183,27 @@ public sealed partial class NodeRemovalController : KeyedController<string>
             cancellationToken
         );
         return ReconcileResult.Done;
+    }
+
+    /// <summary>Makes the node's object that of a worker. The node's agent follows when it reads the object, also much later.</summary>
+    private async Task DemoteAsync(ControlPlaneNode node, string name, CancellationToken cancellationToken)
+    {
+        await new SealedSigners(_client).RemoveAsync(name, _signers(), cancellationToken);
+        var patch = new JsonObject
+        {
+            ["metadata"] = new JsonObject
+            {
+                ["labels"] = new JsonObject { [ClusterNames.WorkerLabel] = "" },
+                ["annotations"] = new JsonObject { [ClusterNames.RoleChangedAnnotation] = "true" },
+            },
+            ["spec"] = new JsonObject
+            {
+                ["role"] = NodeRoles.Worker,
+                ["leave"] = null,
+                ["targetRevision"] = 0,
+            },
+        };
+        await NodePatch.SendAsync(_client, node, patch, cancellationToken);
     }
 
     /// <summary>Deletes the node's objects, the ControlPlaneNode last: while that exists, an interrupted removal is resumed.</summary>

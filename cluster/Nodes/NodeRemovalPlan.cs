@@ -36,9 +36,9 @@ internal static class NodeRemovalPlan
         var member = view.FindByPeerUrl(PeerUrl(node));
         if (node.Spec.Leave == true)
         {
-            return member is null
-                ? new NodeRemovalStep.Forget("its etcd member has been removed")
-                : new NodeRemovalStep.Wait("its etcd member has not been removed yet");
+            return member is not null ? new NodeRemovalStep.Wait("its etcd member has not been removed yet")
+                : node.Spec is { DesiredRole: NodeRoles.Worker, Evict: not true } ? new NodeRemovalStep.Demote()
+                : new NodeRemovalStep.Forget("its etcd member has been removed");
         }
 
         return node.Spec.ReplacedBy is { } successor ? Replaced(successor, member, others, view)
@@ -114,6 +114,9 @@ internal abstract record NodeRemovalStep
 
     /// <summary>Mark the node as leaving; its etcd member is removed next.</summary>
     public sealed record Leave(string Reason) : NodeRemovalStep;
+
+    /// <summary>The node has left etcd, and stays in the cluster as a worker.</summary>
+    public sealed record Demote : NodeRemovalStep;
 
     /// <summary>The cluster no longer depends on the node; delete its objects.</summary>
     public sealed record Forget(string Reason) : NodeRemovalStep;

@@ -94,8 +94,8 @@ public sealed class ClusterOfNode(NodePaths paths, NodeIdentity node)
         CancellationToken cancellationToken
     )
     {
-        // A node that is leaving gets no new sealed copy.
-        if (!nodes.Any(one => one.Metadata.Name == node.Name && one.Spec.Leave != true))
+        // A node that is leaving or demoted gets no new sealed copy.
+        if (!nodes.Any(one => one.Metadata.Name == node.Name && one.Spec is { Role: NodeRoles.ControlPlane, Leave: not true }))
             return false;
         var sealedSigners = new SealedSigners(client);
         if (await sealedSigners.RecipientAsync(node.Name, cancellationToken) is not null)

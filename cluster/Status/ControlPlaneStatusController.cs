@@ -181,6 +181,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
                     Backup = null,
                     ContinuousBackup = null,
                     Updates = null,
+                    ControlPlane = null,
                     RenewedAt = null,
                     RenewedBy = null,
                 },

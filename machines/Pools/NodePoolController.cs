@@ -93,7 +93,7 @@ public sealed partial class NodePoolController : ControlPlaneController
                     "what the node has from its pool, and a worker's settings"
                 ),
                 new(["NodePool"], StatePart.AnyName, ["status"], "the progress of the pool's nodes"),
-                new(["Node"], StatePart.AnyName, ["spec.taints"], "the pool's taints"),
+                SharedState.NodeTaints,
                 SharedState.NodeLabels,
                 SharedState.NodeDrain,
                 SharedState.NodeReboot,

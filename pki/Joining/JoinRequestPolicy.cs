@@ -8,7 +8,7 @@ namespace Cpctl.Pki.Joining;
 
 /// <summary>
 /// Decides on requests for a node identity. A bootstrap token admits a node of the token's role under a name that no live node has; a
-/// worker's agent may renew its own identity; everything else is denied. Pure.
+/// worker's agent may renew its own identity, or be promoted; everything else is denied. Pure.
 /// </summary>
 internal static class JoinRequestPolicy
 {
@@ -33,6 +33,9 @@ internal static class JoinRequestPolicy
             return JoinDecision.Deny("Malformed", "the identity of a node is for client authentication only");
         }
 
+        if (PromotionRule.Applies(facts.Request, terms))
+            return ChangeSinceApproval(facts, terms) ?? JoinDecision.Approve($"worker {terms.Node} is promoted");
+
         return TokenId(facts.Request) is null
             ? Renewal(facts, terms)
             : TokenProblem(facts, terms)
@@ -50,7 +53,11 @@ internal static class JoinRequestPolicy
     /// </summary>
     internal static JoinDecision? ChangeSinceApproval(JoinFacts facts, JoinTerms terms) =>
         EvictedProblem(facts, terms)
-        ?? (KubeletRequestPolicy.NodeOf(facts.Request) == terms.Node ? WorkerIdentityRule.Problem(facts, terms.Node) : null)
+        ?? (
+            PromotionRule.Applies(facts.Request, terms) ? PromotionRule.Problem(facts, terms)
+            : KubeletRequestPolicy.NodeOf(facts.Request) == terms.Node ? WorkerIdentityRule.Problem(facts, terms.Node)
+            : null
+        )
         ?? (TokenId(facts.Request) is null || facts.ControlPlaneNode is null ? null : NameProblem(facts, terms));
 
     /// <summary>The id of the bootstrap token the requester used, or null.</summary>
@@ -149,7 +156,8 @@ internal static class JoinRequestPolicy
         var isRetry = facts.Token is { } secret && BootstrapTokenSecret.Read(secret)?.UsedBy == terms.KeyFingerprint;
         if (facts.ControlPlaneNode is { } worker)
         {
-            return WorkerIdentityRule.JoinedKey(worker) == terms.KeyFingerprint || isRetry
+            // A token must not take over another machine's object, whose pool can make it a spare.
+            return WorkerIdentityRule.JoinedKey(worker) == terms.KeyFingerprint || (isRetry && WorkerIdentityRule.JoinedKey(worker) is null)
                 ? null
                 : JoinDecision.Deny(
                     "NameTaken",

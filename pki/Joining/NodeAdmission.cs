@@ -76,6 +76,39 @@ internal sealed class NodeAdmission(IKubernetesClient client, AddressBook addres
     }
 
     /// <summary>
+    /// Makes a worker's object that of a control-plane node. It comes before the keys are sealed to the node, so that no node holds them
+    /// while it counts as a worker. The rollout then assigns a proven revision.
+    /// </summary>
+    /// <param name="worker">The version that the policy evaluated, so that a withdrawn promotion gets a conflict.</param>
+    /// <returns>False on a conflict.</returns>
+    internal async Task<bool> PromoteAsync(ControlPlaneNode worker, JoinTerms terms, CancellationToken cancellationToken)
+    {
+        var patch = new JsonObject
+        {
+            ["metadata"] = new JsonObject
+            {
+                ["resourceVersion"] = worker.Metadata.ResourceVersion,
+                ["labels"] = new JsonObject { [ClusterNames.WorkerLabel] = null },
+                ["annotations"] = new JsonObject
+                {
+                    [ClusterNames.IdentityAnnotation] = terms.KeyFingerprint,
+                    [ClusterNames.RoleChangedAnnotation] = "true",
+                },
+            },
+            ["spec"] = new JsonObject { ["role"] = NodeRoles.ControlPlane },
+        };
+        try
+        {
+            await client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, ns: null, terms.Node, patch, cancellationToken);
+            return true;
+        }
+        catch (KubernetesApiException e) when (e.IsConflict || e.IsNotFound)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>
     /// Creates a worker's ControlPlaneNode, where its agent reports status. It gets no target revision, because workers number their
     /// configurations themselves.
     /// </summary>

@@ -80,6 +80,7 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
                 ),
                 SharedState.NodeObjects,
                 SharedState.NodeAddress,
+                SharedState.NodeRole,
                 SharedState.AgentRoles,
                 SharedState.Signers,
                 SharedState.BootstrapTokens,
@@ -173,6 +174,15 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
 
         if (decision is not null)
             request = await _answers.ApproveAsync(request, decision, cancellationToken);
+
+        if (
+            PromotionRule.Applies(request, terms)
+            && facts.ControlPlaneNode is { Spec.Role: NodeRoles.Worker } worker
+            && !await _admission.PromoteAsync(worker, terms, cancellationToken)
+        )
+        {
+            return ReconcileResult.After(TimeSpan.FromMilliseconds(100));
+        }
 
         var signers = _signers();
         if (

@@ -20,6 +20,10 @@ public static class EvictionRotations
     /// </summary>
     public static IReadOnlyList<string> Of(string role) => role == NodeRoles.Worker ? [RotationName.Cluster] : Order;
 
+    /// <summary>The keys that a node has held. A demoted node may have kept those of the control plane.</summary>
+    public static IReadOnlyList<string> Of(ControlPlaneNode node) =>
+        node.Metadata.Annotations?.ContainsKey(ClusterNames.RoleChangedAnnotation) == true ? Order : Of(node.Spec.Role);
+
     /// <summary>
     /// Returns the key rotations still needed after a node's eviction, without the rotation that has just completed. A rotation that began
     /// before the eviction must be repeated, because the node received its new key.

@@ -47,7 +47,13 @@ internal sealed partial class PublishedSigners(
                 && published.ToJson().AsSpan().SequenceEqual(own.ToJson())
                 && await _sealed.SignAsync(secret, unsigned, own, cancellationToken);
         }
-        else if (secret is null || (secret.Data?.ContainsKey(node.Name) != true && nodes.Get(null, node.Name) is { Spec.Leave: not true }))
+        else if (
+            secret is null
+            || (
+                secret.Data?.ContainsKey(node.Name) != true
+                && nodes.Get(null, node.Name) is { Spec: { Role: NodeRoles.ControlPlane, Leave: not true } }
+            )
+        )
         {
             using var opened = node.Key();
             _isJudged = await _sealed.PutAsync(own, node.Name, opened.PublicKey, cancellationToken);

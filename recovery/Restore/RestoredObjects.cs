@@ -113,7 +113,18 @@ internal sealed class RestoredObjects(SnapshotFacts facts, RestoredSpec spec)
         return Bytes(stored);
     }
 
-    private static readonly string[] Intents = ["leave", "evict", "replacedBy", "restart", "reboot", "drain", "renewCertificates", "retry"];
+    private static readonly string[] Intents =
+    [
+        "leave",
+        "evict",
+        "replacedBy",
+        "desiredRole",
+        "restart",
+        "reboot",
+        "drain",
+        "renewCertificates",
+        "retry",
+    ];
 
     private static JsonObject Parse(ReadOnlySpan<byte> value)
     {

@@ -73,9 +73,10 @@ public sealed partial class RolloutController : ControlPlaneController
                 new(
                     ["ControlPlaneNode"],
                     StatePart.AnyName,
-                    ["spec.targetRevision", "spec.allowedRestart", "metadata.annotations.cpctl.dev/target-set-at"],
-                    "the revision that the node should run, and the disruption that it is allowed"
+                    ["spec.allowedRestart", "metadata.annotations.cpctl.dev/target-set-at"],
+                    "the disruption that the node is allowed, and when it got its revision"
                 ),
+                SharedState.NodeTarget,
                 new(["ControlPlane"], "cluster", ["status.gate"], "a copy of the gate's etcd key"),
                 SharedState.Gate,
             ]

@@ -20,6 +20,7 @@ internal static class SpecEffects
             .. If("registries", Registries(present.Registries, wanted.Registries)),
             .. If("backup", Backups(present.Backup, wanted.Backup)),
             .. If("archives", Archives(present.Archives, wanted.Archives)),
+            .. If("controlPlane.", [new(Spares(wanted.ControlPlane))]),
             .. If("updates", [new(Updates(wanted.Updates))]),
             .. If(
                 "rollout.paused",
@@ -27,6 +28,12 @@ internal static class SpecEffects
             ),
         ];
     }
+
+    private static string Spares(ControlPlaneNodesSpec? nodes) =>
+        nodes is null
+            ? "control plane: no node changes its role by itself"
+            : $"control plane: nodes are promoted or demoted until there are {nodes.Replicas}; "
+                + $"every worker of NodePool {nodes.SparePool} can be given the cluster's keys";
 
     /// <summary>
     /// Lists the components that the new spec would restart on workers, by rendering their files before and after. A setting that a

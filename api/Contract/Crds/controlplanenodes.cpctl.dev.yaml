@@ -94,6 +94,12 @@ spec:
                 description: Whether the node is a control-plane node or a worker.
                 default: control-plane
                 enum: [control-plane, worker]
+              desiredRole:
+                type: string
+                description: >-
+                  Requests a promotion, which gives the node the cluster's keys, or a demotion. Set by `cpctl node promote`
+                  and `demote`. The operator removes it when the node works in that role.
+                enum: [control-plane, worker]
               ip:
                 type: string
                 description: Address at which the node's components listen and are reached.
@@ -648,6 +654,9 @@ spec:
               address:
                 type: string
                 description: Current address of the node, as its agent found it. The operator copies a changed address to spec.ip.
+              role:
+                type: string
+                description: Role in which the agent works. It differs from spec.role during a promotion or demotion.
               signers:
                 type: object
                 description: The private keys of the cluster on this control-plane node's disk.

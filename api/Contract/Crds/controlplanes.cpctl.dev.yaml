@@ -1185,6 +1185,35 @@ spec:
                       one has. If absent, a tenth of them; a new kubelet program or a drain then takes one worker at a time.
                     minimum: 1
                     maximum: 1000
+              controlPlane:
+                type: object
+                description: >-
+                  Makes the operator keep a number of control-plane nodes: it promotes spares, demotes nodes, and replaces
+                  a lost node. Without it, no node changes its role by itself.
+                required: [replicas, sparePool]
+                properties:
+                  replicas:
+                    type: integer
+                    format: int32
+                    description: Number of control-plane nodes; 1, 3, 5 or 7.
+                    minimum: 1
+                    maximum: 7
+                    x-kubernetes-validations:
+                    - rule: self % 2 == 1
+                      message: is even; an even number of etcd members tolerates no more losses than one fewer. Choose 1, 3, 5 or 7.
+                  sparePool:
+                    type: string
+                    description: NodePool whose workers are the spares. Each of them can be given the cluster's keys.
+                    pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                    maxLength: 253
+                  replaceAfter:
+                    type: string
+                    description: How long neither the agent nor the etcd member of a node must answer before it is replaced.
+                    default: 10m
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('1m') && duration(self) <= duration('168h')
+                      message: is out of range; a machine that only reboots must not be replaced. Choose a duration from 1m to 168h.
               manifests:
                 type: array
                 description: >-
@@ -1981,6 +2010,40 @@ spec:
                     type: string
                     format: date-time
                     description: When the rotation was complete.
+              controlPlane:
+                type: object
+                description: Promotions, demotions and spares; absent if there are none.
+                properties:
+                  spares:
+                    type: integer
+                    format: int32
+                    description: Number of spares that could be promoted now.
+                  promoting:
+                    type: array
+                    description: Nodes that are being promoted.
+                    items:
+                      type: string
+                      description: Name of a node.
+                  pending:
+                    type: string
+                    description: What the operator waits for before its next change of a role.
+                  replaced:
+                    type: array
+                    description: Nodes that the operator has given up in the last 24 hours, oldest first.
+                    items:
+                      type: object
+                      description: One node.
+                      properties:
+                        name:
+                          type: string
+                          description: Name of the node.
+                        reason:
+                          type: string
+                          description: Lost, or PromotionFailed.
+                        at:
+                          type: string
+                          format: date-time
+                          description: When the node was given up.
               rotated:
                 type: object
                 description: When each key was last rotated, by name as in `cpctl certs rotate`.

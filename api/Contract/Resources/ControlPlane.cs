@@ -79,6 +79,9 @@ public sealed record ControlPlaneSpec
 
     public RolloutSpec Rollout { get; set; } = new();
 
+    /// <summary>The number of control-plane nodes, and their spares; null leaves both to the administrator.</summary>
+    public ControlPlaneNodesSpec? ControlPlane { get; set; }
+
     /// <summary>The user's manifest sets, in the order in which they are applied.</summary>
     public IReadOnlyList<ManifestsReference> Manifests { get; set; } = [];
 

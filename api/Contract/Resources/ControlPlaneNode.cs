@@ -30,6 +30,9 @@ public sealed record ControlPlaneNodeSpec
     /// <summary>The node's role, one of <see cref="NodeRoles"/>.</summary>
     public string Role { get; set; } = NodeRoles.ControlPlane;
 
+    /// <summary>Requests a promotion or a demotion. The operator removes it when the node works in that role.</summary>
+    public string? DesiredRole { get; set; }
+
     public string Ip { get; set; } = "";
 
     /// <summary>A counter that a user increments to make the agent attempt its failed target revision once more.</summary>

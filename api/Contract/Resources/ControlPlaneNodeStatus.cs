@@ -102,6 +102,9 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>The node's current IP address, as its agent detected it.</summary>
     public string? Address { get; set; }
 
+    /// <summary>The role in which the agent works; null while a worker is being promoted, and from earlier releases.</summary>
+    public string? Role { get; set; }
+
     /// <summary>A random id of the reporting machine's current boot; null when the agent does not report it.</summary>
     public string? BootId { get; set; }
 

@@ -82,6 +82,9 @@ public sealed record ControlPlaneStatus
 
     /// <summary>The state of automatic updates; null without spec.updates.</summary>
     public UpdatesStatus? Updates { get; set; }
+
+    /// <summary>Promotions, demotions and spares; null if there are none.</summary>
+    public ControlPlaneNodesStatus? ControlPlane { get; set; }
 }
 
 /// <summary>Revision of one node, as the operator last saw it.</summary>

@@ -35,6 +35,11 @@ public static class EventReasons
     public const string NodeRemoved = "NodeRemoved";
     public const string NodeDeleted = "NodeDeleted";
     public const string NodeEvicted = "NodeEvicted";
+    public const string NodePromoting = "NodePromoting";
+    public const string NodePromoted = "NodePromoted";
+    public const string NodeDemoting = "NodeDemoting";
+    public const string NodeDemoted = "NodeDemoted";
+    public const string NodeGivenUp = "NodeGivenUp";
     public const string AddressChanged = "AddressChanged";
     public const string AddressRefused = "AddressRefused";
 

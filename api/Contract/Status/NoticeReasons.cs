@@ -7,6 +7,8 @@ public static class NoticeReasons
     public const string EvenVoters = "EvenVoters";
     public const string QuorumInOneZone = "QuorumInOneZone";
     public const string EndpointIsOneNode = "EndpointIsOneNode";
+    public const string NoSpareLeft = "NoSpareLeft";
+    public const string RoleChangePending = "RoleChangePending";
     public const string NoBackups = "NoBackups";
     public const string EtcdSlow = "EtcdSlow";
     public const string SetKept = "SetKept";

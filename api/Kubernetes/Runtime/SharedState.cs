@@ -31,7 +31,36 @@ public static class SharedState
     public static StatePart NodeLeave { get; } =
         new(["ControlPlaneNode"], StatePart.AnyName, ["spec.leave"], "the request to leave")
         {
-            Sharing = "The operator only sets it, for a node that is replaced or dead",
+            Sharing = "The operator sets it for a node that is replaced, demoted or dead, and removes it when a demoted node is a worker",
+        };
+
+    public static StatePart NodeDesiredRole { get; } =
+        new(["ControlPlaneNode"], StatePart.AnyName, ["spec.desiredRole", "spec.pool"], "the role and the pool that the node should have")
+        {
+            Sharing = "The operator writes by compare-and-swap. It moves a node that it demotes to the [spare pool](spares.md)",
+        };
+
+    public static StatePart NodeRole { get; } =
+        new(
+            ["ControlPlaneNode"],
+            StatePart.AnyName,
+            ["spec.role", "metadata.labels", "metadata.annotations.cpctl.dev/role-changed"],
+            "the node's role"
+        )
+        {
+            Sharing = "`node-identity` promotes and `node-removal` demotes, by compare-and-swap",
+        };
+
+    public static StatePart NodeTarget { get; } =
+        new(["ControlPlaneNode"], StatePart.AnyName, ["spec.targetRevision"], "the revision that the node should run")
+        {
+            Sharing = "A demotion resets it",
+        };
+
+    public static StatePart NodeTaints { get; } =
+        new(["Node"], StatePart.AnyName, ["spec.taints"], "the pool's taints, and the control plane's after a change of role")
+        {
+            Sharing = "Each writes its own, by compare-and-swap",
         };
 
     public static StatePart NodeReboot { get; } =

@@ -21,7 +21,7 @@ internal sealed class EvictionWatch(IKubernetesClient api, TimeProvider time, Te
         return string.Join(
             '\n',
             EvictionRotations
-                .Of(node.Spec.Role)
+                .Of(node)
                 .SelectMany(name => RotationForecast.Of(name, rest))
                 .Prepend("bootstrap tokens would be deleted, and the node's keys would no longer be accepted")
         );

@@ -52,6 +52,10 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
             ["metadata"] = new JsonObject { ["uid"] = node.Metadata.Uid },
             ["spec"] = evict ? new JsonObject { ["leave"] = true, ["evict"] = true } : new JsonObject { ["leave"] = true },
         };
+
+        // A node that is being demoted would otherwise stay as a worker.
+        if (node.Spec.DesiredRole is not null)
+            patch["spec"]!["desiredRole"] = null;
         await RequestAsync(name, patch, cancellationToken);
         if (!wait)
             return await SayAsync($"{name} has been asked to leave");

@@ -127,5 +127,5 @@ internal static class NodeRequest
     private static IEnumerable<string?> ControlPlaneNames(IEnumerable<ControlPlaneNode> nodes) =>
         nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).Select(node => node.Metadata.Name).Order(StringComparer.Ordinal);
 
-    private static CpctlException Refused(string what, string why, string remedy) => new(ExitCode.Refused, what, why, remedy);
+    internal static CpctlException Refused(string what, string why, string remedy) => new(ExitCode.Refused, what, why, remedy);
 }

@@ -28,9 +28,10 @@ internal static class OtherWriters
                 new(
                     ["ControlPlaneNode"],
                     StatePart.AnyName,
-                    ["spec.pool", "spec.retry", "spec.restart", "spec.renewCertificates", "spec.replacedBy", "spec.evict"],
-                    "the name of the pool, and requests"
+                    ["spec.retry", "spec.restart", "spec.renewCertificates", "spec.replacedBy", "spec.evict"],
+                    "requests"
                 ),
+                SharedState.NodeDesiredRole,
                 new(
                     ["NodePool"],
                     StatePart.AnyName,

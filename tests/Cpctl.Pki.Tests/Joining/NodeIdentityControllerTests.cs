@@ -48,6 +48,25 @@ public sealed class NodeIdentityControllerTests : IDisposable
     }
 
     [Fact]
+    public async Task Reconcile_PromotedWorker_ChangesItsRoleAndSealsTheKeys()
+    {
+        using var join = new JoinCase();
+        var worker = JoinCase.Worker(uid: null);
+        worker.Spec.DesiredRole = NodeRoles.ControlPlane;
+        worker = await _api.CreateAsync(ResourceTypes.ControlPlaneNodes, worker, Token);
+        join.AskAsWorker(worker.Metadata.Uid);
+        await ArrangeClusterAsync(_api, latestRevision: 7);
+        var key = ObjectKey.Of(await _api.CreateAsync(ResourceTypes.CertificateSigningRequests, join.Request, Token));
+
+        await ReconcileAsync(key);
+
+        Assert.NotNull((await RequestAsync(key)).Status!.Certificate);
+        Assert.NotNull(await new SealedSigners(_api).TryOpenAsync("cp2", join.Sealing, Token));
+        var promoted = await _api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token);
+        Assert.Equal((worker.Metadata.Uid, NodeRoles.ControlPlane), (promoted.Metadata.Uid, promoted.Spec.Role));
+    }
+
+    [Fact]
     public async Task Reconcile_OnceTheNodeIsHeardOf_DeletesTheToken()
     {
         using var join = new JoinCase();

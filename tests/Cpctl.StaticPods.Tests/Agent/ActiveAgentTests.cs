@@ -50,7 +50,7 @@ public sealed class ActiveAgentTests : IDisposable
 
         Assert.Equal(OnEveryNode, agent.Duties.Select(duty => duty.GetType().Name));
         Assert.Equal(0, _dutiesAsked);
-        Assert.Empty(agent.Role.Watches);
+        Assert.Equal(["Promotion"], agent.Role.Watches.Select(watch => watch.Target!.GetType().Name));
         Assert.Null(agent.Role.ControlPlane);
     }
 
@@ -60,7 +60,7 @@ public sealed class ActiveAgentTests : IDisposable
         using var agent = Compose(NodeRole.ControlPlane);
 
         string[] duties = [.. OnEveryNode, "PeerApiServers", "OperatorWatch", "ArchiveKeeper", "AddressHolder", "ScrapeServer"];
-        string[] watches = ["AddressWatch", "LeaderWatch", "ServiceRouteWatch"];
+        string[] watches = ["AddressWatch", "LeaderWatch", "ServiceRouteWatch", "Demotion"];
         Assert.Equal(duties, agent.Duties.Select(duty => duty.GetType().Name));
         Assert.Equal(1, _dutiesAsked);
         Assert.Equal(watches, agent.Role.Watches.Select(watch => watch.Target!.GetType().Name));

@@ -208,6 +208,7 @@ internal sealed class FakeCluster
         {
             using var controller = new NodeLabelController(
                 Kubernetes.For(NodeLabelController.Declaration),
+                caches.ControlPlanes,
                 caches.Nodes,
                 caches.KubeNodes,
                 Time,

@@ -35,6 +35,7 @@ public static class ControlPlaneRules
         BackupRules.Check,
         UpdateRules.Check,
         ArchiveRules.Check,
+        SpareRules.Check,
         ManifestRules.Check,
     ];
 

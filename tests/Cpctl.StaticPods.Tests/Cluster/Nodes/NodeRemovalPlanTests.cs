@@ -28,6 +28,15 @@ public sealed class NodeRemovalPlanTests
         Assert.IsType<NodeRemovalStep.Forget>(Next(leaving, true, View(1, 2)));
     }
 
+    [Fact]
+    public void Next_Demoted_BecomesAWorkerWhenItsMemberIsOutUnlessItIsEvicted()
+    {
+        var demoted = Node(3) with { Spec = Node(3).Spec with { Leave = true, DesiredRole = NodeRoles.Worker } };
+        Assert.IsType<NodeRemovalStep.Wait>(Next(demoted, true, View(1, 2, 3)));
+        Assert.IsType<NodeRemovalStep.Demote>(Next(demoted, true, View(1, 2)));
+        Assert.IsType<NodeRemovalStep.Forget>(Next(demoted with { Spec = demoted.Spec with { Evict = true } }, true, View(1, 2)));
+    }
+
     [Theory]
     [InlineData(true, 10, false)] // its Node exists
     [InlineData(false, 10, false)] // deleted by mistake: its agent is alive

@@ -51,6 +51,13 @@ internal sealed record CelRuleCase(string Field, string Accepted, string Refused
         new("rollout.verifyTimeout", "10s", "9s", "10s to 2h"),
         new("rollout.verifyTimeout", "2h", "2h1s", "10s to 2h"),
         new("rollout.minReadySeconds", "150", "151", "half of verifyTimeout"),
+        new("controlPlane", "{replicas: 3, sparePool: a}", "{replicas: 2, sparePool: a}", "1, 3, 5 or 7"),
+        new(
+            "controlPlane",
+            "{replicas: 3, sparePool: a, replaceAfter: 1m}",
+            "{replicas: 3, sparePool: a, replaceAfter: 59s}",
+            "1m to 168h"
+        ),
         new("archives.minAge", "24h", "23h59m", "24h to 876000h"),
         new("archives.maxAge", "168h", "167h", "shorter than minAge"),
         new("archives.maxCount", "2", "1", "less than keep"),

@@ -1,0 +1,133 @@
+using Cpctl.Agent.Execution;
+using Cpctl.Agent.Slots;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Node;
+using Cpctl.Api.Node.Cri;
+using Cpctl.Api.Node.Registries;
+using Cpctl.Pki.Credentials;
+using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.RevisionStorage;
+
+namespace Cpctl.Agent.Roles;
+
+/// <summary>
+/// Replaces a node's identity, keys, revision and agent by those of its next role. They are collected in a staging folder, whose node.json
+/// is written last and commits the change. Every agent that takes the node's lock finishes a committed change first, so a power loss
+/// leaves the node in one role or the other.
+/// </summary>
+internal sealed class RoleSwitch(NodePaths paths, TimeProvider time)
+{
+    private const string Phase = "role";
+
+    /// <summary>The staged files, in the same layout as on a node.</summary>
+    public NodePaths Staging { get; } = new(paths.NextRoleDirectory);
+
+    public bool HasBegun => Directory.Exists(Staging.Root);
+
+    private string RevisionFile => Path.Combine(Staging.Root, RevisionFiles.SourceName);
+
+    public void Begin() => NodeDirectory.Ensure(Staging.Root, FileModes.SecretDirectory);
+
+    public void Discard() => FileShredder.Destroy(Staging.Root);
+
+    /// <summary>Commits a change whose credentials are staged. It first pulls the image without which no agent would run.</summary>
+    public async Task CommitAsync(NodeIdentity next, Revision revision, ICri cri, CancellationToken cancellationToken)
+    {
+        var agent = NodePlaceholders.Fill(revision, next, ApiServerSlots.First).Single(IsAgent);
+        foreach (var image in ManifestFacts.Read(agent.Text).Images)
+        {
+            if (await cri.TryGetImageAsync(image, cancellationToken) is null)
+                await new ImagePuller(cri, paths.RegistryCredentialsFile).PullAsync(image, cancellationToken);
+        }
+
+        Commit(next, revision);
+    }
+
+    internal void Commit(NodeIdentity next, Revision revision)
+    {
+        AtomicFile.Write(RevisionFile, RevisionJson.Write(revision), FileModes.Secret);
+        next.Save(Staging);
+    }
+
+    /// <summary>Finishes a committed change. The caller holds the agent's lock, and runs nothing else. It can be repeated.</summary>
+    /// <returns>The node's new identity; null if no change is committed.</returns>
+    public NodeIdentity? Finish()
+    {
+        if (NodeIdentity.TryLoad(Staging) is not { } next)
+            return null;
+
+        var revision = RevisionJson.Read(File.ReadAllBytes(RevisionFile));
+        var settings = PkiSettings.From(NodeSettings.Of(revision), next.Endpoint);
+        ForgetRevisions(revision.Number);
+        if (next.Role == NodeRole.Worker)
+            DemotedCredentials.Install(settings, next, Staging, paths);
+        else
+            InstallSigners(settings, next, revision);
+
+        // The repair restores node.json from its spare copy if their roles differ, so the spare copy changes first.
+        next.Save(paths.SparesOf(paths.NodeIdentityFile));
+        next.Save(paths);
+        ReplaceAgent(next, revision);
+        using (var journal = new Journal(paths.AgentJournal, time))
+            journal.Append(Phase, next.Role == NodeRole.Worker ? "demote the node" : "promote the node", JournalState.Done);
+
+        AtomicFile.Delete(Staging.NodeIdentityFile);
+        Discard();
+        return next;
+    }
+
+    /// <summary>Makes the node one that has never run a revision, because workers and the control plane number theirs separately.</summary>
+    private void ForgetRevisions(long desired)
+    {
+        var spares = paths.SparesOf(paths.AgentStateFile);
+        var before = FileRepair.TryLoad(() => AgentState.Load(paths)) ?? new AgentState();
+        var state = new AgentState
+        {
+            Desired = desired,
+            Retry = before.Retry,
+            Restart = before.Restart,
+            Restarted = before.Restarted,
+            RenewedCertificates = before.RenewedCertificates,
+            RegisteredNode = before.RegisteredNode,
+            Pool = before.Pool,
+            PoolKubelet = before.PoolKubelet,
+            Registries = before.Registries,
+            CredentialsVersion = before.CredentialsVersion,
+            Epoch = before.Epoch,
+        };
+        NodeDirectory.Ensure(spares.Root, FileModes.SecretDirectory);
+        state.Save(spares);
+        state.Save(paths);
+
+        // The control plane's revisions can contain passwords and keys from Secrets.
+        foreach (var directory in new[] { paths.RevisionsDirectory, spares.RevisionsDirectory, paths.ConfigDirectory })
+            FileShredder.Destroy(directory);
+        foreach (var file in new[] { paths.ControlPlaneFile, paths.EvictedNodesFile, paths.AdministratorsMarker })
+            File.Delete(file);
+    }
+
+    private void InstallSigners(PkiSettings settings, NodeIdentity next, Revision revision)
+    {
+        var signers = SignerSet.TryLoad(Staging) ?? throw new InvalidDataException($"{Staging.SignersFile} is missing");
+        signers.Save(paths);
+        AtomicFile.Write(paths.SealingKeyFile, File.ReadAllText(Staging.SealingKeyFile), FileModes.Secret);
+        NodeCredentials.EnsureControlPlane(signers, settings, next, paths, time, null, RevisionKeys.Of(revision)?.KmsEndpoints ?? []);
+    }
+
+    private static bool IsAgent(RevisionFile file) => file is { Component: ComponentNames.Agent, IsManifest: true };
+
+    /// <summary>Replaces the agent's pod, whose mounts and capabilities depend on the role.</summary>
+    private void ReplaceAgent(NodeIdentity next, Revision revision)
+    {
+        var staged = new StagedRevisions(paths, next);
+        staged.Stage(revision, ApiServerSlots.First, previous: null);
+        var target = staged.TryLoad(revision.Number)!;
+        SettingsFile.Write(target, paths);
+        var (manifests, agent) = (new ManifestDirectory(paths, time), target.Pod(ComponentNames.Agent)!);
+        manifests.Write(agent);
+        foreach (var old in manifests.Read().Where(manifest => manifest.PodName != agent.PodName))
+            manifests.Remove(old.PodName);
+    }
+}

@@ -1,0 +1,204 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Cluster.Nodes;
+using Cpctl.Etcd.Membership;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rollouts;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Cluster.Spares;
+
+/// <summary>
+/// Carries out <see cref="SparePlan"/>. It writes only requests into ControlPlaneNodes: the controllers for identities, membership and
+/// removal do the rest, as for a join or a removal. It writes no Node and no pod, so a webhook for them can't delay a replacement. Runs in
+/// the leading operator.
+/// </summary>
+public sealed partial class SpareController : ControlPlaneController
+{
+    private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The poll interval while a node is lost or changes its role, because a change in etcd causes no event.</summary>
+    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(2);
+
+    /// <summary>The poll interval for detecting a silent agent.</summary>
+    private static readonly TimeSpan Later = TimeSpan.FromSeconds(10);
+
+    private static readonly TimeSpan Day = TimeSpan.FromHours(24);
+
+    private readonly IKubernetesClient _client;
+    private readonly EventRecorder _events;
+    private readonly NodeRemovalCaches _caches;
+    private readonly ObserveEtcd _observe;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private SpareTimers _timers = new();
+
+    /// <summary>The last node that was patched. No decision is made until the cache shows that patch.</summary>
+    private ControlPlaneNode? _written;
+
+    /// <summary>The last node that was given up, which counts even while the status can't be written.</summary>
+    private ReplacedNode? _givenUp;
+
+    /// <summary>Creates the controller. The caller runs the caches.</summary>
+    public SpareController(
+        IKubernetesClient client,
+        EventRecorder events,
+        NodeRemovalCaches caches,
+        ObserveEtcd observe,
+        TimeProvider time,
+        ILogger<SpareController> logger
+    )
+        : base(Declaration.Name, caches.ControlPlanes, Debounce, time, logger)
+    {
+        (_client, _events, _caches, _observe, _time, _logger) = (client, events, caches, observe, time, logger);
+        Read(caches.KubeNodes);
+        Follow(caches.ControlPlanes, change => change.Object.Metadata.Generation != change.Previous?.Metadata.Generation);
+        Follow(caches.Nodes, change => (change.Object.Spec.DesiredRole ?? change.Previous?.Spec.DesiredRole) is not null);
+    }
+
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "spares",
+            Reads: ["Node"],
+            Writes:
+            [
+                new(["ControlPlane"], "cluster", ["status.controlPlane"], "the number of spares, promotions, and nodes that were given up"),
+                SharedState.NodeDesiredRole,
+                SharedState.NodeLeave,
+            ]
+        );
+
+    public override Task RunAsync(CancellationToken cancellationToken)
+    {
+        // This operator has observed nothing since it last led.
+        (_timers, _written) = (new(), null);
+        return base.RunAsync(cancellationToken);
+    }
+
+    protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
+    {
+        if (IsCacheBehind())
+            return ReconcileResult.After(Debounce);
+
+        var state = StateOf(controlPlane);
+        if (state.NeedsEtcd)
+        {
+            var view = await _observe(KnownEndpoints.Of(state.Nodes, controlPlane), cancellationToken);
+
+            // A lost member makes the observation take seconds, in which an agent may have reported.
+            state = StateOf(controlPlane) with { View = view };
+        }
+
+        state = _timers.Observe(state);
+        var step = SparePlan.Next(state);
+        if (step is not (SpareStep.Nothing or SpareStep.Wait))
+        {
+            await ExecuteAsync(step, cancellationToken);
+            await ReportAsync(StateOf(controlPlane), pending: null, cancellationToken);
+            return ReconcileResult.After(Debounce);
+        }
+
+        await ReportAsync(state, (step as SpareStep.Wait)?.Reason, cancellationToken);
+        return state.NeedsEtcd ? ReconcileResult.After(Soon)
+            : state.Wanted is not null || controlPlane.Status?.ControlPlane is not null ? ReconcileResult.After(Later)
+            : ReconcileResult.Done;
+    }
+
+    private bool IsCacheBehind() =>
+        _written?.Metadata is { } written
+        && _caches.Nodes.Get(null, written.Name!)?.Metadata is { } cached
+        && cached.Uid == written.Uid
+        && cached.Generation < written.Generation;
+
+    private SpareState StateOf(ControlPlane controlPlane)
+    {
+        var now = _time.GetUtcNow();
+        var replaced = controlPlane.Status?.ControlPlane?.Replaced ?? [];
+        return new SpareState
+        {
+            Cluster = controlPlane,
+            Nodes = [.. _caches.Nodes.List().OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)],
+            KubeNodeOf = name => _caches.KubeNodes.Get(null, name),
+            Now = now,
+            Replaced = [.. replaced.Append(_givenUp).OfType<ReplacedNode>().Distinct().Where(one => now - one.At < Day)],
+        };
+    }
+
+    private async Task ExecuteAsync(SpareStep step, CancellationToken cancellationToken)
+    {
+        switch (step)
+        {
+            case SpareStep.Promote(var node, var reason):
+                await PatchAsync(node, new JsonObject { ["desiredRole"] = NodeRoles.ControlPlane }, cancellationToken);
+                await RecordAsync(node, EventReasons.NodePromoting, $"is promoted: {reason}", cancellationToken);
+                break;
+            case SpareStep.Demote(var node, var reason) demote:
+                var spec = new JsonObject { ["desiredRole"] = NodeRoles.Worker, ["pool"] = demote.Pool ?? node.Spec.Pool };
+                if (node.Spec.Role == NodeRoles.ControlPlane)
+                    spec["leave"] = true;
+                await PatchAsync(node, spec, cancellationToken);
+                if (demote.Fault is { } fault)
+                {
+                    var at = DateTimeOffset.FromUnixTimeSeconds(_time.GetUtcNow().ToUnixTimeSeconds());
+                    _givenUp = new ReplacedNode
+                    {
+                        Name = node.Metadata.Name!,
+                        Reason = fault,
+                        At = at,
+                    };
+                }
+
+                var kind = demote.Fault is null ? EventReasons.NodeDemoting : EventReasons.NodeGivenUp;
+                await RecordAsync(node, kind, $"is demoted: {reason}", cancellationToken);
+                break;
+            case SpareStep.Finish(var node):
+                await PatchAsync(node, new JsonObject { ["desiredRole"] = null }, cancellationToken);
+                await (
+                    node.Spec.Role == NodeRoles.Worker
+                        ? RecordAsync(node, EventReasons.NodeDemoted, "is a worker", cancellationToken)
+                        : RecordAsync(node, EventReasons.NodePromoted, "is a control-plane node", cancellationToken)
+                );
+                break;
+        }
+    }
+
+    private async Task PatchAsync(ControlPlaneNode node, JsonObject spec, CancellationToken cancellationToken) =>
+        _written = await NodePatch.SendAsync(_client, node, new JsonObject { ["spec"] = spec }, cancellationToken);
+
+    private async Task RecordAsync(ControlPlaneNode node, string reason, string what, CancellationToken cancellationToken)
+    {
+        var message = $"{node.Metadata.Name} {what}";
+        LogStep(_logger, message);
+        var severity = reason == EventReasons.NodeGivenUp ? EventSeverity.Warning : EventSeverity.Normal;
+        await _events.RecordAsync(node, severity, reason, message, cancellationToken);
+    }
+
+    private async Task ReportAsync(SpareState state, string? pending, CancellationToken cancellationToken)
+    {
+        var status = new ControlPlaneNodesStatus
+        {
+            Spares = state.Wanted is null ? null : state.Spares.Count,
+            Promoting = [.. state.Nodes.Where(SpareState.IsPromoting).Select(node => node.Metadata.Name!)],
+            Pending = pending,
+            Replaced = state.Replaced,
+        };
+        var json = ToJson(status is { Spares: null, Promoting: [], Pending: null, Replaced: [] } ? null : status);
+        if (JsonNode.DeepEquals(json, ToJson(state.Cluster.Status?.ControlPlane)))
+            return;
+
+        json?.TryAdd("spares", null);
+        json?.TryAdd("pending", null);
+        var patch = new JsonObject { ["status"] = new JsonObject { ["controlPlane"] = json } };
+        await _client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
+    }
+
+    private static JsonObject? ToJson(ControlPlaneNodesStatus? status) =>
+        JsonSerializer.SerializeToNode(status, ApiJson.Default.ControlPlaneNodesStatus)?.AsObject();
+
+    [LoggerMessage(4180, LogLevel.Information, "{Message}")]
+    private static partial void LogStep(ILogger logger, string message);
+}

@@ -1,0 +1,165 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Membership;
+using Cpctl.Pki.Joining;
+using Cpctl.StaticPods.NodeObjects;
+
+namespace Cpctl.Cluster.Spares;
+
+/// <summary>
+/// Decides the next change of a node's role. Invariants: no node changes its role without a quorum of etcd; a voter leaves only if the
+/// others keep the quorum, and one at a time; the operator by itself promotes only healthy workers of the spare pool, one at a time, and
+/// changes nothing while most nodes look lost. Pure.
+/// </summary>
+internal static class SparePlan
+{
+    /// <summary>The number of lost nodes, and of failed promotions, after which the operator leaves the rest of a day to people.</summary>
+    public const int DailyLimit = 3;
+
+    /// <summary>How long a promotion may take to get as far as an etcd member that answers.</summary>
+    public static readonly TimeSpan PromotionLimit = TimeSpan.FromMinutes(15);
+
+    public static SpareStep Next(SpareState state)
+    {
+        if (state.Nodes.FirstOrDefault(node => HasItsRole(node, state)) is { } done)
+            return new SpareStep.Finish(done);
+        if (!state.NeedsEtcd)
+            return new SpareStep.Nothing();
+        if (!state.View.IsLinearizable)
+            return new SpareStep.Wait("no role changes while etcd has no quorum");
+        if (state.Members.FirstOrDefault(node => node.Spec is { Role: NodeRoles.ControlPlane, Leave: true }) is { } leaving)
+            return new SpareStep.Wait($"{leaving.Metadata.Name} is leaving etcd");
+
+        // A step that has to wait must not delay another: a promotion, for example, can't end before a lost member is removed.
+        SpareStep?[] steps = [Requested(state), Hold(state) ?? Failed(state) ?? Automatic(state), Promoting(state)];
+        return Array.Find(steps, step => step is not (null or SpareStep.Wait))
+            ?? Array.Find(steps, step => step is not null)
+            ?? new SpareStep.Nothing();
+    }
+
+    private static bool HasItsRole(ControlPlaneNode node, SpareState state) =>
+        node.Spec.Leave != true
+        && node.Spec.DesiredRole == node.Spec.Role
+        && (
+            node.Spec.Role == NodeRoles.Worker
+                ? node.Status?.Role == NodeRoles.Worker
+                    || node.Metadata.Annotations?.ContainsKey(ClusterNames.RoleChangedAnnotation) != true
+                : node.Status is { Role: NodeRoles.ControlPlane, CurrentRevision: not null }
+                    && state.MemberOf(node) is { IsVoter: true, IsHealthy: true }
+        );
+
+    private static SpareStep? Requested(SpareState state) =>
+        state.Members.FirstOrDefault(node => node.Spec.DesiredRole == NodeRoles.Worker) is { } node
+            ? IfSafe(new(node, "an administrator has asked for it"), state)
+            : null;
+
+    private static SpareStep.Wait? Hold(SpareState state) =>
+        state.MostLookLost ? new("no role changes by itself while most nodes look lost")
+        : state.Cluster.Metadata.Annotations?.ContainsKey(ClusterNames.EjectingAnnotation) == true ? new("the cluster is being ejected")
+        : SpareRules.Check(state.Cluster.Spec).FirstOrDefault() is { } problem ? new($"{problem.Path}: {problem.What}")
+        : null;
+
+    /// <summary>Gives up a promotion that has not got as far as a vote, and will not.</summary>
+    private static SpareStep.Demote? Failed(SpareState state) =>
+        (
+            from node in state.Members
+            where SpareState.IsPromoting(node) && state.MemberOf(node) is not ({ IsVoter: true } or { IsHealthy: true })
+            let name = node.Metadata.Name!
+            let reason = state.LostFor.GetValueOrDefault(name) >= AgentLiveness.Limit ? "it was lost during its promotion"
+            : state.PromotingFor.GetValueOrDefault(name) >= PromotionLimit
+                ? $"it has no working etcd member {GoDuration.Format(PromotionLimit)} after its promotion began"
+            : null
+            where reason is not null
+            select new SpareStep.Demote(node, reason) { Fault = ReplacedNode.PromotionFailed }
+        ).FirstOrDefault();
+
+    private static SpareStep? Automatic(SpareState state) =>
+        state.Wanted is not { } wanted ? null
+        : Lost(state, wanted) is { } step ? step
+        : state.Members.Any(node => node.Spec is { DesiredRole: not null } or { ReplacedBy: not null }) ? null
+        : state.Members.Count == wanted.Replicas ? null
+        : Unsteady(state) ?? (state.Members.Count < wanted.Replicas ? Grow(state, wanted) : Shrink(state, wanted));
+
+    /// <summary>Takes a lost node out, because etcd accepts no new member while one is down. Growing then fills its place.</summary>
+    private static SpareStep? Lost(SpareState state, ControlPlaneNodesSpec wanted)
+    {
+        var lost = state
+            .Members.Where(node => state.LostFor.ContainsKey(node.Metadata.Name!) && AgentLiveness.IsLate(node, state.Now))
+            .Where(node => !SpareState.IsPromoting(node) || state.MemberOf(node) is { IsVoter: true })
+            .MaxBy(node => state.LostFor[node.Metadata.Name!]);
+        if (lost?.Metadata.Name is not { } name)
+            return null;
+
+        var hasSuccessor =
+            state.Spares.Count > 0
+            || state.Members.Count > wanted.Replicas
+            || state.Members.Any(node => node != lost && state.MemberOf(node) is not { IsVoter: true } && SpareState.IsPromoting(node));
+        if (!hasSuccessor)
+            return new SpareStep.Wait($"{name} is lost, and NodePool {wanted.SparePool} has no healthy spare to replace it");
+        if (!GoDuration.TryParse(wanted.ReplaceAfter, out var after) || state.LostFor[name] < after)
+            return new SpareStep.Wait($"{name} is replaced when it has been lost for {wanted.ReplaceAfter}");
+
+        return AtLimit(state, ReplacedNode.Lost) || AtLimit(state, ReplacedNode.PromotionFailed)
+            ? new SpareStep.Wait(
+                $"{name} is lost, but {DailyLimit} nodes were given up in 24 hours (find the cause, then `cpctl node demote {name}`)"
+            )
+            : IfSafe(
+                new(lost, $"it has been lost for {wanted.ReplaceAfter}") { Pool = wanted.SparePool, Fault = ReplacedNode.Lost },
+                state
+            );
+    }
+
+    private static SpareStep.Wait? Unsteady(SpareState state) =>
+        state.Members.FirstOrDefault(node => state.MemberOf(node) is not { IsVoter: true, IsHealthy: true }) is { } node
+            ? new($"the number of control-plane nodes changes when {node.Metadata.Name} is a healthy voter")
+        : state.View.Members.FirstOrDefault(member => member is not { IsVoter: true, IsHealthy: true }) is { } member
+            ? new($"the number of control-plane nodes changes when etcd member {member.Info.Display} is a healthy voter, or removed")
+        : null;
+
+    private static SpareStep Grow(SpareState state, ControlPlaneNodesSpec wanted)
+    {
+        var (count, spares) = (state.Members.Count, state.Spares);
+        var lack = $"the control plane has {count} of {wanted.Replicas} nodes";
+        if (spares.Count == 0)
+            return new SpareStep.Wait($"{lack}, and NodePool {wanted.SparePool} has no healthy spare");
+        if (count == 1 && spares.Count == 1)
+            return new SpareStep.Wait($"{lack}, and grows when there are two spares: two voters fail more often than one");
+        if (AtLimit(state, ReplacedNode.PromotionFailed))
+            return new SpareStep.Wait(
+                $"{lack}, but {DailyLimit} promotions failed in 24 hours (find the cause, then `cpctl node promote`)"
+            );
+
+        // A machine that was given up today, and one in an unknown zone, are the last choice among equals.
+        var best = spares.MinBy(node =>
+            (state.MembersInZoneOf(node), state.ZoneOf(node) is null, state.Replaced.Any(one => one.Name == node.Metadata.Name))
+        );
+        return new SpareStep.Promote(best!, lack);
+    }
+
+    /// <summary>Demotes a node of the fullest zone; among those, one that was a spare, then one that does not lead etcd.</summary>
+    private static SpareStep Shrink(SpareState state, ControlPlaneNodesSpec wanted)
+    {
+        var surplus = state
+            .Members.Reverse()
+            .MaxBy(node =>
+                (
+                    !SpareState.IsEndpoint(node, state.Cluster),
+                    state.MembersInZoneOf(node),
+                    node.Spec.Pool == wanted.SparePool,
+                    state.MemberOf(node)!.Id != state.View.Leader?.Id
+                )
+            );
+        return IfSafe(new(surplus!, $"spec.controlPlane.replicas is {wanted.Replicas}") { Pool = wanted.SparePool }, state);
+    }
+
+    private static SpareStep.Wait? Promoting(SpareState state) =>
+        state.Members.FirstOrDefault(SpareState.IsPromoting) is { } node ? new($"{node.Metadata.Name} is being promoted") : null;
+
+    /// <summary>Checks the quorum before a node is told to leave, because that request can't be undone.</summary>
+    private static SpareStep IfSafe(SpareStep.Demote step, SpareState state) =>
+        state.MemberOf(step.Node) is { IsVoter: true } member && QuorumGate.MayRemove(state.View, member.Id) is { IsAllowed: false } refusal
+            ? new SpareStep.Wait(refusal.Reason)
+            : step;
+
+    private static bool AtLimit(SpareState state, string reason) => state.Replaced.Count(one => one.Reason == reason) >= DailyLimit;
+}

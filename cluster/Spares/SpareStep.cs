@@ -1,0 +1,29 @@
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Cluster.Spares;
+
+/// <summary>The next step of promotions, demotions and replacements. Each reason is a clause for users.</summary>
+internal abstract record SpareStep
+{
+    private SpareStep() { }
+
+    public sealed record Nothing : SpareStep;
+
+    public sealed record Wait(string Reason) : SpareStep;
+
+    /// <summary>Allow a spare to request the identity of a control-plane node.</summary>
+    public sealed record Promote(ControlPlaneNode Node, string Reason) : SpareStep;
+
+    /// <summary>Take a node out of the control plane. The membership controller removes its etcd member through the gate.</summary>
+    public sealed record Demote(ControlPlaneNode Node, string Reason) : SpareStep
+    {
+        /// <summary>The pool that the node moves to; null if it keeps its own.</summary>
+        public string? Pool { get; init; }
+
+        /// <summary>The reason of the node's entry in status.controlPlane.replaced; null if the node has no fault.</summary>
+        public string? Fault { get; init; }
+    }
+
+    /// <summary>The node works in its desired role, so the request is removed.</summary>
+    public sealed record Finish(ControlPlaneNode Node) : SpareStep;
+}

@@ -1,0 +1,42 @@
+using Cpctl.Api.Contract.Resources;
+
+namespace Cpctl.Cluster.Spares;
+
+/// <summary>
+/// Measures how long nodes have been lost or in promotion. Time counts only while etcd has a quorum and most nodes report, so that a
+/// machine which boots last after a power cut is not taken for one that has been lost for hours.
+/// </summary>
+internal sealed class SpareTimers
+{
+    /// <summary>The time that passes before an operator notices a loss, including its own election if the leader was lost.</summary>
+    private static readonly TimeSpan Unnoticed = TimeSpan.FromSeconds(30);
+
+    private Dictionary<string, DateTimeOffset> _down = new(StringComparer.Ordinal);
+    private Dictionary<string, DateTimeOffset> _promoting = new(StringComparer.Ordinal);
+
+    /// <summary>Returns the state with its durations. A node is never lost for longer than its last heartbeat is old.</summary>
+    public SpareState Observe(SpareState state)
+    {
+        var (now, members) = (state.Now, state.View.IsLinearizable && !state.MostLookLost ? state.Members : []);
+        var down = members.Where(node => state.MemberOf(node) is not { IsHealthy: true }).ToList();
+        _down = Since(_down, down, now);
+        _promoting = Since(_promoting, members.Where(SpareState.IsPromoting), now);
+        return state with
+        {
+            LostFor = down.ToDictionary(node => node.Metadata.Name!, LostFor, StringComparer.Ordinal),
+            PromotingFor = _promoting.ToDictionary(node => node.Key, node => now - node.Value, StringComparer.Ordinal),
+        };
+
+        TimeSpan LostFor(ControlPlaneNode node) =>
+            now - new[] { _down[node.Metadata.Name!] - Unnoticed, node.Status?.LastHeartbeat }.Max()!.Value;
+    }
+
+    private static Dictionary<string, DateTimeOffset> Since(
+        Dictionary<string, DateTimeOffset> before,
+        IEnumerable<ControlPlaneNode> nodes,
+        DateTimeOffset now
+    ) =>
+        nodes
+            .Select(node => node.Metadata.Name!)
+            .ToDictionary(name => name, name => before.GetValueOrDefault(name, now), StringComparer.Ordinal);
+}

@@ -1,0 +1,33 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Node;
+
+namespace Cpctl.Pki.Joining;
+
+/// <summary>
+/// Decides whether a worker gets the identity of a control-plane node, and with it the cluster's keys. Only spec.desiredRole of its
+/// ControlPlaneNode allows that, which no node and no token can write. Pure.
+/// </summary>
+internal static class PromotionRule
+{
+    /// <summary>Whether an agent asks for the control-plane identity of its own node.</summary>
+    internal static bool Applies(CertificateSigningRequest request, JoinTerms terms) =>
+        terms.Role == NodeRole.ControlPlane && KubeletRequestPolicy.NodeOf(request) == terms.Node;
+
+    /// <returns>Null when nothing is wrong.</returns>
+    internal static JoinDecision? Problem(JoinFacts facts, JoinTerms terms)
+    {
+        if (facts.ControlPlaneNode is not { Spec: { DesiredRole: NodeRoles.ControlPlane, Leave: not true } } node)
+            return JoinDecision.Deny("NotEntitled", $"no administrator has promoted {terms.Node}");
+
+        if (!WorkerIdentityRule.IsSameAddress(terms.Ip, node.Spec.Ip))
+            return JoinDecision.Deny("AddressOfAnother", $"{terms.Node} was admitted with address {node.Spec.Ip}, not {terms.Ip}");
+
+        if (node.Spec.Role == NodeRoles.Worker)
+            return WorkerIdentityRule.Problem(facts, terms.Node);
+
+        // The node repeats a request whose answer it has not received. Any other key belongs to another machine.
+        return WorkerIdentityRule.JoinedKey(node) == terms.KeyFingerprint
+            ? null
+            : JoinDecision.Deny("NameTaken", $"{terms.Node} was promoted with another key");
+    }
+}
