@@ -126,6 +126,15 @@ internal sealed class RoleSwitch(NodePaths paths, TimeProvider time)
         var target = staged.TryLoad(revision.Number)!;
         SettingsFile.Write(target, paths);
         var (manifests, agent) = (new ManifestDirectory(paths, time), target.Pod(ComponentNames.Agent)!);
+        if (manifests.Read().Any(manifest => manifest.PodName == agent.PodName && manifest.Text != agent.Manifest))
+        {
+            // The kubelet waits ten seconds before it reuses a pod's name, and would have no API server meanwhile. So the agent starts
+            // under a number that no revision has, and later hands over as in a rollout.
+            var source = revision.Content.Files.Single(IsAgent);
+            var interim = NodePlaceholders.Fill(source, next, ApiServerSlots.First, componentRevision: 0);
+            agent = agent with { PodName = Path.GetFileNameWithoutExtension(interim.Path), Manifest = interim.Text };
+        }
+
         manifests.Write(agent);
         foreach (var old in manifests.Read().Where(manifest => manifest.PodName != agent.PodName))
             manifests.Remove(old.PodName);

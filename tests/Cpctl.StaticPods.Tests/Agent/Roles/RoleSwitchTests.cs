@@ -36,6 +36,17 @@ public sealed class RoleSwitchTests : IDisposable
         Assert.False(File.Exists(_paths.SignersFile));
     }
 
+    [Fact]
+    public void Finish_BothAgentsHaveOneName_StartsTheNewOneUnderAnother()
+    {
+        AtomicFile.Write(_paths.Manifest("cpctl-agent-r1"), "the worker's agent", FileModes.Secret);
+
+        Promote();
+
+        Assert.Equal([_paths.Manifest("cpctl-agent-r0")], Directory.GetFiles(_paths.ManifestsDirectory));
+        Assert.Contains("NET_ADMIN", File.ReadAllText(_paths.Manifest("cpctl-agent-r0")), StringComparison.Ordinal);
+    }
+
     /// <summary>A directory in the place of a file interrupts the change at the step that writes this file.</summary>
     [Theory]
     [InlineData(null)]
