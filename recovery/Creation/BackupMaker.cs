@@ -109,16 +109,21 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
     )
     {
         var staged = Path.Combine(paths.BackupDirectory, "bundle.tar");
-        KnownSnapshot? known = null;
-        await AtomicFile.WriteAsync(
+        await using var archive = new FileStream(
             staged,
-            FileModes.Secret,
-            async archive => known = await ReceiveAsync(request, new BundleWriter([], []), archive, cancellationToken),
-            _ => Task.CompletedTask
+            new FileStreamOptions
+            {
+                Mode = FileMode.CreateNew,
+                Access = FileAccess.Write,
+                UnixCreateMode = FileModes.Secret,
+                BufferSize = 0,
+            }
         );
+        await using var early = new WritebackStream(archive);
+        var known = await ReceiveAsync(request, new BundleWriter([], []), early, cancellationToken);
         await using var output = Watched(file, file.Name, request);
         await writer.CompressAsync(staged, output, cancellationToken);
-        return known! with { Digest = null };
+        return known;
     }
 
     private async Task<KnownSnapshot> ReceiveAsync(
@@ -134,56 +139,44 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
                 ? [.. kubeadm.Originals(), .. kubeadm.Originals()]
                 : BundleContent.OfOwnNode(paths, request.View).Parts.Select(part => part.Source)
         );
-        KnownSnapshot? known = null;
-        await writer.WriteAsync(
-            file,
-            gap,
-            async output =>
-            {
-                await using var watched = Watched(output, file.Name, request);
-                await request.Fetch(watched, cancellationToken);
-            },
-            async snapshot =>
-            {
-                var (database, digest) = Check(snapshot, cancellationToken);
-                known = new(database, digest);
+        using var draft = writer.Begin(file, gap);
+        using var hasher = new SnapshotHasher();
+        await using (var watched = Watched(draft.Output, file.Name, request))
+        await using (var hashed = new ObservedStream(watched, hasher.Add))
+            await request.Fetch(hashed, cancellationToken);
 
-                // The keys are read after the snapshot, so that they include every key that its values need.
-                var content = request.Kubeadm?.Content(snapshot, database, request.View, paths.BackupDirectory, cancellationToken)
-                    ?? BundleContent.OfOwnNode(paths, request.View);
-                var manifest = new BundleManifest
-                {
-                    FormatVersion = content.Kubeadm is null ? BundleManifest.OwnFormat : BundleManifest.KubeadmFormat,
-                    CreatedAt = request.Began!.Value,
-                    CpctlVersion = cpctlVersion,
-                    Cluster = content.Cluster,
-                    Kubeadm = content.Kubeadm,
-                    Snapshot = Describe(request, database),
-                    Files =
-                    [
-                        .. await Task.WhenAll(content.Parts.Select(part => part.DescribeAsync(cancellationToken))),
-                        new(BundleLayout.Snapshot, digest.Length, digest.Sha256),
-                    ],
-                };
-                return BundleHead.Of(manifest, content.Parts, content.Signers, gap);
-            }
-        );
-        return known!;
+        var (snapshot, digest) = (draft.ReadBack(), hasher.Finish());
+        var database = Check(snapshot, digest, cancellationToken);
+
+        // The keys are read after the snapshot, so that they include every key that its values need.
+        var content = request.Kubeadm?.Content(snapshot, database, request.View, paths.BackupDirectory, cancellationToken)
+            ?? BundleContent.OfOwnNode(paths, request.View);
+        var manifest = new BundleManifest
+        {
+            FormatVersion = content.Kubeadm is null ? BundleManifest.OwnFormat : BundleManifest.KubeadmFormat,
+            CreatedAt = request.Began!.Value,
+            CpctlVersion = cpctlVersion,
+            Cluster = content.Cluster,
+            Kubeadm = content.Kubeadm,
+            Snapshot = Describe(request, database),
+            Files =
+            [
+                .. await Task.WhenAll(content.Parts.Select(part => part.DescribeAsync(cancellationToken))),
+                new(BundleLayout.Snapshot, digest.Length, digest.Sha256),
+            ],
+        };
+        var isProven = draft.Finish(BundleHead.Of(manifest, content.Parts, content.Signers, gap), cancellationToken);
+        return new KnownSnapshot(database, isProven ? digest : null);
     }
 
-    /// <summary>
-    /// Checks the stored snapshot page by page and against etcd's own SHA-256, which covers its whole way into the file. One thread does
-    /// both: on a small node, a second would take the core that etcd needs.
-    /// </summary>
-    private static (DatabaseReport Database, SnapshotDigest Digest) Check(IByteSource snapshot, CancellationToken cancellationToken)
+    /// <summary>Checks the stored snapshot page by page, on one thread: on a small node, a second would take etcd's core.</summary>
+    private static DatabaseReport Check(IByteSource snapshot, SnapshotDigest digest, CancellationToken cancellationToken)
     {
         try
         {
-            var digest = SnapshotHasher.Hash(snapshot, cancellationToken);
-            var database = SnapshotFile.ReadDatabase(snapshot, cancellationToken);
-            var report = new SnapshotReport(database, digest.TrailerMatches);
+            var report = new SnapshotReport(SnapshotFile.ReadDatabase(snapshot, cancellationToken), digest.TrailerMatches);
             return report is { IsIntact: true, TrailerMatches: true }
-                ? (database, digest)
+                ? report.Database
                 : throw NotGood(
                     "the snapshot that etcd sent is damaged",
                     report.Damage.FirstOrDefault()?.What ?? "its SHA-256 is missing: the transfer was incomplete"

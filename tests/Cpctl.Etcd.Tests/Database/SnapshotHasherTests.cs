@@ -15,6 +15,23 @@ public sealed class SnapshotHasherTests
             .Sample(content => Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(content)), Hash(content).Sha256));
 
     [Fact]
+    public void Add_InPartsOfAnySize_IsTheHashOfTheWhole() =>
+        Gen.Select(Gen.Int[0, 20], Gen.Int[1, 1500])
+            .Seeded()
+            .Sample(
+                (blocks, size) =>
+                {
+                    var database = RandomNumberGenerator.GetBytes(blocks * 512);
+                    byte[] sent = [.. database, .. SHA256.HashData(database)];
+                    using var hasher = new SnapshotHasher();
+                    foreach (var part in sent.Chunk(size))
+                        hasher.Add(part);
+
+                    Assert.Equal(new SnapshotDigest(sent.Length, Convert.ToHexStringLower(SHA256.HashData(sent)), true), hasher.Finish());
+                }
+            );
+
+    [Fact]
     public void Hash_WithWhatEtcdAppends_TellsWhetherItMatches() =>
         Gen.Select(Gen.Int[0, 4].Select(half => half * 256), Gen.Int[0, 1_000_000], Gen.Bool)
             .Seeded()

@@ -1,0 +1,71 @@
+using Cpctl.Api.Node;
+using Cpctl.Etcd.Database;
+using Cpctl.Recovery.Age;
+
+namespace Cpctl.Recovery.Bundles;
+
+/// <summary>
+/// A bundle that is being written: the snapshot goes into its place as it arrives, is read back, and then the head fills the gap before it.
+/// </summary>
+internal sealed class BundleDraft : IDisposable
+{
+    private readonly WritebackStream _file;
+    private readonly AgeWriter? _age;
+    private readonly Func<IReadOnlyList<AgeStanza>, byte[]?>? _unwrap;
+    private readonly int _gap;
+    private FileBytes? _stored;
+    private AgePayload? _payload;
+
+    /// <param name="age">Encrypts into <paramref name="file"/>; null for an unencrypted bundle. The draft disposes it.</param>
+    public BundleDraft(WritebackStream file, AgeWriter? age, Func<IReadOnlyList<AgeStanza>, byte[]?>? unwrap, int gap)
+    {
+        (_file, _age, _unwrap, _gap) = (file, age, unwrap, gap);
+        if (age is null)
+            file.Position = gap;
+        else
+            age.LeaveGap(gap);
+    }
+
+    /// <summary>Takes the snapshot.</summary>
+    public Stream Output => (Stream?)_age ?? _file;
+
+    /// <summary>Ends the archive, and returns the snapshot as the file has it.</summary>
+    /// <exception cref="IOException">The file can't be written.</exception>
+    public IByteSource ReadBack()
+    {
+        var length = Output.Position - _gap;
+
+        // Two empty blocks end an archive.
+        Output.Write(new byte[BundleHead.Padding(length) + (2 * BundleHead.TarBlock)]);
+        _age?.Complete();
+        _file.Flush();
+        _stored = new FileBytes(_file.Name);
+        _payload = _unwrap is null ? null : AgePayload.Open(_stored, _unwrap);
+        return new SourcePart((IByteSource?)_payload ?? _stored, _gap, length);
+    }
+
+    /// <returns>Whether encryption has proven that every byte of the file is as it was written.</returns>
+    /// <exception cref="IOException">The file can't be written.</exception>
+    /// <exception cref="AgeException">The file does not have what was written.</exception>
+    public bool Finish(byte[] head, CancellationToken cancellationToken)
+    {
+        if (_age is null)
+        {
+            _file.Position = 0;
+            _file.Write(head);
+            return false;
+        }
+
+        _age.FillGap(head);
+        _file.Flush();
+        _payload!.ReadRest(cancellationToken);
+        return true;
+    }
+
+    public void Dispose()
+    {
+        _payload?.Dispose();
+        _stored?.Dispose();
+        _age?.Dispose();
+    }
+}
