@@ -2,11 +2,16 @@ using System.Buffers.Binary;
 
 namespace Cpctl.Etcd.Database;
 
-/// <summary>Writes pages sequentially and numbers them.</summary>
+/// <summary>Numbers pages and writes them sequentially, on a second thread: writing takes as long as making them.</summary>
 /// <param name="pageSize">In bytes.</param>
 internal sealed class BoltPageSink(Stream output, int pageSize)
 {
-    private byte[] _page = [];
+    private const int Batch = 1 << 19;
+
+    private byte[] _filling = [];
+    private byte[] _written = [];
+    private int _filled;
+    private Task _writing = Task.CompletedTask;
 
     public int PageSize => pageSize;
 
@@ -37,10 +42,25 @@ internal sealed class BoltPageSink(Stream output, int pageSize)
             at += elements[i].KeySize + elements[i].ValueSize;
         }
 
-        output.Write(page);
         var id = Next;
         Next += (ulong)count;
         return id;
+    }
+
+    /// <summary>Returns when the output has all pages.</summary>
+    /// <exception cref="IOException">They can't be written.</exception>
+    public void Flush()
+    {
+        WriteBatch();
+        _writing.GetAwaiter().GetResult();
+    }
+
+    private void WriteBatch()
+    {
+        _writing.GetAwaiter().GetResult();
+        var (batch, length) = (_filling, _filled);
+        (_filling, _written, _filled) = (_written, batch, 0);
+        _writing = Task.Run(() => output.Write(batch, 0, length));
     }
 
     private static void Write(Span<byte> place, int kind, BoltElement element, int distance)
@@ -61,10 +81,13 @@ internal sealed class BoltPageSink(Stream output, int pageSize)
 
     private Span<byte> Cleared(int length)
     {
-        if (_page.Length < length)
-            _page = new byte[length];
+        if (_filled > 0 && _filled + length > _filling.Length)
+            WriteBatch();
+        if (_filling.Length < length)
+            _filling = new byte[Math.Max(length, Batch)];
 
-        var page = _page.AsSpan(0, length);
+        var page = _filling.AsSpan(_filled, length);
+        _filled += length;
         page.Clear();
         return page;
     }

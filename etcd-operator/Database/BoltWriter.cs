@@ -50,6 +50,7 @@ internal sealed class BoltWriter
         }
 
         var start = root.Finish();
+        _pages.Flush();
         _output.Position = 0;
         _output.Write(BoltMetaPages.Of(_pages.PageSize, start, _pages.Next));
     }

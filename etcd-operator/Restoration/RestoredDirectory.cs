@@ -46,7 +46,6 @@ public static class RestoredDirectory
         try
         {
             var content = Write(source, beside, member, revisions, edit, cancellationToken);
-            Check(beside, member, content, cancellationToken);
             if (Directory.Exists(path))
                 Directory.Delete(path);
 
@@ -92,6 +91,10 @@ public static class RestoredDirectory
         using var database = Create(Path.Combine(snapshots, "db"));
         using var early = new WritebackStream(database);
         var content = RestoredDatabase.Write(source, early, member, revisions, edit, cancellationToken);
+        database.Flush();
+
+        // The disk takes the rest while the check reads.
+        Check(path, member, content, cancellationToken);
         database.Flush(flushToDisk: true);
         LaunchLibC.SyncDirectory(logs);
         LaunchLibC.SyncDirectory(snapshots);
@@ -130,7 +133,7 @@ public static class RestoredDirectory
                 Mode = FileMode.CreateNew,
                 Access = FileAccess.Write,
                 UnixCreateMode = FileModes.Secret,
-                BufferSize = 1 << 18,
+                BufferSize = 0,
             }
         );
 }
