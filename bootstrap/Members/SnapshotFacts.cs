@@ -31,6 +31,9 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
     /// </summary>
     public ControlPlaneSpec WrittenSpec { get; init; } = ControlPlane.Spec;
 
+    /// <summary>The size of all live keys and their values.</summary>
+    public long LiveBytes { get; init; }
+
     /// <summary>
     /// The epoch (count of bootstraps, restores and recoveries) of the snapshot's cluster; a restored cluster gets the next one.
     /// </summary>
@@ -68,10 +71,12 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
         private readonly List<ControlPlaneNode> _nodes = [];
         private ControlPlane? _controlPlane;
         private long _revision;
+        private long _bytes;
         private ReadOnlyMemory<byte>? _credentials;
 
         public void Add(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
         {
+            _bytes += key.Length + value.Length;
             if (RegistryKeys.Is(key, RegistryKeys.ControlPlane))
             {
                 _controlPlane = Parse(key, value, ApiJson.Default.ControlPlane);
@@ -109,6 +114,7 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
                 {
                     RegistryCredentials = _credentials,
                     WrittenSpec = _controlPlane.Spec,
+                    LiveBytes = _bytes,
                 };
     }
 

@@ -42,6 +42,9 @@ internal sealed class ForeignSnapshot : IRestoredCluster
 
     public long Revision => _report.Database.Revision;
 
+    /// <summary>The size of all live keys and their values.</summary>
+    public long LiveBytes => _report.Database.Types.Sum(type => type.Bytes);
+
     public string Display =>
         string.Create(
             CultureInfo.InvariantCulture,

@@ -22,6 +22,7 @@ public sealed class RestoreRequestTests : IDisposable
     private readonly FakeHost _host = new() { HostName = "Fresh1" };
     private string? _virtualAddress;
     private bool _isOfFirstRelease;
+    private long _liveBytes;
     private readonly FakeCri _cri = new() { Images = { "local/cpctl:old" } };
 
     public void Dispose() => _node.Dispose();
@@ -38,6 +39,18 @@ public sealed class RestoreRequestTests : IDisposable
         var spec = record.ControlPlane.Spec;
         Assert.Equal(("v1.20.2", "10.0.0.1:6443", "local/cpctl:old"), (spec.Version, spec.ControlPlaneEndpoint, spec.Images.Cpctl));
         Assert.Null(record.ControlPlane.Status);
+    }
+
+    [Fact]
+    public async Task Resolve_DataBeyondTheQuota_NamesAPatchThatHelps()
+    {
+        _liveBytes = 2_100_000_000;
+
+        var error = await Assert.ThrowsAsync<CpctlException>(() => ResolveAsync());
+
+        Assert.Equal("it needs about 2275 MB of 2147 MB", error.Why);
+        Assert.Equal("Set spec.etcd.quotaBackendBytes to at least 4294967296 with --patch.", error.Remedy);
+        Assert.False((await ResolveAsync(patch: "etcd: {quotaBackendBytes: 4294967296}")).IsResumed);
     }
 
     [Fact]
@@ -275,7 +288,10 @@ public sealed class RestoreRequestTests : IDisposable
         return new RestoreRequest(_host, _cri, _node.Paths, changes).ResolveAsync(
             new RestoreArguments("file", [], name, null, Yes: true, DryRun: false),
             backup,
-            facts,
+            facts with
+            {
+                LiveBytes = _liveBytes,
+            },
             1,
             old,
             TestContext.Current.CancellationToken
