@@ -65,7 +65,7 @@ internal sealed class MachineServiceWatch(NodePaths paths, FailureTracker failur
             failures.Failed(Activity, run.Error is null ? "it is not running" : $"it is not running: {run.Error}", Remedy);
         else if (isHung)
             failures.ReportNow(Activity, $"it hangs: {Describe(slow!)}", $"Check for a disk or mount that hangs. {Remedy}");
-        else if (sinceReport >= StepLimit)
+        else if (slow is null && sinceReport >= StepLimit)
             failures.ReportNow(Activity, "its current step has not finished within 15m", Remedy);
         else
             failures.Succeeded(Activity);

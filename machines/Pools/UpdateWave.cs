@@ -33,8 +33,9 @@ internal sealed record UpdateWave(WaveStep Step, IReadOnlyList<string> Drained, 
         if (failed is [var first, ..])
         {
             // Any change of the pool's machine configuration takes the failed update from the node, and so asks for a retry.
-            return hold is null && running.Count == 0 && first is { Given: null, Pending: not null }
-                ? new(new WaveStep.Give([first.Name]), drained)
+            return
+                hold is null && running.Count == 0 && failed.Find(machine => machine is { Given: null, Pending: not null }) is { } retried
+                ? new(new WaveStep.Give([retried.Name]), drained)
                 : new(new WaveStep.Stopped($"the update of {first.Name} failed: {first.Failure}"), drained);
         }
 
@@ -43,6 +44,8 @@ internal sealed record UpdateWave(WaveStep Step, IReadOnlyList<string> Drained, 
 
         var due = all.FindAll(machine => machine.IsDue);
         hold ??= Hold(pool, cluster, policy, all, now);
+        if (due.TrueForAll(machine => machine is { Member.IsControlPlane: true, IsDraining: false }))
+            hold ??= all.Find(machine => machine.IsWorkerThatChecks) is { } worker ? $"{worker.Name} has not looked for updates yet" : null;
         var next = due.Where(machine => hold is null && (running.Count == 0 || machine.IsDraining))
             .OrderByDescending(machine => machine.IsDraining)
             .ThenBy(machine => machine.Member.IsControlPlane)
@@ -116,6 +119,10 @@ internal sealed record UpdateWave(WaveStep Step, IReadOnlyList<string> Drained, 
                 || (PoolKubelet.IsPending(Node) && Member.Failure is null)
                 || (Given is not null && !Member.IsReady)
             );
+
+        /// <summary>Whether this is a worker that may need the same updates, and would then try them first.</summary>
+        public bool IsWorkerThatChecks =>
+            Member is { IsControlPlane: false, IsReady: true, Answers: true } && Pending is null && Report is { Problem: null };
 
         private MachineUpdatesStatus? Report => Node.Status?.Machine?.Updates;
 

@@ -131,7 +131,7 @@ public sealed class MachineService
             await CheckDriftAsync(cancellationToken);
         if (step is MachineStep.CheckDrift && Uptime >= _nextUpdatesCheck && _state.Good.Spec.Updates is { } policy)
         {
-            _found = await _updates.CheckAsync(policy, cancellationToken);
+            _found = await _updates.CheckAsync(policy, _state.UpdateFailure is not null, cancellationToken);
             _nextUpdatesCheck = Uptime + (_found.Problem is null ? UpdatesInterval : AfterFailedUpdatesCheck);
         }
 
@@ -152,7 +152,10 @@ public sealed class MachineService
             return begun;
 
         _ledger.Update(entries => entries.KubeletBefore = null);
-        return configuration.UpdatesToInstall() is null && await _settings.CompareAsync(configuration, cancellationToken) is []
+
+        // A failed update may have broken a unit, which only the retry's packages can repair.
+        var isRetry = _state.UpdateFailure is not null && (configuration with { Id = _state.Good.Id }).Write() == _state.Good.Write();
+        return configuration.UpdatesToInstall() is null && (isRetry || await _settings.CompareAsync(configuration, cancellationToken) is [])
             ? begun.Committed()
             : begun;
     }

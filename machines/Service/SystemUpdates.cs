@@ -15,8 +15,14 @@ internal sealed class SystemUpdates(NodePaths paths, HostPrograms programs, Acti
     /// <summary>The exit code with which dnf says that it has found updates.</summary>
     private const int UpdatesFound = 100;
 
+    private const string InstallLimit = "30m";
+
+    /// <summary>What the last check has found, and the operator has therefore asked for; null after a restart.</summary>
+    private List<PackageUpdate>? _checked;
+
     /// <summary>Refreshes the package lists, and downloads what is pending, so that no drained node waits for a mirror.</summary>
-    public async Task<MachineUpdatesStatus> CheckAsync(MachineUpdatesSpec policy, CancellationToken cancellationToken)
+    /// <param name="hasFailed">Whether the last installation failed. apt downloads nothing until an interrupted one is finished.</param>
+    public async Task<MachineUpdatesStatus> CheckAsync(MachineUpdatesSpec policy, bool hasFailed, CancellationToken cancellationToken)
     {
         var status = new MachineUpdatesStatus();
         var problem = await MachineException.ProblemOfAsync(async () =>
@@ -26,8 +32,10 @@ internal sealed class SystemUpdates(NodePaths paths, HostPrograms programs, Acti
 
             // One unreachable source fails the refresh, and must not keep the updates of the others away.
             status.Problem = await MachineException.ProblemOfAsync(() => programs.RunAsync(commands.Refresh, cancellationToken));
+            if (hasFailed && policy.Installs())
+                await ResumeAsync(commands, cancellationToken);
             status.RebootPending = await NeedsRebootAsync(policy, cancellationToken);
-            var pending = await PendingAsync(commands, cancellationToken);
+            var pending = _checked = await PendingAsync(commands, cancellationToken);
             (status.Pending, status.Packages) = (pending.Count, FewNames.Of(pending.Select(update => update.Name)));
             if (policy.Installs() && pending.Count > 0)
                 await RunAsync("the download", [.. commands.Install(pending), commands.DownloadOnly], "10m", cancellationToken);
@@ -40,13 +48,11 @@ internal sealed class SystemUpdates(NodePaths paths, HostPrograms programs, Acti
     /// <exception cref="MachineException">The installation failed, or containerd does not start afterwards.</exception>
     public async Task InstallAsync(MachineUpdatesSpec policy, CancellationToken cancellationToken)
     {
-        const string limit = "30m";
         var commands = Commands(policy);
+        await ResumeAsync(commands, cancellationToken);
 
-        // This may fail for a broken package that the installation replaces.
-        if (commands.Resume is { } resume)
-            await programs.TryAsync(resume, cancellationToken, limit);
-        var pending = await PendingAsync(commands, cancellationToken);
+        // Something else may have refreshed the lists. Later versions wait for their own turn.
+        var pending = (await PendingAsync(commands, cancellationToken)).FindAll(update => _checked?.Contains(update) != false);
         log($"installing updates: {string.Join(", ", pending.Select(update => $"{update.Name} {update.Version}"))}");
 
         // Debian's kernels ask for a reboot only where unattended-upgrades is installed.
@@ -58,7 +64,7 @@ internal sealed class SystemUpdates(NodePaths paths, HostPrograms programs, Acti
             ? HostPrograms.Lines(await programs.RunAsync(["apt-mark", "showauto"], cancellationToken))
             : [];
         var problem = await MachineException.ProblemOfAsync(() =>
-            RunAsync("the installation", commands.Install(pending), limit, cancellationToken)
+            RunAsync("the installation", commands.Install(pending), InstallLimit, cancellationToken)
         );
         if (automatic.Intersect(pending.Select(update => update.Name), StringComparer.Ordinal).ToArray() is { Length: > 0 } dependencies)
             await programs.TryAsync(["apt-mark", "auto", .. dependencies], cancellationToken);
@@ -81,6 +87,13 @@ internal sealed class SystemUpdates(NodePaths paths, HostPrograms programs, Acti
         );
 
     private UpdateCommands Commands(MachineUpdatesSpec policy) => UpdateCommands.Of(paths, policy.Automatic == MachineUpdatesSpec.Security);
+
+    /// <summary>This may fail for a broken package that the installation replaces.</summary>
+    private async Task ResumeAsync(UpdateCommands commands, CancellationToken cancellationToken)
+    {
+        foreach (var command in commands.Resume)
+            await programs.TryAsync(command, cancellationToken, InstallLimit);
+    }
 
     private async Task<List<PackageUpdate>> PendingAsync(UpdateCommands commands, CancellationToken cancellationToken)
     {

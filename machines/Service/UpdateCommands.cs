@@ -16,8 +16,22 @@ internal sealed record UpdateCommands(
     string DownloadOnly
 )
 {
-    /// <summary>The command that finishes an interrupted installation; null if the package manager needs none.</summary>
-    public string[]? Resume { get; private init; }
+    private static readonly string[] AptInstall =
+    [
+        // Ubuntu's needrestart could restart this service, and so kill apt.
+        "env",
+        "NEEDRESTART_SUSPEND=1",
+        "apt-get",
+        "install",
+        "--yes",
+        "--no-remove",
+        "--option=DPkg::Lock::Timeout=300",
+        "--option=DPkg::Options::=--force-confdef",
+        "--option=DPkg::Options::=--force-confold",
+    ];
+
+    /// <summary>The commands that finish an interrupted installation.</summary>
+    public string[][] Resume { get; private init; } = [];
 
     /// <summary>Whether the installation marks the packages that it names as wanted by a person, as apt's does.</summary>
     public bool MarksAsManual { get; private init; }
@@ -30,7 +44,11 @@ internal sealed record UpdateCommands(
         PackageCommands.Of(paths) switch
         {
             null => throw new MachineException("updates need apt or dnf, and the machine has neither"),
-            { Program: "/usr/bin/apt-get" } apt => Apt(onlySecurity) with { Resume = apt.Prepare, MarksAsManual = true },
+            { Program: "/usr/bin/apt-get" } apt => Apt(onlySecurity) with
+            {
+                Resume = [apt.Prepare, [.. AptInstall, "--fix-broken"]],
+                MarksAsManual = true,
+            },
             var dnf => Dnf(Path.GetFileName(dnf.Program), onlySecurity),
         };
 
@@ -42,22 +60,7 @@ internal sealed record UpdateCommands(
             ["apt-get", "update", "--error-on=any"],
             ["apt-get", "upgrade", "--simulate", "--with-new-pkgs", .. release],
             output => HostPrograms.Lines(output).Select(line => OfApt(line, onlySecurity)).OfType<PackageUpdate>(),
-            updates =>
-                [
-                    // Ubuntu's needrestart could restart this service, and so kill apt.
-                    "env",
-                    "NEEDRESTART_SUSPEND=1",
-                    "apt-get",
-                    "install",
-                    "--yes",
-                    "--only-upgrade",
-                    "--no-remove",
-                    "--option=DPkg::Lock::Timeout=300",
-                    "--option=DPkg::Options::=--force-confdef",
-                    "--option=DPkg::Options::=--force-confold",
-                    .. release,
-                    .. updates.Select(update => $"{update.Name}={update.Version}"),
-                ],
+            updates => [.. AptInstall, "--only-upgrade", .. release, .. updates.Select(update => $"{update.Name}={update.Version}")],
             "--download-only"
         );
     }

@@ -59,7 +59,10 @@ internal sealed record KubeletOutcome
             [
                 .. followers.Where(node => !changed.Contains(node.Metadata.Name) || !HasProved(node)).Select(node => node.Metadata.Name!),
             ],
-            IsBusy = followers.Any(node => node.Spec.Drain?.State == NodeDrain.Done && !AgentLiveness.IsSilent(node, now)),
+            IsBusy = followers.Any(node =>
+                node is { Spec.Drain.State: NodeDrain.Done } and not { Status.Machine.Updates.Failure: not null }
+                && !AgentLiveness.IsSilent(node, now)
+            ),
             Failure = followers.Select(node => FailureOf(node, version)).FirstOrDefault(failure => failure is not null),
             BlockedDrains = DrainProgress.Blocked(followers),
         };
@@ -71,9 +74,11 @@ internal sealed record KubeletOutcome
     {
         var package = node.Spec.PoolMachine is { } machine ? MachineConfiguration.Read(machine)?.KubeletPackage : null;
         var what = $"kubelet v{version} failed on {node.Metadata.Name}";
+        var isOfSystem = MachineConfiguration.Split(MachineProgress.Given(node)).Update is not null;
+
         // A lagging package repository or a busy package manager can't be distinguished from other failures of the machine.
         if (ReleaseVersion.TryParse(package) == version)
-            return MachineProgress.Failure(node) is { } problem ? new($"{what}: {problem}", MayBeMissing: true) : null;
+            return !isOfSystem && MachineProgress.Failure(node) is { } problem ? new($"{what}: {problem}", MayBeMissing: true) : null;
 
         return
             PoolKubelet.Read(node.Spec.PoolKubelet)?.Program?.Version == version && !HasProved(node) && PoolView.FailureOf(node) is { } why

@@ -59,6 +59,8 @@ public sealed class SystemUpdateTests(FreshNodes nodes)
                 Assert.Equal("held\t1\nlinux-image-test\t2\n", await node.BashAsync("dpkg-query --show held linux-image-test"));
             }
 
+            var booted = await Task.WhenAll(all.Select(node => node.BashAsync("stat -c %Y /run/systemd/system")));
+            Assert.True(string.CompareOrdinal(booted[1], booted[0]) < 0, "the worker reboots first");
             await pool.SaysAsync("AsExpected", nodes: 2);
             await UncordonedAsync(first);
         });

@@ -89,6 +89,36 @@ public sealed class SystemUpdatesTests : IDisposable
     }
 
     [Fact]
+    public async Task Update_ListsWereRefreshedSinceTheCheck_LeavesLaterVersionsForTheirOwnTurn()
+    {
+        await _apt.InstallAsync("early", "late");
+        await _apt.PublishAsync(TestApt.Stable, "early", "2");
+        await ConfigureAsync("All");
+        await _apt.PublishAsync(TestApt.Security, "late", "2");
+        await _apt.CheckedAsync("apt-get", "update");
+
+        await UpdateAsync();
+
+        Assert.Equal("early=2 late=1", await _apt.InstalledAsync());
+    }
+
+    [Fact]
+    public async Task Check_DpkgWasInterruptedInAFailedUpdate_FinishesThatAndOffersTheRetry()
+    {
+        await _apt.InstallAsync("containerd");
+        await _apt.PublishAsync(TestApt.Stable, "containerd", "2");
+        await ConfigureAsync("All");
+        _machine.Fails = unit => unit == Systemd.Containerd;
+        Assert.Equal(Failed, await UpdateAsync());
+        await File.WriteAllTextAsync(_apt.At("var/lib/dpkg/updates/0000"), "", TestContext.Current.CancellationToken);
+        await _apt.PublishAsync(TestApt.Security, "containerd", "3");
+
+        await ConfigureAsync("Security");
+
+        Assert.Equal(("containerd", null), (Updates.Packages, Updates.Problem));
+    }
+
+    [Fact]
     public async Task Check_PackageCannotBeDownloaded_SaysWhyAndOffersNoUpdate()
     {
         await _apt.InstallAsync("tool");
