@@ -83,6 +83,8 @@ public static class ClusterNames
     /// </summary>
     public const string WorkerLabel = "cpctl.dev/worker";
 
+    public const string ZoneLabel = "topology.kubernetes.io/zone";
+
     /// <summary>The annotation of a ControlPlaneNode that was promoted or demoted. Such a node has held the cluster's keys.</summary>
     public const string RoleChangedAnnotation = "cpctl.dev/role-changed";
 

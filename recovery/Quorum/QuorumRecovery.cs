@@ -56,16 +56,32 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
     }
 
     /// <summary>Reports whether this node could recover the cluster, and how new its data is. Changes nothing.</summary>
-    /// <exception cref="CpctlException">Failed (1): this node's data can't be read.</exception>
     public async Task<Survivor> AssessAsync(CancellationToken cancellationToken)
     {
+        var none = new Survivor(0, 0, [], Objection: null, IsResumed: false)
+        {
+            Epoch = MemberIdentity.TryLoad(services.Paths.MembershipFile)?.Epoch ?? 1,
+        };
         if (RecoveryRecord.TryLoad(services.Paths) is not null)
-            return new Survivor(0, 0, [], Objection: null, IsResumed: true);
+            return none with { IsResumed = true };
         using var etcd = NodeEtcdAccess.Open(services);
         var reader = new SituationReader(services.Paths, NodeIdentity.TryLoad(services.Paths)!, etcd.Pool, services.Time);
-        var situation = await reader.ReadAsync(cancellationToken);
-        var objection = QuorumRule.Objection(situation, new RecoverArguments(false, [], true, false).Order);
-        return new Survivor(situation.Log.LastTerm, situation.Log.LastIndex, situation.Absent, objection?.Message, IsResumed: false);
+        try
+        {
+            var situation = await reader.ReadAsync(cancellationToken);
+            var objection = QuorumRule.Objection(situation, new RecoverArguments(false, [], true, false).Order);
+            return none with
+            {
+                Term = situation.Log.LastTerm,
+                Index = situation.Log.LastIndex,
+                Absent = situation.Absent,
+                Objection = objection?.Message,
+            };
+        }
+        catch (CpctlException e) when (e.InnerException is IOException or InvalidDataException)
+        {
+            return none with { Damage = e.Message };
+        }
     }
 
     /// <summary>
@@ -126,4 +142,11 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
 /// <param name="Absent">The voters that do not answer the node.</param>
 /// <param name="Objection">Why the node would refuse the recovery; null if it would not.</param>
 /// <param name="IsResumed">Whether the node has an unfinished recovery. The other values are then empty.</param>
-public sealed record Survivor(ulong Term, ulong Index, IReadOnlyList<string> Absent, string? Objection, bool IsResumed);
+public sealed record Survivor(ulong Term, ulong Index, IReadOnlyList<string> Absent, string? Objection, bool IsResumed)
+{
+    /// <summary>Every restore and recovery starts a new epoch, in which Raft's terms begin again.</summary>
+    public long Epoch { get; init; } = 1;
+
+    /// <summary>Why the node's data can't be read; null if it can.</summary>
+    public string? Damage { get; init; }
+}

@@ -19,7 +19,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
 
     public bool IsDryRun { get; init; }
 
-    /// <summary>Whether nodes that the file does not list are removed.</summary>
+    /// <summary>Whether nodes that have left the file are removed.</summary>
     public bool Prunes { get; init; }
 
     public async Task<RunReport> RunAsync(CancellationToken cancellationToken)
@@ -37,7 +37,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
 
             var request = run.Request(file.Objects, isDryRun: true);
             var (seat, found) = await Seat.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
-            await run.RunAsync(seat, found, file.Objects, _ => Prunes, cancellationToken);
+            await run.RunAsync(seat, found, file.Objects, member => Prunes && member.WasListed, cancellationToken);
         });
     }
 

@@ -61,11 +61,15 @@ internal sealed class Convergence : IDisposable
             cancellationToken
         );
 
-    /// <summary>A request that applies these objects and the file's pools and zones.</summary>
+    /// <summary>A request that applies these objects and the file's pools and zones. A node with another role keeps its pool.</summary>
     public ClusterRequest Request(string? objects, bool isDryRun) =>
         new(
             objects,
-            [.. Fleet.Hosts.Where(host => host.IsNode).Select(host => new Placement(host.Name!, host.Entry.Pool, host.Entry.Zone))],
+            [
+                .. from host in Fleet.Hosts
+                where host.IsNode
+                select new Placement(host.Name!, host.Role == host.Entry.Role ? host.Entry.Pool : null, host.Entry.Zone),
+            ],
             isDryRun
         );
 
@@ -80,7 +84,9 @@ internal sealed class Convergence : IDisposable
         CancellationToken cancellationToken
     )
     {
-        RequireAccepted(found);
+        Setup.Version = RequireAccepted(found).Version;
+        if (found.Refusals.Count > 0)
+            Notes.Add($"No setting or pool is applied while the cluster refuses changes: {string.Join(' ', found.Refusals)}");
         var plan = MembershipChanges.Of(Fleet.Hosts, found.Members, mayRemove);
         foreach (var (host, why) in plan.Blocked)
             host.Fail(why);
@@ -96,10 +102,18 @@ internal sealed class Convergence : IDisposable
             Notes.AddRange(KubeconfigFile.Store(_file.Kubeconfig, await seat.KubeconfigAsync(cancellationToken), _time.GetUtcNow()));
 
         var removed = await ChangeMembersAsync(seat, plan, cancellationToken);
-        foreach (var member in plan.Unlisted.Except(removed))
+        var staying = plan.Unlisted.Except(removed).ToLookup(member => member.WasListed);
+        foreach (var member in staying[true])
         {
             var advice = mayRemove(member) ? "it stays until every host works" : "--prune removes it";
             Notes.Add($"Node {member.Name} ({member.Ip}) is not in the file: {advice}.");
+        }
+
+        if (staying[false].Count() is > 0 and var others)
+        {
+            Notes.Add(
+                $"Nodes that were never in the file, such as {staying[false].First().Name}: {others}. Only `cpctl node remove` removes them."
+            );
         }
 
         if (_isDryRun)
@@ -156,7 +170,7 @@ internal sealed class Convergence : IDisposable
     private static string RoleOf(RemoteHost host) => host.IsControlPlane ? NodeRoles.ControlPlane : NodeRoles.Worker;
 
     private static ClusterAnswer RequireAccepted(ClusterAnswer answer) =>
-        answer.Refusals.Count == 0
+        !answer.IsRefused
             ? answer
             : throw new CpctlException(
                 ExitCode.Refused,
@@ -175,9 +189,15 @@ internal sealed class Convergence : IDisposable
     private async Task<List<Member>> ChangeMembersAsync(Seat seat, MembershipChanges plan, CancellationToken cancellationToken)
     {
         var joins = plan.Joins.Where(join => join.Host.Failure is null).ToList();
-        foreach (var member in plan.RemovedFirst.Concat(joins.SelectMany(join => join.Replaces)))
+        foreach (var member in plan.RemovedFirst)
             await RemoveAsync(seat, member, cancellationToken);
-        await Fleet.EachAsync(joins.Select(join => join.Host), host => JoinAsync(seat, host, cancellationToken), cancellationToken);
+        foreach (var (host, member) in joins.SelectMany(join => join.Replaces.Select(member => (join.Host, member))))
+            await Fleet.EachAsync([host], _ => RemoveAsync(seat, member, cancellationToken), cancellationToken);
+        await Fleet.EachAsync(
+            joins.Select(join => join.Host).Where(host => host.Failure is null),
+            host => JoinAsync(seat, host, cancellationToken),
+            cancellationToken
+        );
 
         // A node that serves is given up only when the cluster has everything that is to take its place.
         var last = Fleet.Hosts.All(host => host.Failure is null) ? plan.RemovedLast : [];

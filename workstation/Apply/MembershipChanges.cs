@@ -78,7 +78,7 @@ internal sealed record MembershipChanges(
                 ExitCode.Refused,
                 $"the cluster has another node {host.Name}",
                 $"that one has the address {namesake.Ip}",
-                "Give this host another `name`. If the other machine is gone, add --prune once its node is no longer healthy."
+                "Give this host another `name`. If the other machine is gone, add --prune or run `cpctl node remove`."
             );
         }
 

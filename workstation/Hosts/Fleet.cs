@@ -44,7 +44,17 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
         var run = RandomNumberGenerator.GetHexString(16);
         var guarded = Working.Where(host => locks && host.Entry.Role == NodeRole.ControlPlane);
         foreach (var host in guarded.OrderBy(host => host.Label, StringComparer.Ordinal).ToList())
-            await LockAsync(host, run, cancellationToken);
+        {
+            try
+            {
+                await LockAsync(host, run, cancellationToken);
+            }
+            catch (CpctlException e) when (e.Code == ExitCode.Unreachable)
+            {
+                host.Fail(e);
+            }
+        }
+
         await EachAsync(Working, SurveyAsync, cancellationToken);
 
         async Task ConnectAsync(RemoteHost host)

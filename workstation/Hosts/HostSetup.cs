@@ -16,6 +16,9 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
 
     private const string Images = "images";
 
+    /// <summary>The version that the cluster runs, which a new kubelet must not exceed; null for the file's.</summary>
+    public string? Version { get; set; }
+
     public IEnumerable<string> Ignored => (file.Hosts.Ignore ?? []).Select(check => $"--ignore={check}");
 
     /// <summary>Gives the host the workstation's cpctl. On a node, this changes only the command, not the agent.</summary>
@@ -77,7 +80,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
 
     private string? KubeletUrl(HostFacts facts) =>
         !NeedsKubelet(facts) ? null
-        : file.Hosts.Kubelet is null ? $"https://dl.k8s.io/release/{file.Spec.Version}/bin/linux/{facts.Architecture}/kubelet"
+        : file.Hosts.Kubelet is null ? $"https://dl.k8s.io/release/{Version ?? file.Spec.Version}/bin/linux/{facts.Architecture}/kubelet"
         : file.KubeletUrl;
 
     private async Task InstallKubeletAsync(RemoteHost host, CancellationToken cancellationToken)

@@ -15,7 +15,7 @@ internal sealed record Placement(string Name, string? Pool, string? Zone);
 
 /// <summary>The cluster as the request found it.</summary>
 /// <param name="Changes">What the request changed, or in a dry run would change.</param>
-/// <param name="Refusals">Why the operator would not accept the objects. If there are any, nothing was changed.</param>
+/// <param name="Refusals">Why the operator would not accept the objects. If there are any, no object was written.</param>
 /// <param name="IsVerified">Whether exactly these nodes have passed <c>cpctl verify</c>.</param>
 internal sealed record ClusterAnswer(
     IReadOnlyList<Member> Members,
@@ -23,12 +23,23 @@ internal sealed record ClusterAnswer(
     IReadOnlyList<string> Refusals,
     bool IsVerified,
     bool HasNoNetworkPlugin
-);
+)
+{
+    /// <summary>Whether the objects differ from the cluster's and are refused. Otherwise a degraded cluster can still get nodes.</summary>
+    public bool IsRefused { get; init; }
+
+    /// <summary>The version that all API servers have; null before they report it.</summary>
+    public string? Version { get; init; }
+}
 
 /// <summary>A node as the cluster knows it.</summary>
 /// <param name="IsVoter">Whether it has a voting member of etcd.</param>
 /// <param name="IsHealthy">Whether its etcd member is healthy; for a worker, whether its Node is ready.</param>
-internal sealed record Member(string Name, string Ip, bool IsControlPlane, bool IsVoter, bool IsHealthy);
+internal sealed record Member(string Name, string Ip, bool IsControlPlane, bool IsVoter, bool IsHealthy)
+{
+    /// <summary>Whether a file has ever listed it. A node that joined in another way has not left the file.</summary>
+    public bool WasListed { get; init; }
+}
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(ClusterRequest))]

@@ -17,22 +17,22 @@ internal sealed class FileApplication(KubernetesClient api, ChangeFile file)
 {
     private const string FieldManager = "cpctl-apply";
 
+    /// <returns>Refusals without changes are no error: nothing was written, and the file may be what the cluster has.</returns>
     public async Task<(List<string> Changes, List<string> Refusals)> RunAsync(bool isDryRun, CancellationToken cancellationToken)
     {
+        DropAlternatives(file.Cluster!);
         var preview = await new FilePreview(api, api, file).ReadAsync(cancellationToken);
         List<string> changes = [.. preview.Deletions.Select(deletion => $"DELETES {deletion}"), .. preview.Fields];
-
-        // A cluster that is degraded refuses changes, but a file that changes nothing must still be able to repair its nodes.
-        if (!preview.Possible && preview.Fields.Count > 0)
+        if (!preview.Possible)
         {
             var refused = preview.Findings.Where(finding => finding.Level == UpgradeFindingLevel.Refused);
-            return ([], [.. refused.Select(finding => $"{finding.About}: {finding.Text}. {finding.Remedy}")]);
+            return (changes, [.. refused.Select(finding => $"{finding.About}: {finding.Text}. {finding.Remedy}")]);
         }
 
         if (isDryRun)
             return (changes, []);
         foreach (var map in changes.Count > 0 ? file.ConfigMaps : [])
-            await api.ApplyAsync(map, FieldManager, cancellationToken);
+            await api.ApplyAsync(WithItsKeysNoted(map), FieldManager, cancellationToken);
         await WriteAsync(ResourceTypes.ControlPlanes, ControlPlane.OnlyName, file.Cluster!, cancellationToken);
         foreach (var (name, spec) in file.Pools)
         {
@@ -50,6 +50,29 @@ internal sealed class FileApplication(KubernetesClient api, ChangeFile file)
         }
 
         return (changes, []);
+    }
+
+    /// <summary>Removes the backup settings of a new cluster that the file's own exclude. No earlier file has had them.</summary>
+    internal static void DropAlternatives(JsonObject spec)
+    {
+        if (spec["backup"]?["destination"] is JsonObject destination && destination["s3"] is not null)
+            destination.TryAdd("directory", null);
+        if (spec["backup"] is JsonObject backup && (bool?)backup["plaintext"] == true)
+            backup.TryAdd("recipients", null);
+    }
+
+    /// <summary>The annotation lets a preview see a key that is removed. It has no values, because its size is limited.</summary>
+    internal static JsonObject WithItsKeysNoted(JsonObject map)
+    {
+        var (noted, last) = (map.DeepClone().AsObject(), map.DeepClone().AsObject());
+        foreach (var data in new[] { last["data"], last["binaryData"] }.OfType<JsonObject>())
+        {
+            foreach (var key in data.Select(pair => pair.Key).ToList())
+                data[key] = "";
+        }
+
+        (noted["metadata"]!["annotations"] ??= new JsonObject())[WrittenFields.LastAppliedAnnotation] = last.ToJsonString();
+        return noted;
     }
 
     /// <summary>A merge patch that sets what is written, and removes what was written last time and is not now.</summary>

@@ -7,6 +7,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Kubernetes.Http;
 using Cpctl.Machines.Pools;
+using Cpctl.Pki.Joining;
 using Cpctl.Recovery.Quorum;
 
 namespace Cpctl.Workstation.OnNode;
@@ -14,10 +15,11 @@ namespace Cpctl.Workstation.OnNode;
 /// <summary>The node's side of <c>cpctl apply</c> and <c>cpctl recover</c>. Requests and answers are JSON between two copies of one cpctl.</summary>
 public static class WorkstationRequests
 {
-    private const string ZoneLabel = "topology.kubernetes.io/zone";
-
     /// <summary>On the ControlPlane: a hash of the nodes that last passed <c>cpctl verify</c> together.</summary>
     private const string VerifiedAnnotation = "cpctl.dev/verified-nodes";
+
+    /// <summary>On a ControlPlaneNode: a file has listed the node.</summary>
+    private const string ListedAnnotation = "cpctl.dev/listed";
 
     public static string Describe(Survivor survivor) => JsonSerializer.Serialize(survivor, RequestJson.Default.Survivor);
 
@@ -40,7 +42,8 @@ public static class WorkstationRequests
         var (changes, refusals) = request.Objects is { } objects
             ? await new FileApplication(api, ChangeFile.Read(objects, "the file")).RunAsync(request.IsDryRun, cancellationToken)
             : ([], []);
-        foreach (var node in refusals.Count == 0 ? nodes : [])
+        var isRefused = refusals.Count > 0 && changes.Count > 0;
+        foreach (var node in isRefused ? [] : nodes)
         {
             if (request.Placements.FirstOrDefault(placement => placement.Name == node.Metadata.Name) is { } wanted)
             {
@@ -64,7 +67,11 @@ public static class WorkstationRequests
             refusals,
             cluster.Metadata.Annotations?.GetValueOrDefault(VerifiedAnnotation) == hash,
             KubeNode.HaveNoNetworkPlugin([.. kubelets.Values])
-        );
+        )
+        {
+            IsRefused = isRefused,
+            Version = cluster.Status?.Version,
+        };
     }
 
     private static async Task<List<string>> PlaceAsync(
@@ -76,6 +83,12 @@ public static class WorkstationRequests
         CancellationToken cancellationToken
     )
     {
+        if (!isDryRun && !WasListed(node))
+        {
+            var patch = Metadata("annotations", ListedAnnotation, "true");
+            await api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, wanted.Name, patch, cancellationToken);
+        }
+
         var changes = new List<string>();
         if (wanted.Pool is { } pool && pool != node.Spec.Pool)
         {
@@ -84,11 +97,19 @@ public static class WorkstationRequests
                 await new PoolAssignment(api).ChangeAsync(wanted.Name, pool, dryRun: false, cancellationToken);
         }
 
-        if (wanted.Zone is { } zone && kubelet is not null && zone != kubelet.Metadata.Labels?.GetValueOrDefault(ZoneLabel))
+        if (wanted.Zone is { } zone && kubelet is not null && zone != kubelet.Metadata.Labels?.GetValueOrDefault(ClusterNames.ZoneLabel))
         {
             changes.Add($"node {wanted.Name}: zone {zone}");
             if (!isDryRun)
-                await api.MergePatchAsync(ResourceTypes.Nodes, null, wanted.Name, Metadata("labels", ZoneLabel, zone), cancellationToken);
+            {
+                await api.MergePatchAsync(
+                    ResourceTypes.Nodes,
+                    null,
+                    wanted.Name,
+                    Metadata("labels", ClusterNames.ZoneLabel, zone),
+                    cancellationToken
+                );
+            }
         }
 
         return changes;
@@ -102,6 +123,11 @@ public static class WorkstationRequests
         var etcd = cluster.Status?.Etcd?.Members.FirstOrDefault(member => member.Name == node.Metadata.Name);
         var isControlPlane = node.Spec.Role == NodeRoles.ControlPlane;
         var isHealthy = isControlPlane ? etcd?.Healthy : kubelet?.IsReady();
-        return new Member(node.Metadata.Name!, node.Spec.Ip, isControlPlane, etcd is { IsLearner: false }, isHealthy == true);
+        return new Member(node.Metadata.Name!, node.Spec.Ip, isControlPlane, etcd is { IsLearner: false }, isHealthy == true)
+        {
+            WasListed = WasListed(node),
+        };
     }
+
+    private static bool WasListed(ControlPlaneNode node) => node.Metadata.Annotations?.ContainsKey(ListedAnnotation) == true;
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Kubernetes.Resilience;
@@ -24,8 +25,9 @@ public sealed class ClusterRecovery(
     private static readonly TimeSpan ApiLimit = TimeSpan.FromMinutes(2);
 
     private readonly Convergence _run = new(file, ssh, isDryRun, time, progress);
-    private readonly Dictionary<RemoteHost, string> _data = [];
+    private readonly ConcurrentDictionary<RemoteHost, Survivor> _data = [];
     private Func<CancellationToken, Task>? _firstStep;
+    private bool _isRestored;
 
     private IReadOnlyList<RemoteHost> Hosts => _run.Fleet.Hosts;
 
@@ -59,6 +61,12 @@ public sealed class ClusterRecovery(
                 "See `cpctl status` on a control-plane host, and run the same command again.",
                 cancellationToken
             );
+            var forgotten = _run.Fleet.Working.Where(host =>
+                _isRestored
+                && host is { IsNode: true, IsControlPlane: false }
+                && found.Answer!.Members.All(member => member.Name != host.Name)
+            );
+            await Fleet.EachAsync(forgotten, host => ResetAsync(host, cancellationToken), cancellationToken);
             await _run.RunAsync(found.Seat!, found.Answer!, objects: null, IsLost, cancellationToken);
         });
 
@@ -67,6 +75,13 @@ public sealed class ClusterRecovery(
     private static bool IsLost(Member member) => member is { IsControlPlane: true, IsHealthy: false };
 
     private static string Names(IEnumerable<RemoteHost> hosts) => string.Join(", ", hosts.Select(host => host.Name ?? host.Label));
+
+    private async Task ResetAsync(RemoteHost host, CancellationToken cancellationToken)
+    {
+        await host.DoAsync("reset", RemoteScript.Cpctl("reset", "--yes"), cancellationToken);
+        await host.SurveyAsync(time, cancellationToken);
+        host.Changes.Add("reset");
+    }
 
     private async Task<(Seat Seat, ClusterAnswer Answer)?> TryFindSeatAsync(CancellationToken cancellationToken)
     {
@@ -96,21 +111,14 @@ public sealed class ClusterRecovery(
     private async Task<List<string>?> QuorumAsync(CancellationToken cancellationToken)
     {
         var survivors = new List<(RemoteHost Host, Survivor Data)>();
-        foreach (var host in _run.ControlPlaneNodes)
+        await Fleet.EachAsync(_run.ControlPlaneNodes, host => AssessAsync(host, cancellationToken), cancellationToken);
+        RecoveryChoice.RequireExamined(Hosts.Where(MayHaveData));
+        foreach (var host in Hosts)
         {
-            host.Report("reading etcd's data");
-            var result = await host.RunAsync(RemoteScript.Cpctl("for-workstation", "survivor"), cancellationToken);
-            var data = result.ExitCode == 0 ? JsonSerializer.Deserialize(result.Output, RequestJson.Default.Survivor) : null;
-            _data[host] =
-                data is null ? result.Failure("reading etcd's data").Message
-                : data.IsResumed ? "an unfinished recovery"
-                : $"etcd's log ends at entry {data.Index} of term {data.Term}";
-            host.Rest(_data[host]);
-            if (data is not null)
+            if (_data.GetValueOrDefault(host) is { Damage: null } data)
                 survivors.Add((host, data));
         }
 
-        RequireExamined();
         if (survivors.Count == 0)
             return null;
         var (best, newest) = RecoveryChoice.Among(survivors);
@@ -132,24 +140,15 @@ public sealed class ClusterRecovery(
         ];
     }
 
-    /// <summary>A host that refuses the login or fails otherwise is running, and may have the newest data.</summary>
-    private void RequireExamined()
+    private async Task AssessAsync(RemoteHost host, CancellationToken cancellationToken)
     {
-        if (
-            Hosts.FirstOrDefault(host =>
-                host is { IsControlPlane: true, Facts: null or { IsBare: false }, Failure.Code: not ExitCode.Unreachable }
-            ) is
-            { Failure: { } failure } host
-        )
-        {
-            throw new CpctlException(
-                failure.Code,
-                $"{host.Label} runs, but can't be examined: {failure.What}",
-                failure.Why,
-                failure.Remedy
-            );
-        }
+        var found = await host.DoAsync("reading etcd's data", RemoteScript.Cpctl("for-workstation", "survivor"), cancellationToken);
+        _data[host] = JsonSerializer.Deserialize(found, RequestJson.Default.Survivor)!;
+        host.Rest(StateOf(host));
     }
+
+    /// <summary>With spares, a host that the file calls a worker may have been promoted.</summary>
+    private bool MayHaveData(RemoteHost host) => host.IsControlPlane || (host.Facts is null && file.Spec.ControlPlane is not null);
 
     private async Task<List<string>> RestoreAsync(CancellationToken cancellationToken)
     {
@@ -167,7 +166,7 @@ public sealed class ClusterRecovery(
             );
         }
 
-        var restore = await RemoteRestore.PlanAsync(file, source, able, cancellationToken);
+        var restore = await RemoteRestore.PlanAsync(file, source, able, _run.Fleet.Working, cancellationToken);
         _firstStep = async token =>
         {
             await _run.PrepareAsync(_run.Fleet.Working.Where(host => !host.IsNode), configuration: null, token);
@@ -184,15 +183,22 @@ public sealed class ClusterRecovery(
             await restore.RunAsync(_run, token);
             await restore.Host.SurveyAsync(time, token);
             restore.Host.Changes.Add("restore");
+            _isRestored = true;
         };
-        var silent = Hosts.Where(host => host is { IsControlPlane: true, Facts: null }).ToList();
+        var silent = Hosts.Where(host => host.Facts is null && MayHaveData(host)).ToList();
         return
         [
             $"No host that answers has etcd's data. Restore {restore.Backup} on {restore.Host.Name}. Every write since then is lost.",
+            .. restore.Newer is { } newer
+                ? [$"{newer} is newer. To restore that, copy it here and name it with --backup."]
+                : Array.Empty<string>(),
             .. silent.Count == 0
                 ? Array.Empty<string>()
                 : [$"{Names(silent)} must stay off. If one can be switched on instead, less is lost."],
             .. Joining(_run.Fleet.Working.Where(host => !host.IsNode && host != restore.Host)),
+            .. _run.Fleet.Working.Any(host => host is { IsNode: true, IsControlPlane: false })
+                ? ["Reset the workers that the backup does not have, and join them again."]
+                : Array.Empty<string>(),
         ];
     }
 
@@ -203,9 +209,13 @@ public sealed class ClusterRecovery(
         host switch
         {
             { Failure: { } failure } => failure.What,
-            { IsNode: true, IsControlPlane: true } => _data.TryGetValue(host, out var data)
-                ? $"control-plane node; {data}"
-                : "control-plane node",
+            { IsNode: true, IsControlPlane: true } => _data.GetValueOrDefault(host) switch
+            {
+                null => "control-plane node",
+                { Damage: { } damage } => $"control-plane node; {damage}",
+                { IsResumed: true } => "control-plane node; an unfinished recovery",
+                var data => $"control-plane node; etcd's log ends at entry {data.Index} of term {data.Term}, epoch {data.Epoch}",
+            },
             { IsNode: true } => "worker",
             { Facts.IsBare: true } => "bare",
             _ => "partly installed",

@@ -53,7 +53,7 @@ internal static class FixPlan
 
     private static IEnumerable<FixStep> Swap(PreflightSubject subject, bool hasSwap)
     {
-        if (subject.KubeletFailsOnSwap == false || subject.Ignored.Contains(PreflightCatalog.Swap.Name, StringComparer.Ordinal))
+        if (subject.KubeletFailsOnSwap == false)
             yield break;
         var check = PreflightCatalog.Swap.Name;
         if (hasSwap)

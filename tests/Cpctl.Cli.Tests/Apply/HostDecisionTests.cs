@@ -5,6 +5,7 @@ using Cpctl.Api.Node;
 using Cpctl.Cli.Progress;
 using Cpctl.Cli.Terminal;
 using Cpctl.Recovery.Quorum;
+using Cpctl.StaticPods.Upgrades;
 using Cpctl.Workstation.Apply;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Hosts;
@@ -109,6 +110,46 @@ public sealed class HostDecisionTests
         Assert.Equal("cp2", RecoveryChoice.Among([older, newer]).Host.Name);
         Assert.Throws<CpctlException>(() => RecoveryChoice.Among([older, (newer.Item1, newer.Item2 with { Objection = "no" })]));
         Assert.Equal("cp3", RecoveryChoice.Among([older, newer, (Node(3), new Survivor(0, 0, [], null, true))]).Host.Name);
+    }
+
+    [Fact]
+    public void Survivors_OneMissedAnEarlierRecovery_LosesDespiteItsTerm()
+    {
+        var (stale, real) = (new Survivor(9, 900, [], "no", false), new Survivor(2, 10, [], null, false) { Epoch = 2 });
+
+        Assert.Equal("cp2", RecoveryChoice.Among([(Node(1), stale), (Node(2), real)]).Host.Name);
+    }
+
+    [Fact]
+    public void Survivors_ANodeWhoseConnectionDropped_StopsTheRecovery()
+    {
+        var dropped = Node(2);
+        dropped.Fail(SshErrors.NotConnected("Connection reset by peer"));
+
+        RecoveryChoice.RequireExamined([Node(1), Silent(3)]);
+        Assert.Throws<CpctlException>(() => RecoveryChoice.RequireExamined([Node(1), dropped]));
+    }
+
+    [Fact]
+    public void File_NamesABucket_ReplacesTheDirectoryOfANewCluster()
+    {
+        var written = Yaml.Read("backup: {destination: {s3: {bucket: b}}}")!.AsObject();
+        FileApplication.DropAlternatives(written);
+
+        var merged = WrittenFields.Merge(Yaml.Read("backup: {destination: {directory: /srv}}")!.AsObject(), written, null);
+
+        Assert.Equal("""{"s3":{"bucket":"b"}}""", merged["backup"]!["destination"]!.ToJsonString());
+    }
+
+    [Fact]
+    public void ConfigMap_LosesAKey_IsPreviewedWithoutIt()
+    {
+        var stored = FileApplication.WithItsKeysNoted(Yaml.Read("{metadata: {name: m}, data: {a: x, b: z}}")!.AsObject());
+        var last = StrictJson.Parse((string)stored["metadata"]!["annotations"]![WrittenFields.LastAppliedAnnotation]!)!.AsObject();
+
+        var merged = WrittenFields.Merge(stored, Yaml.Read("{metadata: {name: m}, data: {a: x}}")!.AsObject(), last);
+
+        Assert.Equal("""{"a":"x"}""", merged["data"]!.ToJsonString());
     }
 
     [Fact]

@@ -1,5 +1,7 @@
 using Cpctl.DevCluster.Nodes;
 using Cpctl.DevCluster.Processes;
+using Cpctl.EndToEnd.Tests.Recovery;
+using Cpctl.Recovery.Tests.Destinations.S3;
 
 namespace Cpctl.EndToEnd.Tests.FromWorkstation;
 
@@ -71,5 +73,39 @@ public sealed class RecoverTests(FreshNodes fresh)
                     (await nodes[0].EtcdctlAsync("member list")).Split('\n').Count(line => line.EndsWith("false", StringComparison.Ordinal))
                 );
             }
+        });
+
+    [Fact]
+    public Task Recover_FromAHostsFolderAndFromTheFilesBucket_BringsBackTheLastMomentAndAllWorkers() =>
+        fresh.WithWorkstationAsync(async workstation =>
+        {
+            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancel);
+            var w1 = await workstation.AddAsync("w1", isBare: false, Cancel);
+            await workstation.WriteAsync([cp1]);
+            (await workstation.ApplyAsync()).Says(0);
+            await cp1.KubectlAsync("create configmap early");
+            var recipient = (string)(await cp1.ControlPlaneAsync())["spec"]!["backup"]!["recipients"]![0]!;
+            await cp1.BashAsync($"mkdir -p /srv/backups; cpctl backup create -r {recipient} -o /srv/backups/cpctl-newest.tar.age");
+            await workstation.WriteAsync([cp1, w1]);
+            (await workstation.ApplyAsync()).Says(0);
+
+            (await cp1.CpctlAsync("reset", "--yes")).EnsureSuccess();
+            (await workstation.RecoverAsync("--yes")).Says(0, "Restore /srv/backups/cpctl-newest", "reset, join", "passed `cpctl verify`");
+            await cp1.KubectlAsync("get configmap/early node/w1");
+
+            (await cp1.CpctlAsync("backup", "resume")).EnsureSuccess();
+            using var bucket = await BackupBucket.StartAsync(cp1);
+            var backup = (await cp1.ControlPlaneAsync())["spec"]!["backup"]!.DeepClone();
+            await workstation.WriteAsync([cp1, w1], (spec, _) => spec["backup"] = backup);
+            await File.WriteAllTextAsync(workstation.PathOf("recovery.key"), await cp1.ReadFileAsync(BackupBucket.Key, Cancel), Cancel);
+            await cp1.KubectlAsync("create configmap last");
+            await BackupBucket.LoggedAsync(cp1, "created", "last");
+            await fresh.RemoveAsync(cp1);
+            cp1 = await workstation.AddAsync("cp1", isBare: false, Cancel);
+
+            workstation.Variables["AWS_ACCESS_KEY_ID"] = S3Server.AccessKey;
+            workstation.Variables["AWS_SECRET_ACCESS_KEY"] = S3Server.Secret;
+            (await workstation.RecoverAsync("--yes")).Says(0, $"Restore {BackupBucket.Place} at latest", "passed `cpctl verify`");
+            await cp1.KubectlAsync("get configmap/last node/w1");
         });
 }

@@ -120,6 +120,7 @@ internal sealed class BackupBucket(TestAuthority authority, S3Server server) : I
         backup["recipients"] = new JsonArray((await node.CpctlAsync("backup", "keygen", "-o", Key)).EnsureSuccess().Output.Trim());
         backup["destination"] = new JsonObject
         {
+            ["directory"] = null,
             ["s3"] = new JsonObject
             {
                 ["endpoint"] = server.Endpoint.AbsoluteUri,

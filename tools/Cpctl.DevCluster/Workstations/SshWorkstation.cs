@@ -33,6 +33,9 @@ public sealed class SshWorkstation(Cluster cluster, Toolchain toolchain, Progres
 
     public string FilePath => PathOf("cluster.yaml");
 
+    /// <summary>Further variables of cpctl's environment.</summary>
+    public Dictionary<string, string> Variables { get; } = [];
+
     public string PathOf(string name) => Path.Combine(_folder.FullName, name);
 
     /// <summary>Adds a machine that accepts this workstation's key, and whose host key the workstation knows.</summary>
@@ -100,6 +103,7 @@ public sealed class SshWorkstation(Cluster cluster, Toolchain toolchain, Progres
         new Command(DevPaths.Variable(ProgramVariable) ?? toolchain.Cpctl!.Path, [.. arguments, "--ssh-config", PathOf("ssh_config")])
         {
             WorkingDirectory = _folder.FullName,
+            Environment = Variables,
             OnLine = line =>
             {
                 progress.Say($"  workstation | {line}");
