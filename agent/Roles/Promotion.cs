@@ -48,9 +48,12 @@ internal sealed class Promotion(
         if (!isNamed && !_switch.HasBegun)
             return Idle;
 
-        if (await api.ReadAssignedAsync(cancellationToken) is not { DesiredRole: NodeRoles.ControlPlane } spec)
+        var spec = await api.ReadAssignedAsync(cancellationToken);
+        if (spec is not { DesiredRole: NodeRoles.ControlPlane })
         {
-            _switch.Discard();
+            // Afterwards the node reports a worker's revisions again, which must not count as the control plane's.
+            if (spec?.Role != NodeRoles.ControlPlane)
+                _switch.Discard();
             return Idle;
         }
 

@@ -14,6 +14,9 @@ public sealed class RequestedToken(IKubernetesClient api, TimeProvider time)
     /// <summary>How many workers the token admits; null for any number.</summary>
     public int? Count { get; init; }
 
+    /// <summary>Receives what the user must know about the token.</summary>
+    public Action<string>? Warn { get; init; }
+
     /// <param name="role">The role of the nodes that the token admits.</param>
     /// <param name="lifetime">Null for the role's default.</param>
     /// <param name="description">Free text that the token list shows.</param>
@@ -30,7 +33,7 @@ public sealed class RequestedToken(IKubernetesClient api, TimeProvider time)
         await new PoolAssignment(api).RequirePoolAsync(pool, cancellationToken);
         return await ClusterErrors.ExplainAsync(async () =>
         {
-            var (endpoint, pin) = await TargetAsync(cancellationToken);
+            var (endpoint, pin) = await TargetAsync(pool, cancellationToken);
             var tokens = new BootstrapTokens(api, time) { Pool = pool, Count = Count };
             var token = (await tokens.CreateAsync(role, lifetime, description, cancellationToken)).Value;
             return (token, JoinCommandLine.Text(endpoint, token, pin, isWorker: role == NodeRole.Worker));
@@ -45,7 +48,7 @@ public sealed class RequestedToken(IKubernetesClient api, TimeProvider time)
         await new PoolAssignment(api).RequirePoolAsync(pool, cancellationToken);
         return await ClusterErrors.ExplainAsync(async () =>
         {
-            var (endpoint, pin) = await TargetAsync(cancellationToken);
+            var (endpoint, pin) = await TargetAsync(pool, cancellationToken);
             UserData.RequirePlain(endpoint);
             var tokens = new BootstrapTokens(api, time) { Pool = pool, Count = Count };
             var token = dryRun
@@ -56,9 +59,11 @@ public sealed class RequestedToken(IKubernetesClient api, TimeProvider time)
     }
 
     /// <summary>The endpoint that joining nodes connect to, and the CA pin that they verify it with.</summary>
-    private async Task<(string Endpoint, AuthorityPin Pin)> TargetAsync(CancellationToken cancellationToken)
+    private async Task<(string Endpoint, AuthorityPin Pin)> TargetAsync(string? pool, CancellationToken cancellationToken)
     {
         var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+        if (pool is not null && pool == controlPlane?.Spec.ControlPlane?.SparePool)
+            Warn?.Invoke($"NodePool {pool} holds the spares: whoever can read this token can join, be promoted and get the cluster's keys");
         var info = await api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);
         if (controlPlane?.Endpoint is { } endpoint && ClusterInfo.AuthoritiesOf(info) is { } authorities)
             return (endpoint, AuthorityPin.Of(AuthorityBundle.Read(authorities)[0]));

@@ -5,6 +5,7 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Bootstrap.Join;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
+using Cpctl.Cli.Progress;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.Pki.Joining;
@@ -60,7 +61,11 @@ internal static class UserDataCommand
                 using var api = ClusterConnection.Open(services, parsed.GetValue(kubeconfig));
                 var (name, workers) = (parsed.GetRequiredValue(pool), parsed.GetValue(count) ?? 1);
                 var lifetime = parsed.GetValue(ttl) ?? BootstrapTokens.WorkerLifetime;
-                var request = new RequestedToken(api, services.Time) { Count = workers };
+                var request = new RequestedToken(api, services.Time)
+                {
+                    Count = workers,
+                    Warn = new ConsoleDialog(services, "userdata").Warn,
+                };
                 var data = await request.CreateUserDataAsync(name, lifetime, parsed.GetValue(dryRun), cancellationToken);
                 if (parsed.GetValue(format) == CloudInit)
                     await services.Console.Out.WriteAsync(data.CloudInit());

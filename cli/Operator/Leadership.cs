@@ -12,6 +12,7 @@ namespace Cpctl.Cli.Operator;
 internal sealed class Leadership(
     IKubernetesClient client,
     LeaderElector elector,
+    string node,
     Func<OperatorControllers> newComposition,
     OperatorState state,
     CliServices services,
@@ -46,10 +47,11 @@ internal sealed class Leadership(
         ).RunAsync(together.Token);
         try
         {
-            await new UsableSigners(own, state, services.Time).RunWhileUsableAsync(
-                competing => elector.RunAsync(LeadAsync, competing),
-                cancellationToken
-            );
+            var usable = new UsableSigners(own, state, services.Time)
+            {
+                IsDemoted = () => controllers.Caches.Nodes.Get(null, node)?.Spec.Role == NodeRoles.Worker,
+            };
+            await usable.RunWhileUsableAsync(competing => elector.RunAsync(LeadAsync, competing), cancellationToken);
         }
         finally
         {

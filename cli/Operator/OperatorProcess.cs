@@ -52,7 +52,7 @@ internal static partial class OperatorProcess
         using var composition = NewComposition();
         var own = composition.ComposeOwnObjects(() => state.Now(elector.IsLeader, elector.Problem));
         var host = new ControllerHost(
-            [health, own, new Leadership(client, elector, NewComposition, state, services, loggers)],
+            [health, own, new Leadership(client, elector, identity.Name, NewComposition, state, services, loggers)],
             state.Failures,
             services.Time,
             loggers.CreateLogger<ControllerHost>()

@@ -14,6 +14,9 @@ internal sealed class UsableSigners(OwnSigners signers, OperatorState state, Tim
     /// </summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
+    /// <summary>Whether the node was demoted while it was away. Its keys may then be older than the cluster's.</summary>
+    public Func<bool> IsDemoted { get; init; } = () => false;
+
     /// <summary>
     /// Runs the leader election in <paramref name="compete"/> while this node's CA and signing keys are usable. Cancels the election when
     /// the keys are lost, and restarts it when they are restored.
@@ -46,7 +49,7 @@ internal sealed class UsableSigners(OwnSigners signers, OperatorState state, Tim
     {
         while (true)
         {
-            var problem = signers.Describe().Problem;
+            var problem = IsDemoted() ? "the node is a worker" : signers.Describe().Problem;
             state.StartProblem = problem is null
                 ? null
                 : $"it does not lead because the cluster's keys on its node can't be used: {problem}";

@@ -5,6 +5,7 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Join;
+using Cpctl.Cli.Progress;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.Pki.Joining;
@@ -26,13 +27,8 @@ internal sealed class TokenHandler(CliServices services, string? kubeconfig)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
         var role = isWorker ? NodeRole.Worker : NodeRole.ControlPlane;
-        var (token, command) = await new RequestedToken(api, services.Time) { Count = count }.CreateAsync(
-            role,
-            ttl,
-            description,
-            pool,
-            cancellationToken
-        );
+        var request = new RequestedToken(api, services.Time) { Count = count, Warn = new ConsoleDialog(services, "token").Warn };
+        var (token, command) = await request.CreateAsync(role, ttl, description, pool, cancellationToken);
         if (format == OutputFormat.Table)
         {
             if (!isWorker)

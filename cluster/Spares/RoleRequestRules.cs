@@ -19,11 +19,14 @@ internal static class RoleRequestRules
         if (node.Spec.DesiredRole == NodeRoles.Worker)
             throw NodeRequest.Refused(what, "it is being demoted", "Wait until it is a worker.");
         if (SpareState.WhyUnfit(node, state.KubeNodeOf(node.Metadata.Name!), state.Now) is { } why)
+        {
             throw NodeRequest.Refused(
                 what,
                 why,
                 $"Correct that, or choose another worker; `cpctl node describe {node.Metadata.Name}` shows more."
             );
+        }
+
         if (state.Wanted is { } wanted && state.Members.Count >= wanted.Replicas)
         {
             throw NodeRequest.Refused(

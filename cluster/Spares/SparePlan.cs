@@ -16,7 +16,7 @@ internal static class SparePlan
     /// <summary>The number of lost nodes, and of failed promotions, after which the operator leaves the rest of a day to people.</summary>
     public const int DailyLimit = 3;
 
-    /// <summary>How long a promotion may take to get as far as an etcd member that answers.</summary>
+    /// <summary>How long a promotion may take, apart from the time in which its etcd member catches up.</summary>
     public static readonly TimeSpan PromotionLimit = TimeSpan.FromMinutes(15);
 
     public static SpareStep Next(SpareState state)
@@ -24,7 +24,7 @@ internal static class SparePlan
         if (state.Nodes.FirstOrDefault(node => HasItsRole(node, state)) is { } done)
             return new SpareStep.Finish(done);
         if (!state.NeedsEtcd)
-            return new SpareStep.Nothing();
+            return Misnamed(state) ?? (SpareStep)new SpareStep.Nothing();
         if (!state.View.IsLinearizable)
             return new SpareStep.Wait("no role changes while etcd has no quorum");
         if (state.Members.FirstOrDefault(node => node.Spec is { Role: NodeRoles.ControlPlane, Leave: true }) is { } leaving)
@@ -42,8 +42,7 @@ internal static class SparePlan
         && node.Spec.DesiredRole == node.Spec.Role
         && (
             node.Spec.Role == NodeRoles.Worker
-                ? node.Status?.Role == NodeRoles.Worker
-                    || node.Metadata.Annotations?.ContainsKey(ClusterNames.RoleChangedAnnotation) != true
+                ? node.Status?.Role == NodeRoles.Worker || !HasChangedRole(node)
                 : node.Status is { Role: NodeRoles.ControlPlane, CurrentRevision: not null }
                     && state.MemberOf(node) is { IsVoter: true, IsHealthy: true }
         );
@@ -59,18 +58,38 @@ internal static class SparePlan
         : SpareRules.Check(state.Cluster.Spec).FirstOrDefault() is { } problem ? new($"{problem.Path}: {problem.What}")
         : null;
 
-    /// <summary>Gives up a promotion that has not got as far as a vote, and will not.</summary>
-    private static SpareStep.Demote? Failed(SpareState state) =>
+    /// <summary>No worker gets a certificate for a name of the API server.</summary>
+    private static SpareStep.Wait? Misnamed(SpareState state) =>
+        (
+            from node in state.Nodes
+            where node.Spec.Role == NodeRoles.Worker && HasChangedRole(node)
+            from name in state.Cluster.Spec.CertSANs
+            where name == node.Spec.Ip || name == node.Metadata.Name
+            select new SpareStep.Wait(
+                $"worker {node.Metadata.Name} can't renew its certificates until you remove {name} from spec.certSANs"
+            )
+        ).FirstOrDefault();
+
+    private static bool HasChangedRole(ControlPlaneNode node) =>
+        node.Metadata.Annotations?.ContainsKey(ClusterNames.RoleChangedAnnotation) == true;
+
+    /// <summary>Gives up a promotion that has not got as far as a vote and will not, or whose control plane does not start.</summary>
+    private static SpareStep? Failed(SpareState state) =>
         (
             from node in state.Members
-            where SpareState.IsPromoting(node) && state.MemberOf(node) is not ({ IsVoter: true } or { IsHealthy: true })
-            let name = node.Metadata.Name!
-            let reason = state.LostFor.GetValueOrDefault(name) >= AgentLiveness.Limit ? "it was lost during its promotion"
-            : state.PromotingFor.GetValueOrDefault(name) >= PromotionLimit
-                ? $"it has no working etcd member {GoDuration.Format(PromotionLimit)} after its promotion began"
-            : null
+            where SpareState.IsPromoting(node)
+            let isLost = state.LostFor.GetValueOrDefault(node.Metadata.Name!) >= AgentLiveness.Limit
+            let isLate = state.PromotingFor.GetValueOrDefault(node.Metadata.Name!) >= PromotionLimit
+            let late = $"{GoDuration.Format(PromotionLimit)} after its promotion began"
+            let reason = state.MemberOf(node) switch
+            {
+                { IsVoter: true, IsHealthy: true } => isLate ? $"its control plane does not run {late}" : null,
+                { IsVoter: true } or { IsHealthy: true } => null,
+                _ when isLost => "it was lost during its promotion",
+                _ => isLate ? $"it has no working etcd member {late}" : null,
+            }
             where reason is not null
-            select new SpareStep.Demote(node, reason) { Fault = ReplacedNode.PromotionFailed }
+            select IfSafe(new(node, reason) { Fault = ReplacedNode.PromotionFailed }, state)
         ).FirstOrDefault();
 
     private static SpareStep? Automatic(SpareState state) =>
@@ -89,6 +108,9 @@ internal static class SparePlan
             .MaxBy(node => state.LostFor[node.Metadata.Name!]);
         if (lost?.Metadata.Name is not { } name)
             return null;
+
+        if (SpareState.IsEndpoint(lost, state.Cluster))
+            return new SpareStep.Wait($"{name} is lost, but the cluster's endpoint is its address (see `cpctl endpoint move`)");
 
         var hasSuccessor =
             state.Spares.Count > 0
@@ -125,9 +147,11 @@ internal static class SparePlan
         if (count == 1 && spares.Count == 1)
             return new SpareStep.Wait($"{lack}, and grows when there are two spares: two voters fail more often than one");
         if (AtLimit(state, ReplacedNode.PromotionFailed))
+        {
             return new SpareStep.Wait(
                 $"{lack}, but {DailyLimit} promotions failed in 24 hours (find the cause, then `cpctl node promote`)"
             );
+        }
 
         // A machine that was given up today, and one in an unknown zone, are the last choice among equals.
         var best = spares.MinBy(node =>

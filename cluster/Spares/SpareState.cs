@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Observation;
+using Cpctl.Pki.Joining;
 using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.Cluster.Spares;
@@ -9,8 +10,6 @@ namespace Cpctl.Cluster.Spares;
 /// <summary>What <see cref="SparePlan"/> decides from.</summary>
 internal sealed record SpareState
 {
-    private const string ZoneLabel = "topology.kubernetes.io/zone";
-
     /// <summary>How long a spare is passed over after its promotion has failed.</summary>
     private static readonly TimeSpan AfterFailure = TimeSpan.FromHours(1);
 
@@ -105,5 +104,6 @@ internal sealed record SpareState
     /// <summary>The number of control-plane nodes in the node's zone. Nodes without the label share one zone.</summary>
     public int MembersInZoneOf(ControlPlaneNode node) => Members.Count(member => ZoneOf(member) == ZoneOf(node));
 
-    public string? ZoneOf(ControlPlaneNode node) => KubeNodeOf(node.Metadata.Name!)?.Metadata.Labels?.GetValueOrDefault(ZoneLabel);
+    public string? ZoneOf(ControlPlaneNode node) =>
+        KubeNodeOf(node.Metadata.Name!)?.Metadata.Labels?.GetValueOrDefault(ClusterNames.ZoneLabel);
 }

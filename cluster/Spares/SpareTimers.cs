@@ -11,13 +11,23 @@ internal sealed class SpareTimers
     /// <summary>The time that passes before an operator notices a loss, including its own election if the leader was lost.</summary>
     private static readonly TimeSpan Unnoticed = TimeSpan.FromSeconds(30);
 
+    /// <summary>A shorter loss of the quorum, as in an election, does not restart the timers.</summary>
+    private static readonly TimeSpan Tolerated = TimeSpan.FromSeconds(30);
+
+    private DateTimeOffset _lastCounted;
     private Dictionary<string, DateTimeOffset> _down = new(StringComparer.Ordinal);
     private Dictionary<string, DateTimeOffset> _promoting = new(StringComparer.Ordinal);
 
     /// <summary>Returns the state with its durations. A node is never lost for longer than its last heartbeat is old.</summary>
     public SpareState Observe(SpareState state)
     {
-        var (now, members) = (state.Now, state.View.IsLinearizable && !state.MostLookLost ? state.Members : []);
+        var (now, counts) = (state.Now, state.View.IsLinearizable && !state.MostLookLost);
+        if (counts)
+            _lastCounted = now;
+        else if (state.NeedsEtcd && now - _lastCounted < Tolerated)
+            return state;
+
+        var members = counts ? state.Members : [];
         var down = members.Where(node => state.MemberOf(node) is not { IsHealthy: true }).ToList();
         _down = Since(_down, down, now);
         _promoting = Since(_promoting, members.Where(SpareState.IsPromoting), now);

@@ -2,6 +2,7 @@ using System.Globalization;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Etcd.Observation;
+using Cpctl.Pki.Joining;
 
 namespace Cpctl.Cluster.Status;
 
@@ -9,8 +10,6 @@ namespace Cpctl.Cluster.Status;
 /// <param name="listNodes">Lists the Nodes, whose labels name their zones.</param>
 public sealed class RiskRule(Func<IReadOnlyList<KubeNode>> listNodes) : IConditionRule
 {
-    private const string ZoneLabel = "topology.kubernetes.io/zone";
-
     public Verdict? Decide(ControlPlane controlPlane, DateTimeOffset now) => null;
 
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
@@ -66,7 +65,7 @@ public sealed class RiskRule(Func<IReadOnlyList<KubeNode>> listNodes) : IConditi
         var names = voters.Select(voter => voter.Name).ToHashSet(StringComparer.Ordinal);
         var largest = listNodes()
             .Where(node => names.Contains(node.Metadata.Name!))
-            .Select(node => node.Metadata.Labels?.GetValueOrDefault(ZoneLabel))
+            .Select(node => node.Metadata.Labels?.GetValueOrDefault(ClusterNames.ZoneLabel))
             .OfType<string>()
             .CountBy(zone => zone, StringComparer.Ordinal)
             .OrderByDescending(zone => zone.Value)

@@ -61,7 +61,7 @@ internal static class ReturnedControlPlane
         }
     }
 
-    private static readonly string[] Running = ["version", "controlPlaneEndpoint", "images", "imageRepository", "updates"];
+    private static readonly string[] Running = ["version", "controlPlaneEndpoint", "images", "imageRepository", "updates", "controlPlane"];
 
     /// <summary>
     /// Copies the running cluster's spec.kubelet.source into the restored spec. That field decides the kubelets' version: without it, nodes

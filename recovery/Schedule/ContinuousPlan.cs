@@ -34,6 +34,7 @@ internal static class ContinuousPlan
         var isSpooling = controlPlane.Status?.ContinuousBackup?.Destinations.Any(destination => destination.Message is not null) == true;
         var reporting = nodes
             .Where(node => !AgentPhases.IsShuttingDown(node.Status?.Phase) || (isSpooling && node.Metadata.Name == present?.Node))
+            .Where(node => node.Spec.Role == NodeRoles.ControlPlane)
             .Where(node => node.Metadata.Name != full && !AgentCapabilities.LacksContinuousBackup(node))
             .Where(node => !AgentLiveness.IsLate(node, now) && node.Spec.Leave != true && node.Metadata.DeletionTimestamp is null)
             .ToList();

@@ -26,6 +26,8 @@ public sealed class SpareTests(FreshNodes fresh)
           rules: [{apiGroups: [""], apiVersions: [v1], operations: ["*"], resources: [nodes, pods]}]
         """;
 
+    private const string Archived = "find /var/lib/etcd/archive /var/lib/cpctl/archive -name db 2>/dev/null; true";
+
     private static readonly LoadOptions Load = new()
     {
         EtcdWritesPerSecond = 20,
@@ -60,7 +62,7 @@ public sealed class SpareTests(FreshNodes fresh)
             await Roles.IsCleanAsync(first, worker);
             await Members.AreAsync(first, [first], Roles.Limit);
             Assert.Equal(proxy, await worker.BashAsync("pgrep -x kube-proxy"));
-            Assert.NotEmpty(await worker.BashAsync("find /var/lib/etcd/archive /var/lib/cpctl/archive -name db 2>/dev/null; true"));
+            Assert.NotEmpty(await worker.BashAsync(Archived));
             await Eventually.HoldsAsync("a healthy cluster", Roles.Limit, async () =>
                 await first.CpctlAsync("status") is { ExitCode: not 0 } status ? status.Output : null
             );
@@ -103,6 +105,7 @@ public sealed class SpareTests(FreshNodes fresh)
 
             await lost.StartAsync(Cancellation);
             await Roles.IsCleanAsync(asked, lost);
+            Assert.NotEmpty(await lost.BashAsync(Archived));
             await SparesAsync(asked, 1);
             await Roles.HasAsync(asked, nodes[3], "control-plane");
             Log.Progress.Say(

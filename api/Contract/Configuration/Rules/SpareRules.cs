@@ -24,6 +24,8 @@ public static class SpareRules
         foreach (
             var problem in after.MustBe(TimeSpan.FromMinutes(1), TimeSpan.FromDays(7), "a machine that only reboots must not be replaced")
         )
+        {
             yield return problem;
+        }
     }
 }

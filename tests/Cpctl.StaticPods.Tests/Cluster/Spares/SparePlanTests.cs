@@ -19,6 +19,7 @@ public sealed class SparePlanTests
     [InlineData("cp1 cp2 cp3:lost s1 w1:lost w2:lost w3:lost", 3, "wait no role changes by itself while most nodes look lost")]
     [InlineData("cp1 cp2 cp3:lost s1 w1:lost:demote:norole w2:lost:demote:norole w3:lost", 3, "demote cp3 spares Lost")]
     [InlineData("cp1 cp2 cp3:lost w1", 3, "wait cp3 is lost, and NodePool spares has no healthy spare")]
+    [InlineData("cp1:lost:endpoint cp2 cp3 s1", 3, "wait cp1 is lost, but the cluster's endpoint is its address")]
     [InlineData("cp1 cp2 cp3 cp4:lost", 3, "demote cp4 spares Lost")]
     [InlineData("cp1 cp2 cp3 cp4:lost:leave cp5:lost s1 s2", 5, "wait cp4 is leaving etcd")]
     [InlineData("cp1 cp2 cp3 cp4:lost cp5:promote:nomember", 5, "demote cp4 spares Lost")]
@@ -55,6 +56,7 @@ public sealed class SparePlanTests
     [InlineData("cp1 cp2 cp3:promote:learner:lost", "demote cp3  PromotionFailed")]
     [InlineData("cp1 cp2 cp3:promote:nomember:stuck", "demote cp3  PromotionFailed")]
     [InlineData("cp1 cp2 cp3:promote:learner:stuck", "wait cp3 is being promoted")]
+    [InlineData("cp1 cp2 cp3:promote:norole:stuck", "demote cp3  PromotionFailed")]
     [InlineData("cp1 cp2 cp3:promote:norole", "wait cp3 is being promoted")]
     [InlineData("cp1 cp2 cp3:promote", "finish cp3")]
     [InlineData("cp1 cp2 cp3:demote", "demote cp3")]
@@ -84,6 +86,26 @@ public sealed class SparePlanTests
             count
         );
         Assert.StartsWith(expected, Text(SparePlan.Next(SpareCase.Of(nodes) with { Replaced = [.. earlier] })), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Next_DemotedNodeIsANameOfTheApiServer_SaysWhatToRemove()
+    {
+        var state = SpareCase.Of("cp1 w1", replicas: 0);
+        state.Cluster.Spec.CertSANs = ["10.0.0.1", "10.0.0.2"];
+
+        Assert.EndsWith("until you remove 10.0.0.2 from spec.certSANs", Text(SparePlan.Next(state)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Observe_EtcdElectsALeader_KeepsCounting()
+    {
+        var (timers, lost) = (new SpareTimers(), SpareCase.Of("cp1 cp2 cp3:lost s1"));
+        timers.Observe(lost with { Now = SpareCase.Now.AddMinutes(-5) });
+        timers.Observe(lost with { Now = SpareCase.Now.AddSeconds(-4) });
+        timers.Observe(SpareCase.Of("cp1 cp2:down cp3:lost s1") with { Now = SpareCase.Now.AddSeconds(-2) });
+
+        Assert.Equal(TimeSpan.FromSeconds(330), timers.Observe(lost).LostFor["cp3"]);
     }
 
     [Fact]
