@@ -1,4 +1,3 @@
-using System.Collections;
 using Cpctl.Etcd.Database;
 
 namespace Cpctl.Recovery.Age;
@@ -9,8 +8,6 @@ internal abstract class ChunkReader(int size) : IByteSource
     private const int Kept = 64;
 
     private readonly (long? Index, byte[]? Content)[] _kept = new (long?, byte[]?)[Kept];
-
-    private BitArray? _wasRead;
 
     public long Length { get; protected init; }
 
@@ -28,17 +25,6 @@ internal abstract class ChunkReader(int size) : IByteSource
         return done;
     }
 
-    /// <summary>Reads each chunk that nobody has asked for, so that damage anywhere in the content throws.</summary>
-    public void ReadRest(CancellationToken cancellationToken)
-    {
-        for (var index = 0; (long)index * size < Length; index++)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            if (_wasRead?[index] != true)
-                Chunk(index);
-        }
-    }
-
     /// <summary>Fills <paramref name="content"/>, which has the chunk's size, or throws.</summary>
     protected abstract void ReadChunk(long index, Span<byte> content);
 
@@ -53,7 +39,6 @@ internal abstract class ChunkReader(int size) : IByteSource
         kept = (null, content);
         ReadChunk(index, content);
         kept = (index, content);
-        (_wasRead ??= new BitArray((int)(Length / size) + 1))[(int)index] = true;
         return content;
     }
 }

@@ -44,22 +44,20 @@ internal sealed class BundleDraft : IDisposable
         return new SourcePart((IByteSource?)_payload ?? _stored, _gap, length);
     }
 
-    /// <returns>Whether encryption has proven that every byte of the file is as it was written.</returns>
     /// <exception cref="IOException">The file can't be written.</exception>
-    /// <exception cref="AgeException">The file does not have what was written.</exception>
-    public bool Finish(byte[] head, CancellationToken cancellationToken)
+    public void Finish(byte[] head)
     {
         if (_age is null)
         {
             _file.Position = 0;
             _file.Write(head);
-            return false;
+        }
+        else
+        {
+            _age.FillGap(head);
         }
 
-        _age.FillGap(head);
         _file.Flush();
-        _payload!.ReadRest(cancellationToken);
-        return true;
     }
 
     public void Dispose()

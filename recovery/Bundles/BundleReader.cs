@@ -261,7 +261,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
 }
 
 /// <param name="Database">The inspection of the snapshot with the manifest's SHA-256.</param>
-/// <param name="Digest">The hash of the snapshot, which this very file is proven to hold; null if it is not.</param>
+/// <param name="Digest">The hash of the snapshot as it was read back from this very file; null if it was not.</param>
 internal sealed record KnownSnapshot(DatabaseReport Database, SnapshotDigest? Digest);
 
 /// <summary>The result of verifying a backup bundle: its contents and the problems found.</summary>

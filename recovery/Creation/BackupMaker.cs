@@ -123,7 +123,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
         var known = await ReceiveAsync(request, new BundleWriter([], []), early, cancellationToken);
         await using var output = Watched(file, file.Name, request);
         await writer.CompressAsync(staged, output, cancellationToken);
-        return known;
+        return known with { Digest = null };
     }
 
     private async Task<KnownSnapshot> ReceiveAsync(
@@ -140,13 +140,11 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
                 : BundleContent.OfOwnNode(paths, request.View).Parts.Select(part => part.Source)
         );
         using var draft = writer.Begin(file, gap);
-        using var hasher = new SnapshotHasher();
         await using (var watched = Watched(draft.Output, file.Name, request))
-        await using (var hashed = new ObservedStream(watched, hasher.Add))
-            await request.Fetch(hashed, cancellationToken);
+            await request.Fetch(watched, cancellationToken);
 
-        var (snapshot, digest) = (draft.ReadBack(), hasher.Finish());
-        var database = Check(snapshot, digest, cancellationToken);
+        var snapshot = draft.ReadBack();
+        var (database, digest) = Check(snapshot, cancellationToken);
 
         // The keys are read after the snapshot, so that they include every key that its values need.
         var content = request.Kubeadm?.Content(snapshot, database, request.View, paths.BackupDirectory, cancellationToken)
@@ -165,18 +163,23 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
                 new(BundleLayout.Snapshot, digest.Length, digest.Sha256),
             ],
         };
-        var isProven = draft.Finish(BundleHead.Of(manifest, content.Parts, content.Signers, gap), cancellationToken);
-        return new KnownSnapshot(database, isProven ? digest : null);
+        draft.Finish(BundleHead.Of(manifest, content.Parts, content.Signers, gap));
+        return new KnownSnapshot(database, digest);
     }
 
-    /// <summary>Checks the stored snapshot page by page, on one thread: on a small node, a second would take etcd's core.</summary>
-    private static DatabaseReport Check(IByteSource snapshot, SnapshotDigest digest, CancellationToken cancellationToken)
+    /// <summary>
+    /// Checks the stored snapshot page by page and against etcd's own SHA-256, which covers its whole way into the file. One thread does
+    /// both, after the transfer: on a small node, anything more would take the core that etcd needs.
+    /// </summary>
+    private static (DatabaseReport Database, SnapshotDigest Digest) Check(IByteSource snapshot, CancellationToken cancellationToken)
     {
         try
         {
-            var report = new SnapshotReport(SnapshotFile.ReadDatabase(snapshot, cancellationToken), digest.TrailerMatches);
+            using var hasher = new SnapshotHasher(snapshot);
+            var (database, digest) = (SnapshotFile.ReadDatabase(hasher, cancellationToken), hasher.Finish(cancellationToken));
+            var report = new SnapshotReport(database, digest.TrailerMatches);
             return report is { IsIntact: true, TrailerMatches: true }
-                ? report.Database
+                ? (database, digest)
                 : throw NotGood(
                     "the snapshot that etcd sent is damaged",
                     report.Damage.FirstOrDefault()?.What ?? "its SHA-256 is missing: the transfer was incomplete"

@@ -15,21 +15,20 @@ public sealed class SnapshotHasherTests
             .Sample(content => Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(content)), Hash(content).Sha256));
 
     [Fact]
-    public void Add_InPartsOfAnySize_IsTheHashOfTheWhole() =>
-        Gen.Select(Gen.Int[0, 20], Gen.Int[1, 1500])
+    public void Finish_AfterReadsInAnyOrder_IsTheHashOfAll() =>
+        Gen.Select(Gen.Int[0, 11_000], Gen.Int[0, 6_000])
+            .Array[0, 12]
             .Seeded()
-            .Sample(
-                (blocks, size) =>
-                {
-                    var database = RandomNumberGenerator.GetBytes(blocks * 512);
-                    byte[] sent = [.. database, .. SHA256.HashData(database)];
-                    using var hasher = new SnapshotHasher();
-                    foreach (var part in sent.Chunk(size))
-                        hasher.Add(part);
+            .Sample(reads =>
+            {
+                var database = RandomNumberGenerator.GetBytes(20 * 512);
+                byte[] sent = [.. database, .. SHA256.HashData(database)];
+                using var hasher = new SnapshotHasher(new MemoryBytes(sent));
+                foreach (var (offset, length) in reads)
+                    hasher.Read(new byte[length], offset % sent.Length);
 
-                    Assert.Equal(new SnapshotDigest(sent.Length, Convert.ToHexStringLower(SHA256.HashData(sent)), true), hasher.Finish());
-                }
-            );
+                Assert.Equal(Hash(sent) with { TrailerMatches = true }, hasher.Finish(CancellationToken.None));
+            });
 
     [Fact]
     public void Hash_WithWhatEtcdAppends_TellsWhetherItMatches() =>
