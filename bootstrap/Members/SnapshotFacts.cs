@@ -31,8 +31,8 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
     /// </summary>
     public ControlPlaneSpec WrittenSpec { get; init; } = ControlPlane.Spec;
 
-    /// <summary>The size of all live keys and their values.</summary>
-    public long LiveBytes { get; init; }
+    /// <summary>The number of live keys, and their size with their values.</summary>
+    public (long Keys, long Bytes) Live { get; init; }
 
     /// <summary>
     /// The epoch (count of bootstraps, restores and recoveries) of the snapshot's cluster; a restored cluster gets the next one.
@@ -71,12 +71,12 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
         private readonly List<ControlPlaneNode> _nodes = [];
         private ControlPlane? _controlPlane;
         private long _revision;
-        private long _bytes;
+        private (long Keys, long Bytes) _live;
         private ReadOnlyMemory<byte>? _credentials;
 
         public void Add(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
         {
-            _bytes += key.Length + value.Length;
+            _live = (_live.Keys + 1, _live.Bytes + key.Length + value.Length);
             if (RegistryKeys.Is(key, RegistryKeys.ControlPlane))
             {
                 _controlPlane = Parse(key, value, ApiJson.Default.ControlPlane);
@@ -114,7 +114,7 @@ public sealed record SnapshotFacts(ControlPlane ControlPlane, IReadOnlyList<Cont
                 {
                     RegistryCredentials = _credentials,
                     WrittenSpec = _controlPlane.Spec,
-                    LiveBytes = _bytes,
+                    Live = _live,
                 };
     }
 

@@ -122,7 +122,7 @@ public sealed class MachineRestore(BackupAccess access, IUserDialog dialog)
         CancellationToken cancellationToken
     )
     {
-        RestoredQuota.Require(snapshot.LiveBytes, config.Spec.Etcd, arguments.Plain is null ? "with --patch" : "in the file of --config");
+        RestoredQuota.Require(snapshot.Live, config.Spec.Etcd, arguments.Plain is null ? "with --patch" : "in the file of --config");
         var request = await new ForeignRequest(_services.Host, cri, _services.Paths).ResolveAsync(
             arguments,
             snapshot.Display,

@@ -56,7 +56,7 @@ internal sealed class RestoreRequest(IHost host, ICri cri, NodePaths paths, Spec
         if (old is not null && TakeOverRule.Objection(facts, generation, old.Facts, node.Name, node.Ip) is { } objection)
             throw objection;
         var spec = OnThisMachine(patch is null ? facts.ControlPlane.Spec : RestorePatch.Apply(patch, facts), facts, node);
-        RestoredQuota.Require(facts.LiveBytes, spec.Etcd, "with --patch");
+        RestoredQuota.Require(facts.Live, spec.Etcd, "with --patch");
         var image =
             IsPatched("images.cpctl") && spec.Images.Cpctl is { } named
                 ? named

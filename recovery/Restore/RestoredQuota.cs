@@ -7,13 +7,12 @@ namespace Cpctl.Recovery.Restore;
 /// <summary>Refuses a restore whose data would exceed etcd's quota: etcd would then refuse the restore's own writes.</summary>
 internal static class RestoredQuota
 {
-    /// <param name="liveBytes">The size of the backup's live keys and values.</param>
     /// <param name="where">Where the user sets the quota.</param>
     /// <exception cref="CpctlException">Bad input (2).</exception>
-    public static void Require(long liveBytes, EtcdSpec etcd, string where)
+    public static void Require((long Keys, long Bytes) live, EtcdSpec etcd, string where)
     {
-        // Pages and etcd's own fields add up to a twelfth.
-        var needed = liveBytes + (liveBytes / 12);
+        // etcd and bbolt add their fields to each key, and a sixteenth of a page may stay unused.
+        var needed = (live.Bytes + (64 * live.Keys)) * 17 / 16;
         if (needed < etcd.QuotaBackendBytes)
             return;
         throw new CpctlException(

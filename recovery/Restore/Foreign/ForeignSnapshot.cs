@@ -42,8 +42,8 @@ internal sealed class ForeignSnapshot : IRestoredCluster
 
     public long Revision => _report.Database.Revision;
 
-    /// <summary>The size of all live keys and their values.</summary>
-    public long LiveBytes => _report.Database.Types.Sum(type => type.Bytes);
+    /// <summary>The number of live keys, and their size with their values.</summary>
+    public (long Keys, long Bytes) Live => (_report.Database.Keys, _report.Database.Types.Sum(type => type.Bytes));
 
     public string Display =>
         string.Create(

@@ -22,7 +22,7 @@ public sealed class RestoreRequestTests : IDisposable
     private readonly FakeHost _host = new() { HostName = "Fresh1" };
     private string? _virtualAddress;
     private bool _isOfFirstRelease;
-    private long _liveBytes;
+    private (long Keys, long Bytes) _live;
     private readonly FakeCri _cri = new() { Images = { "local/cpctl:old" } };
 
     public void Dispose() => _node.Dispose();
@@ -44,11 +44,11 @@ public sealed class RestoreRequestTests : IDisposable
     [Fact]
     public async Task Resolve_DataBeyondTheQuota_NamesAPatchThatHelps()
     {
-        _liveBytes = 2_100_000_000;
+        _live = (4_000_000, 1_900_000_000);
 
         var error = await Assert.ThrowsAsync<CpctlException>(() => ResolveAsync());
 
-        Assert.Equal("it needs about 2275 MB of 2147 MB", error.Why);
+        Assert.Equal("it needs about 2291 MB of 2147 MB", error.Why);
         Assert.Equal("Set spec.etcd.quotaBackendBytes to at least 4294967296 with --patch.", error.Remedy);
         Assert.False((await ResolveAsync(patch: "etcd: {quotaBackendBytes: 4294967296}")).IsResumed);
     }
@@ -290,7 +290,7 @@ public sealed class RestoreRequestTests : IDisposable
             backup,
             facts with
             {
-                LiveBytes = _liveBytes,
+                Live = _live,
             },
             1,
             old,
