@@ -18,6 +18,13 @@ public sealed class WriteLatencyTests
         Assert.Null(WriteLatency.Of(attempts, [(At(20), At(80))]));
     }
 
+    [Fact]
+    public void WithOmitted_AStall_CountsForEveryWriteThatWasDue() =>
+        Assert.Equal(
+            [Write(0, 2), Write(10, 45), Write(20, 45), Write(30, 45)],
+            WriteLatency.WithOmitted([Write(0, 2), Write(10, 45)], At(10))
+        );
+
     private static Attempt Write(int from, int to, string? failure = null) => new(At(from), At(to), IsWrite: true, failure);
 
     private static TimeSpan At(int milliseconds) => TimeSpan.FromMilliseconds(milliseconds);

@@ -7,6 +7,7 @@ namespace Cpctl.Dev.Benchmarks.Backups;
 internal sealed class BackupGroup(SuiteOptions options) : IBenchmarkGroup
 {
     private const int WritesPerSecond = 100;
+    private const string Rival = "during etcdctl snapshot save";
 
     private readonly Row _time = new(
         $"backup-{options.Large}",
@@ -16,16 +17,24 @@ internal sealed class BackupGroup(SuiteOptions options) : IBenchmarkGroup
         "etcdctl snapshot save"
     );
     private readonly Row _latency = new(
-        $"backup-{options.Large}-p99",
-        $"backup of {options.Large} MB: a client's write latency at p99",
+        $"backup-{options.Large}-p99-due",
+        $"backup of {options.Large} MB: write latency at p99, of all writes that were due",
         Unit.Milliseconds,
         Goal.TimesRival(1.2),
-        "during etcdctl snapshot save"
+        Rival
     );
+    private readonly Row _sent = new(
+        $"backup-{options.Large}-p99",
+        "the same, of the writes that the client sent",
+        Unit.Milliseconds,
+        null,
+        Rival
+    );
+    private readonly Row _longest = new($"backup-{options.Large}-longest", "the longest of them", Unit.Milliseconds, null, Rival);
 
     public string Name => "backup";
 
-    public IReadOnlyList<Row> Rows => [_time, _latency];
+    public IReadOnlyList<Row> Rows => [_time, _latency, _sent, _longest];
 
     public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
     {
@@ -38,14 +47,16 @@ internal sealed class BackupGroup(SuiteOptions options) : IBenchmarkGroup
             shared.Progress,
             cancellationToken
         );
+        var due = turns with { Writes = [.. WriteLatency.WithOmitted(turns.Writes, TimeSpan.FromSeconds(1.0 / WritesPerSecond))] };
         foreach (var (ours, theirs) in turns.Of(filled.Create).Zip(turns.Of(filled.Save)))
         {
             measured.Add(_time, ours.Cost.Seconds, theirs.Cost.Seconds);
-            measured.Add(_latency, P99(ours), P99(theirs));
+            measured.Add(_latency, During(due, ours).P99Milliseconds, During(due, theirs).P99Milliseconds);
+            measured.Add(_sent, During(turns, ours).P99Milliseconds, During(turns, theirs).P99Milliseconds);
+            measured.Add(_longest, During(turns, ours).LongestMilliseconds, During(turns, theirs).LongestMilliseconds);
         }
 
-        double P99(BackupTurn turn) =>
-            turns.During(turn)?.P99Milliseconds
-            ?? throw new InvalidOperationException($"The client wrote nothing during {turn.Contender.Name}.");
+        static WriteLatency During(BackupTurns turns, BackupTurn turn) =>
+            turns.During(turn) ?? throw new InvalidOperationException($"The client wrote nothing during {turn.Contender.Name}.");
     }
 }

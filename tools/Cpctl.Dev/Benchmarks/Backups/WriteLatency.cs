@@ -26,6 +26,18 @@ internal sealed record WriteLatency(int Writes, int Failed, double MedianMillise
         );
     }
 
+    /// <summary>
+    /// Adds the writes that were due while an earlier one waited, as HdrHistogram corrects for coordinated omission. The client sends one
+    /// write at a time, so a stall of a second would otherwise count once, and not for the hundred writes that it delays.
+    /// </summary>
+    public static IEnumerable<Attempt> WithOmitted(IEnumerable<Attempt> attempts, TimeSpan interval) =>
+        from attempt in attempts
+        from turn in Enumerable.Range(0, Math.Max(1, (int)((attempt.Ended - attempt.Started) / interval)))
+        select attempt with
+        {
+            Started = attempt.Started + (turn * interval),
+        };
+
     public override string ToString() =>
         string.Create(
             CultureInfo.InvariantCulture,

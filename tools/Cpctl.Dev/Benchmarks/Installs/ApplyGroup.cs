@@ -1,12 +1,15 @@
 using System.Diagnostics;
 using Cpctl.Dev.Benchmarks.Results;
 using Cpctl.Dev.Benchmarks.Suite;
+using Cpctl.Dev.Benchmarks.Timelines;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.DevCluster.Workstations;
 
 namespace Cpctl.Dev.Benchmarks.Installs;
 
-/// <summary>Three control-plane hosts and two workers, which have their packages and images, by <c>cpctl apply</c> and by kubeadm.</summary>
+/// <summary>
+/// Three control-plane hosts and two workers, which have their packages and images, by <c>cpctl apply</c> and by kubeadm.
+/// </summary>
 internal sealed class ApplyGroup(SuiteOptions options) : IBenchmarkGroup
 {
     private static readonly string[] Names = ["cp1", "cp2", "cp3", "w1", "w2"];
@@ -34,11 +37,15 @@ internal sealed class ApplyGroup(SuiteOptions options) : IBenchmarkGroup
             await shared.Cluster.RemoveAsync(cancellationToken);
             await shared.Cluster.AddLoadBalancerAsync(shared.Toolchain, cancellationToken);
             var kubeadm = new KubeadmBaseline(shared.Cluster, shared.Toolchain, shared.Progress);
-            var theirs = await kubeadm.InstallAsync(await AddAsync(workstation, cancellationToken), cancellationToken);
+            var nodes = await AddAsync(workstation, cancellationToken);
+            var theirs = await TimelineRecording.OfAsync(nodes, () => kubeadm.InstallAsync(nodes, cancellationToken), cancellationToken);
 
             await shared.Cluster.RemoveAsync(cancellationToken);
-            await workstation.WriteAsync(await AddAsync(workstation, cancellationToken));
-            measured.Add(First, await ApplyAsync(workstation, cancellationToken), theirs.Total.TotalSeconds);
+            nodes = await AddAsync(workstation, cancellationToken);
+            await workstation.WriteAsync(nodes);
+            var ours = await TimelineRecording.OfAsync(nodes, () => ApplyAsync(workstation, cancellationToken), cancellationToken);
+            measured.Add(First, ours.Result, theirs.Result.Total.TotalSeconds);
+            measured.Add(First, ours.Timeline, theirs.Timeline);
             measured.Add(Second, await ApplyAsync(workstation, cancellationToken));
         }
     }

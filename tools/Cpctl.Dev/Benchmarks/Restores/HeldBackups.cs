@@ -5,6 +5,7 @@ using Cpctl.DevCluster;
 using Cpctl.DevCluster.Clusters;
 using Cpctl.DevCluster.Load;
 using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.Dev.Benchmarks.Restores;
 
@@ -56,10 +57,18 @@ internal sealed class HeldBackups(FilledCluster lost, Cluster cluster, Toolchain
             cancellationToken
         );
         await fresh.ShellAsync($"rm -rf {Theirs}; sync", cancellationToken);
+        await Scripts.RunAsync("binaries/test-tools.sh", [], progress, cancellationToken);
+        await fresh.CopyInAsync("/usr/bin/age", "/usr/local/bin/age", cancellationToken);
+        var copy = await ToDiskAsync(fresh, $"cat {Snapshot}", cancellationToken);
+        var decryption = await ToDiskAsync(fresh, $"age --decrypt --identity {FilledCluster.Key} {Bundle}", cancellationToken);
         var ((ours, serving), timeline) = await progress.StepAsync($"restoring {size} MB", () =>
             TimelineRecording.OfAsync([fresh], () => MeasureAsync(fresh, cancellationToken), cancellationToken)
         );
-        return (new RestoreRun(theirs, ours, serving.TotalSeconds, await PhaseTimeline.ReadAsync(fresh, cancellationToken)), timeline);
+        var phases = await PhaseTimeline.ReadAsync(fresh, cancellationToken);
+        return (
+            new RestoreRun(theirs, ours, serving.TotalSeconds, phases) { CopySeconds = copy, DecryptionSeconds = decryption },
+            timeline
+        );
     }
 
     public void Dispose() => _files.Dispose();
@@ -82,6 +91,16 @@ internal sealed class HeldBackups(FilledCluster lost, Cluster cluster, Toolchain
             await stop.CancelAsync();
             await ((Task)serving).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
+    }
+
+    /// <summary>Times a command whose output goes into a file, which a second process writes to the disk meanwhile.</summary>
+    private static async Task<double> ToDiskAsync(Node node, string command, CancellationToken cancellationToken)
+    {
+        var script =
+            $"touch {Theirs}; {command} > {Theirs} & while kill -0 $! 2>/dev/null; do sync {Theirs}; done; wait $! && sync {Theirs}";
+        var cost = await MeasuredCommand.RunAsync(node, ["bash", "-c", script], cancellationToken);
+        await node.ShellAsync($"rm {Theirs}; sync", cancellationToken);
+        return cost.Seconds;
     }
 
     private static string PlainName(int size) => $"{size}.db";

@@ -33,6 +33,20 @@ internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
         Goal.TimesRival(0.5),
         "etcdutl snapshot restore"
     );
+    private readonly Row _copy = new(
+        $"restore-{options.Large}-copy",
+        "a plain copy of that snapshot to the disk",
+        Unit.Seconds,
+        null,
+        "etcdutl snapshot restore"
+    );
+    private readonly Row _floor = new(
+        $"restore-{options.Large}-floor",
+        "that bundle, only decrypted to the disk by age",
+        Unit.Seconds,
+        null,
+        "etcdutl snapshot restore"
+    );
     private readonly Row _memory = new(
         $"restore-{options.Large}-memory",
         $"restore of {options.Large} MB: peak memory",
@@ -45,7 +59,7 @@ internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
 
     public string Name => "restore";
 
-    public IReadOnlyList<Row> Rows => [_serving, _small, _large, _data, _memory, _linear, _linearBackup];
+    public IReadOnlyList<Row> Rows => [_serving, _small, _large, _data, _copy, _floor, _memory, _linear, _linearBackup];
 
     public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
     {
@@ -59,6 +73,8 @@ internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
         {
             measured.Add(_memory, run.Ours.PeakMebibytes, smaller.Ours.PeakMebibytes);
             measured.Add(_data, run.DataSeconds, run.Theirs.Seconds);
+            measured.Add(_floor, run.DecryptionSeconds, run.Theirs.Seconds);
+            measured.Add(_copy, run.CopySeconds, run.Theirs.Seconds);
         }
         if (options.Largest is { } largest)
         {

@@ -19,6 +19,12 @@ internal sealed record RestoreRun(
     /// <summary>The time before the first phase, in which the whole bundle is read and verified.</summary>
     public double OpeningSeconds => Math.Max(0, Ours.Seconds - Phases.Max(phase => (phase.At + phase.Took).TotalSeconds));
 
+    /// <summary>How long a plain copy of the snapshot takes to reach the disk.</summary>
+    public double CopySeconds { get; init; }
+
+    /// <summary>The floor of the data directory: how long age takes to decrypt the bundle to the disk.</summary>
+    public double DecryptionSeconds { get; init; }
+
     /// <summary>The duration of the phase that creates etcd's data directory, which is comparable to etcdutl.</summary>
     /// <exception cref="InvalidOperationException">The journal has no such phase. Reporting zero would falsely meet every goal.</exception>
     public double DataSeconds =>
