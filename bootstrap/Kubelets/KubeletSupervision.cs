@@ -126,16 +126,24 @@ public sealed partial class KubeletSupervision(IHost host, NodePaths paths)
     {
         // systemctl fails when asked to disable a unit that does not exist.
         var ours = KubeletUnits.Present(paths);
-        var there = Watches.Append(MachineUnits.Service).Where(unit => ours.Contains(KubeletUnits.FileOf(paths, unit))).ToList();
-        if (stopsKubelet && (ours.Contains(KubeletUnits.FileOf(paths, KubeletUnits.Kubelet)) || KubeletUnits.HasKubelet(paths)))
-            there.Add(KubeletUnits.Kubelet);
-        if (there.Count > 0)
-            await SystemctlAsync(["disable", "--now", .. there], cancellationToken);
+        var hasKubelet = ours.Contains(KubeletUnits.FileOf(paths, KubeletUnits.Kubelet)) || KubeletUnits.HasKubelet(paths);
+        if (Present([.. Watches, MachineUnits.Service]) is [_, ..] watches)
+            await SystemctlAsync(["disable", "--now", .. watches], cancellationToken);
+        if (stopsKubelet && hasKubelet)
+        {
+            // A restart that a watch has already begun would cancel the stop.
+            if (Present([KubeletUnits.RestartService, KubeletUnits.TrialService]) is [_, ..] restarts)
+                await SystemctlAsync(["stop", .. restarts], cancellationToken);
+            await SystemctlAsync(["disable", "--now", KubeletUnits.Kubelet], cancellationToken);
+        }
+
         if (ours.Count == 0)
             return;
 
         KubeletUnits.Remove(ours);
         await SystemctlAsync(["daemon-reload"], cancellationToken);
+
+        string[] Present(string[] units) => [.. units.Where(unit => ours.Contains(KubeletUnits.FileOf(paths, unit)))];
     }
 
     /// <summary>The kubelet that runs with our configuration, null when there is none.</summary>

@@ -13,9 +13,9 @@ internal static class KubeletUnits
     public const string Kubelet = "kubelet.service";
     public const string RestartPath = "cpctl-kubelet-restart.path";
     public const string TrialPath = "cpctl-kubelet-trial.path";
+    public const string RestartService = "cpctl-kubelet-restart.service";
+    public const string TrialService = "cpctl-kubelet-trial.service";
 
-    private const string RestartService = "cpctl-kubelet-restart.service";
-    private const string TrialService = "cpctl-kubelet-trial.service";
     private const string KubeletDropIn = Kubelet + ".d/20-cpctl.conf";
 
     private const string Folder = "etc/systemd/system/";
