@@ -1,4 +1,6 @@
 using Cpctl.Agent.Slots;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Host;
 using Cpctl.Bootstrap.Install.Endpoint;
@@ -61,7 +63,19 @@ public sealed class BootstrapSequence(NodeServices services, ICri cri)
         report.ThrowIfBlocked();
         if (request.IsResumed)
             return;
-        await EndpointGuard.RefuseOccupiedAsync(request.Record, cancellationToken);
-        await FirstHolder.RefuseTakenAsync(request.Record, services.Time, cancellationToken);
+
+        // Nobody serves at a virtual address that nobody has, and a connection there takes seconds to fail.
+        var spec = request.Record.ControlPlane.Spec;
+        var taken = FirstHolder.RefuseTakenAsync(request.Record, services.Time, cancellationToken);
+        await taken.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (
+            !taken.IsCompletedSuccessfully
+            || !spec.VirtualAddresses.Any(address => spec.ControlPlaneEndpoint == $"{address}:{ComponentPorts.ApiServer}")
+        )
+        {
+            await EndpointGuard.RefuseOccupiedAsync(request.Record, cancellationToken);
+        }
+
+        await taken;
     }
 }

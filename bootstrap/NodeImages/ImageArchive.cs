@@ -22,11 +22,15 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
     /// <summary>The size limit of index.json, which needs only a few hundred bytes per image.</summary>
     private const int LargestIndex = 16 << 20;
 
+    /// <summary>The <see cref="HostFiles"/> to save with the images.</summary>
+    public IReadOnlyList<string> With { get; init; } = [];
+
     /// <param name="images">The images to save; each must be present on this node.</param>
     /// <param name="file">The archive. It appears only when complete, and replaces an existing file.</param>
     /// <exception cref="CpctlException">Failed (1): an image or ctr is missing, or ctr failed.</exception>
     public async Task SaveAsync(IReadOnlyList<NeededImage> images, string file, CancellationToken cancellationToken)
     {
+        HostFiles.Check(With);
         if (images.Where(image => image.IsPresent is not true).Select(image => image.Name).ToList() is { Count: > 0 } missing)
         {
             throw new CpctlException(
@@ -42,6 +46,8 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
         {
             var names = images.Select(image => ImageName.Canonical(image.Name)).Distinct(StringComparer.Ordinal);
             await CtrAsync(["images", "export", partial, .. names], $"{file} can't be written", cancellationToken);
+            if (With.Count > 0)
+                HostFiles.Append(partial, With);
             File.Move(partial, file, overwrite: true);
         }
         finally

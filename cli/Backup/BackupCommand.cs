@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
+using Cpctl.Cli.Remote;
 using Cpctl.Cli.Services;
 using Cpctl.Recovery.Moments;
 

@@ -92,6 +92,11 @@ internal static class ImagesCommand
     private static DetailedCommand CreateSave(CliServices services)
     {
         var file = new Argument<string>("file") { Description = "The archive to write." };
+        var with = new Option<string[]>("--with")
+        {
+            Description = "A .deb, an .rpm or a kubelet for `cpctl apply` to install on hosts. Repeatable.",
+            HelpName = "FILE",
+        };
         var selection = new SelectionOptions();
         var socket = CommonOptions.CriSocket();
         var command = new DetailedCommand(
@@ -109,6 +114,7 @@ internal static class ImagesCommand
         )
         {
             file,
+            with,
         };
         selection.AddTo(command);
         command.Add(socket);
@@ -117,6 +123,7 @@ internal static class ImagesCommand
                 new ImagesHandler(services.WithRuntime(parsed.GetValue(socket))).SaveAsync(
                     selection.Of(parsed),
                     parsed.GetRequiredValue(file),
+                    parsed.GetValue(with) ?? [],
                     cancellationToken
                 )
         );

@@ -40,11 +40,11 @@ internal sealed class ImagesHandler(CliServices services)
         return (int)ExitCode.Done;
     }
 
-    public async Task<int> SaveAsync(ImageSelection selection, string file, CancellationToken cancellationToken)
+    public async Task<int> SaveAsync(ImageSelection selection, string file, IReadOnlyList<string> with, CancellationToken cancellationToken)
     {
         using var cri = await RunningRuntimeAsync(cancellationToken);
         var images = await NeededAsync(selection, cri, cancellationToken);
-        await new ImageArchive(services.Host, cri, services.Paths).SaveAsync(images, file, cancellationToken);
+        await new ImageArchive(services.Host, cri, services.Paths) { With = with }.SaveAsync(images, file, cancellationToken);
         await services.Console.Out.WriteLineAsync($"{images.Count} images are in {file}, {new FileInfo(file).Length / 1_000_000} MB");
         return (int)ExitCode.Done;
     }

@@ -7,7 +7,9 @@ using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Workstation.Apply;
 
-/// <summary>The steps that <c>cpctl apply</c> and <c>cpctl recover</c> share: from a cluster that answers to all hosts being its nodes.</summary>
+/// <summary>
+/// The steps that <c>cpctl apply</c> and <c>cpctl recover</c> share: from a cluster that answers to all hosts being its nodes.
+/// </summary>
 internal sealed class Convergence : IDisposable
 {
     private readonly ClusterFile _file;
@@ -110,11 +112,7 @@ internal sealed class Convergence : IDisposable
         }
 
         if (staying[false].Count() is > 0 and var others)
-        {
-            Notes.Add(
-                $"Nodes that were never in the file, such as {staying[false].First().Name}: {others}. Only `cpctl node remove` removes them."
-            );
-        }
+            Notes.Add($"Nodes that were never in the file, such as {staying[false].First().Name}: {others}. --prune leaves them.");
 
         if (_isDryRun)
             return;
@@ -243,7 +241,7 @@ internal sealed class Convergence : IDisposable
         }
         else if (Fleet.Hosts.All(host => host.Failure is null))
         {
-            await seat.VerifyAsync(cancellationToken);
+            await seat.VerifyAsync([.. Fleet.Hosts.Select(host => host.Name)], cancellationToken);
             await seat.AskAsync(new ClusterRequest(null, [], IsDryRun: false, MarksVerified: true), cancellationToken);
             Notes.Add("The cluster passed `cpctl verify`.");
         }

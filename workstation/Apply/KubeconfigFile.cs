@@ -10,7 +10,9 @@ namespace Cpctl.Workstation.Apply;
 /// <summary>The workstation's copy of a node's admin.conf.</summary>
 internal static class KubeconfigFile
 {
-    /// <summary>Writes the file, unless it has the cluster's address and authorities already. Another file is kept under a new name.</summary>
+    /// <summary>
+    /// Writes the file, unless it has the cluster's address and authorities already. Another file is kept under a new name.
+    /// </summary>
     /// <returns>Notes for the user.</returns>
     public static IEnumerable<string> Store(string path, string text, DateTimeOffset now)
     {

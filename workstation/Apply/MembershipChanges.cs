@@ -45,7 +45,9 @@ internal sealed record MembershipChanges(
         };
     }
 
-    /// <summary>A name alone does not identify a bare machine: it may be a second one with the host name of a node that still runs.</summary>
+    /// <summary>
+    /// A name alone does not identify a bare machine: it may be a second one with the host name of a node that still runs.
+    /// </summary>
     private static bool Is(RemoteHost host, Member member) =>
         host.Facts switch
         {

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Api.Kubernetes.Resilience;
 using Cpctl.Workstation.Hosts;
 using Cpctl.Workstation.OnNode;
@@ -13,6 +14,8 @@ internal sealed class Seat(RemoteHost host, TimeProvider time)
 {
     /// <summary>How long a refused removal is repeated, because etcd's status may not yet show a recovery or an earlier removal.</summary>
     private static readonly TimeSpan RemovalLimit = TimeSpan.FromMinutes(1);
+
+    private static readonly TimeSpan ReadyLimit = TimeSpan.FromMinutes(5);
 
     public RemoteHost Host { get; } = host;
 
@@ -112,12 +115,27 @@ internal sealed class Seat(RemoteHost host, TimeProvider time)
             cancellationToken
         );
 
+    /// <param name="nodes">Those of the file. A node that has just joined gets time to become ready, as its network plugin starts.</param>
     /// <exception cref="CpctlException">Failed (1): a check failed.</exception>
-    public async Task VerifyAsync(CancellationToken cancellationToken)
+    public async Task VerifyAsync(IReadOnlyCollection<string?> nodes, CancellationToken cancellationToken)
     {
+        await new Polling(time, TimeSpan.FromMilliseconds(500)).UntilAsync(
+            "the nodes to be ready",
+            ReadyLimit,
+            async token =>
+                (await AskAsync(new ClusterRequest(null, [], IsDryRun: true), token))
+                    .Members.Where(member => !member.IsReady && nodes.Contains(member.Name))
+                    .ToList()
+                    is [_, ..] unready
+                    ? $"not ready: {FewNames.Of(unready.Select(member => member.Name))}"
+                    : null,
+            Host.Report,
+            "`kubectl describe node NAME` says why; most often the network plugin does not start. Then run the same command again.",
+            cancellationToken
+        );
         Host.Report("verifying the cluster");
 
-        // The limit leaves time to pull the images of the network plugin.
+        // The limit leaves time to pull the images of DNS.
         var result = await Host.RunAsync(RemoteScript.Cpctl("verify", "--timeout=3m"), cancellationToken);
         if (result.ExitCode == 0)
             return;

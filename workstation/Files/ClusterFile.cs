@@ -64,7 +64,9 @@ public sealed class ClusterFile
     /// <summary>The full path of a file that the Hosts name.</summary>
     internal string Beside(string name) => Path.GetFullPath(name, Path.GetDirectoryName(Path.GetFullPath(_path))!);
 
-    /// <summary>The configuration for <c>cpctl bootstrap</c>. Sets of manifests follow with their ConfigMaps, once the API serves.</summary>
+    /// <summary>
+    /// The configuration for <c>cpctl bootstrap</c>. Sets of manifests follow with their ConfigMaps, once the API serves.
+    /// </summary>
     /// <param name="recipient">The key of the backups, if the file has no backup settings; otherwise null.</param>
     internal string FirstConfiguration(string? recipient)
     {

@@ -11,7 +11,9 @@ internal static class FleetRules
 {
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(1);
 
-    /// <summary>Conflicts between hosts, or with the file. Any of them may mean a mistyped address, so they stop the whole command.</summary>
+    /// <summary>
+    /// Conflicts between hosts, or with the file. Any of them may mean a mistyped address, so they stop the whole command.
+    /// </summary>
     /// <returns>Null if there is none.</returns>
     public static CpctlException? Objection(IReadOnlyList<RemoteHost> hosts, ControlPlaneSpec spec)
     {

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.NodeImages;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Ssh;
@@ -21,6 +22,11 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
 
     public IEnumerable<string> Ignored => (file.Hosts.Ignore ?? []).Select(check => $"--ignore={check}");
 
+    private IEnumerable<(string Local, string Remote)> Archives =>
+        (file.Hosts.Images ?? []).Select((name, index) => (file.Beside(name), $"{Inbox}/images-{index}.tar"));
+
+    private string? KubeletArchive => file.Hosts.Kubelet is null ? ArchiveWith(name => name == HostFiles.Kubelet) : null;
+
     /// <summary>Gives the host the workstation's cpctl. On a node, this changes only the command, not the agent.</summary>
     public async Task InstallCpctlAsync(RemoteHost host, CancellationToken cancellationToken)
     {
@@ -34,22 +40,31 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
     public async Task PrepareAsync(RemoteHost host, string? configuration, CancellationToken cancellationToken)
     {
         await InstallCpctlAsync(host, cancellationToken);
+        foreach (var (local, remote) in Archives)
+            await ChangeAsync(host, Images, uploads.Copy(local, remote, "600"), cancellationToken);
         await InstallRuntimeAsync(host, cancellationToken);
         await InstallKubeletAsync(host, cancellationToken);
 
         // A dry run can't check what it has not installed. An unfinished command makes its own checks when it continues.
-        var canCheck = host.Facts!.IsBare && !(isDryRun && (host.Changes.Count > 0 || file.Hosts.Images is { Count: > 0 }));
-        foreach (var archive in file.Hosts.Images ?? [])
+        var canCheck = host.Facts!.IsBare && !(isDryRun && host.Changes.Count > 0);
+        foreach (var (_, remote) in Archives)
         {
-            await ChangeAsync(host, Images, uploads.Copy(file.Beside(archive), $"{Inbox}/images.tar", "600"), cancellationToken);
-            var load = new RemoteScript("""trap 'rm -f "$1"' EXIT; cpctl images load "$1" """, $"{Inbox}/images.tar");
-            await ChangeAsync(host, Images, load, cancellationToken);
+            await ChangeAsync(
+                host,
+                Images,
+                new RemoteScript("""trap 'rm -f "$1"' EXIT; cpctl images load "$1" """, remote),
+                cancellationToken
+            );
         }
 
         if (canCheck)
             await PreflightAsync(host, configuration, cancellationToken);
         host.Rest(canCheck ? "ready" : "not checked yet");
     }
+
+    /// <summary>The path on the host of the first archive that carries such a file; null if none does.</summary>
+    private string? ArchiveWith(Func<string, bool> isWanted) =>
+        Archives.FirstOrDefault(archive => uploads.HostFilesIn(archive.Local).Any(isWanted)).Remote;
 
     private async Task InstallRuntimeAsync(RemoteHost host, CancellationToken cancellationToken)
     {
@@ -62,6 +77,8 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
             .. facts.Has("has-nft") ? Array.Empty<string>() : ["nftables"],
             .. KubeletUrl(facts) is null || facts.Has("has-curl") ? Array.Empty<string>() : ["curl"],
         ];
+        if (packages.Length > 0 && ArchiveWith(name => name != HostFiles.Kubelet) is { } archive)
+            packages = ["--archive", archive];
         if (packages.Length > 0)
             await ChangeAsync(host, "packages", HostScripts.Named("packages", packages), cancellationToken);
         if (!usesContainerd)
@@ -79,7 +96,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
         !facts.Has("has-kubelet") && file.Spec.Kubelet?.Source?.Type != KubeletSourceSpec.PackageType;
 
     private string? KubeletUrl(HostFacts facts) =>
-        !NeedsKubelet(facts) ? null
+        !NeedsKubelet(facts) || KubeletArchive is not null ? null
         : file.Hosts.Kubelet is null ? $"https://dl.k8s.io/release/{Version ?? file.Spec.Version}/bin/linux/{facts.Architecture}/kubelet"
         : file.KubeletUrl;
 
@@ -89,6 +106,12 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
         if (KubeletUrl(host.Facts!) is { } url)
         {
             await ChangeAsync(host, "kubelet", HostScripts.Named("receive", target, "755", "", url), cancellationToken);
+        }
+        else if (NeedsKubelet(host.Facts!) && KubeletArchive is { } archive)
+        {
+            const string unpack =
+                """tar -xOf "$1" host/kubelet >"$2.partial" && chmod 755 "$2.partial" && sync "$2.partial" && mv "$2.partial" "$2" """;
+            await ChangeAsync(host, "kubelet", new RemoteScript(unpack, archive, target), cancellationToken);
         }
         else if (NeedsKubelet(host.Facts!) && file.Beside(file.Hosts.Kubelet!) is var program)
         {

@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap;
+using Cpctl.Bootstrap.NodeImages;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Ssh;
 
@@ -15,6 +16,7 @@ internal sealed class Uploads(ClusterFile file) : IDisposable
 {
     private readonly ConcurrentDictionary<string, Lazy<string>> _hashes = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Lazy<string>> _programs = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Lazy<IReadOnlyList<string>>> _hostFiles = new(StringComparer.Ordinal);
     private readonly Lazy<DirectoryInfo> _unpacked = new(() => Directory.CreateTempSubdirectory("cpctl-release-"));
 
     /// <summary>The path of the cpctl for hosts of an architecture.</summary>
@@ -23,6 +25,9 @@ internal sealed class Uploads(ClusterFile file) : IDisposable
 
     /// <exception cref="CpctlException">Bad input (2): the file can't be read.</exception>
     public string HashOf(string path) => _hashes.GetOrAdd(path, key => new(() => Hash(key))).Value;
+
+    /// <inheritdoc cref="HostFiles.In"/>
+    public IReadOnlyList<string> HostFilesIn(string archive) => _hostFiles.GetOrAdd(archive, key => new(() => HostFiles.In(key))).Value;
 
     /// <summary>The script that copies a file of the workstation to a host.</summary>
     public RemoteScript Copy(string path, string target, string mode) =>

@@ -39,6 +39,9 @@ internal sealed record Member(string Name, string Ip, bool IsControlPlane, bool 
 {
     /// <summary>Whether a file has ever listed it. A node that joined in another way has not left the file.</summary>
     public bool WasListed { get; init; }
+
+    /// <summary>Whether its Node is ready.</summary>
+    public bool IsReady { get; init; }
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]

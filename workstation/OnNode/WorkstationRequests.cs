@@ -12,7 +12,9 @@ using Cpctl.Recovery.Quorum;
 
 namespace Cpctl.Workstation.OnNode;
 
-/// <summary>The node's side of <c>cpctl apply</c> and <c>cpctl recover</c>. Requests and answers are JSON between two copies of one cpctl.</summary>
+/// <summary>
+/// The node's side of <c>cpctl apply</c> and <c>cpctl recover</c>. Requests and answers are JSON between two copies of one cpctl.
+/// </summary>
 public static class WorkstationRequests
 {
     /// <summary>On the ControlPlane: a hash of the nodes that last passed <c>cpctl verify</c> together.</summary>
@@ -126,6 +128,7 @@ public static class WorkstationRequests
         return new Member(node.Metadata.Name!, node.Spec.Ip, isControlPlane, etcd is { IsLearner: false }, isHealthy == true)
         {
             WasListed = WasListed(node),
+            IsReady = kubelet?.IsReady() == true,
         };
     }
 

@@ -62,7 +62,9 @@ internal sealed class SshSession : IDisposable
     /// <exception cref="CpctlException">Unreachable (4): the connection dropped. The script may still run on the host.</exception>
     public Task<RemoteResult> RunAsync(RemoteScript script, CancellationToken cancellationToken) => RunAsync(script, "", cancellationToken);
 
-    /// <summary>Runs a script with a file open as descriptor 9. The file stays open, and a lock on it held, until the session ends.</summary>
+    /// <summary>
+    /// Runs a script with a file open as descriptor 9. The file stays open, and a lock on it held, until the session ends.
+    /// </summary>
     /// <param name="file">A constant path.</param>
     public Task<RemoteResult> RunHoldingAsync(string file, RemoteScript script, CancellationToken cancellationToken) =>
         RunAsync(script, $"exec 9>>{file}\n", cancellationToken);
@@ -145,7 +147,8 @@ internal sealed class SshSession : IDisposable
         // The shell runs the braces only once it has read all of them. Input that the script leaves is discarded, never executed.
         var run = input is null
             ? $"{script.ToSubshell()} </dev/null"
-            : $"echo {_marker}\n{{ head -c {input.Length} || kill $$; }} | {{ {script.ToSubshell()}; code=$?; cat >/dev/null; exit $code; }}";
+            : $"echo {_marker}\n{{ head -c {input.Length} || kill $$; }} | "
+                + $"{{ {script.ToSubshell()}; code=$?; cat >/dev/null; exit $code; }}";
         await SendAsync($"{{\n{preamble}{run}\necho {_marker}$?\necho {_marker} >&2\n}}\n");
         var sending = input is not null && await ReadAsync(_ssh.StandardOutput, _marker, _ => { }) is not null ? SendAsync(input) : null;
         var code = await ReadAsync(_ssh.StandardOutput, _marker, script.OnOutput ?? (line => output.Append(line).Append('\n')));

@@ -114,7 +114,9 @@ public sealed class SshSessionTests : IDisposable
         return await SshSession.OpenAsync(new SshTarget("host"), options, TimeProvider.System, Cancel);
     }
 
-    /// <summary>Another process writes the script: a file that this one has open for writing can't be executed by a parallel test.</summary>
+    /// <summary>
+    /// Another process writes the script: a file that this one has open for writing can't be executed by a parallel test.
+    /// </summary>
     private Task<ProgramRun> WriteAsync(string name, string script) =>
         ProgramRun.RunAsync(
             "sh",

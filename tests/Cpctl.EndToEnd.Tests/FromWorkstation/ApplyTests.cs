@@ -42,13 +42,13 @@ public sealed class ApplyTests(FreshNodes fresh)
 
             (await workstation.ApplyAsync("--dry-run")).Says(
                 0,
-                "cpctl, packages, containerd, kubelet, images, bootstrap",
+                "cpctl, images, packages, containerd, kubelet, bootstrap",
                 "Nothing was changed."
             );
             Assert.Equal("", await cp1.BashAsync("command -v cpctl containerd kubelet || true"));
             Assert.False(File.Exists(workstation.PathOf("recovery.key")));
 
-            (await workstation.ApplyAsync()).Says(0, "images, join", "The cluster passed `cpctl verify`.");
+            (await workstation.ApplyAsync()).Says(0, "kubelet, join", "The cluster passed `cpctl verify`.");
             var kubectl = new Command(
                 fresh.Toolchain.Kubernetes.Binary("kubectl"),
                 "--kubeconfig",
@@ -98,6 +98,42 @@ public sealed class ApplyTests(FreshNodes fresh)
 
     [Fact]
     [Trait("Category", "Full")]
+    public Task Apply_HostWithoutPackageSourcesBehindAJumpHost_GetsEverythingFromOneArchive() =>
+        fresh.WithWorkstationAsync(async workstation =>
+        {
+            var online = await workstation.AddAsync("online", isBare: false, Cancel);
+            var cp1 = await workstation.AddAsync("cp1", isBare: true, Cancel);
+            await cp1.BashAsync("rm -rf /srv/packages /etc/apt/sources.list /var/lib/containerd/*");
+            await workstation.WriteAsync([cp1], (_, hosts) =>
+            {
+                hosts.Remove("kubelet");
+                hosts["cpctl"] = ".";
+                hosts["images"] = new JsonArray("all.tar");
+            });
+            await online.CopyInAsync(workstation.FilePath, "/root/cluster.yaml", Cancel);
+            await online.BashAsync(
+                "cpctl images save --config /root/cluster.yaml /root/all.tar --with /usr/bin/kubelet $(printf -- '--with %s ' /srv/packages/*.deb)"
+            );
+            await online.CopyOutAsync("/root/all.tar", workstation.PathOf("all.tar"), Cancel);
+            var tarball = $"cpctl-{fresh.Toolchain.Cpctl!.Version}-linux-amd64.tar.gz";
+            await online.BashAsync($"tar -czhf /root/{tarball} -C / usr/bin/cpctl");
+            await online.CopyOutAsync($"/root/{tarball}", workstation.PathOf(tarball), Cancel);
+
+            // The other machine is also the jump host.
+            await File.AppendAllTextAsync(
+                workstation.PathOf("ssh_config"),
+                $"Host {cp1.Address}\n  ProxyJump admin@{online.Address}\n",
+                Cancel
+            );
+
+            (await workstation.ApplyAsync()).Says(0, "packages, containerd, kubelet, bootstrap", "The cluster passed `cpctl verify`.");
+
+            Assert.Equal("", await cp1.BashAsync("ls /var/cache/cpctl"));
+            Assert.Contains($"from {online.Address} ", await cp1.BashAsync("journalctl -u ssh"), StringComparison.Ordinal);
+        });
+
+    [Fact]
+    [Trait("Category", "Full")]
     public Task Apply_HostsThatAreNotAsTheyShouldBe_AreExplainedAndTheSameCommandContinues() =>
         fresh.WithWorkstationAsync(async workstation =>
         {
@@ -131,7 +167,7 @@ public sealed class ApplyTests(FreshNodes fresh)
             await w1.BashAsync("test -z \"$(ls /usr/local/bin)\" && umount /usr/local/bin");
 
             foreach (
-                var step in new[] { "installing cpctl", "installing packages", "installing kubelet", "installing images", "join: kubelet" }
+                var step in new[] { "installing cpctl", "installing images", "installing packages", "installing kubelet", "join: kubelet" }
             )
             {
                 Assert.Contains("the connection dropped", (await workstation.ApplyWithDropAsync(w1, step)).Error, StringComparison.Ordinal);

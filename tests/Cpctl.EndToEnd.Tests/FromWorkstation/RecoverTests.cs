@@ -5,7 +5,9 @@ using Cpctl.Recovery.Tests.Destinations.S3;
 
 namespace Cpctl.EndToEnd.Tests.FromWorkstation;
 
-/// <summary>One, two and then all three control-plane machines are destroyed, and one command from the workstation brings each back.</summary>
+/// <summary>
+/// One, two and then all three control-plane machines are destroyed, and one command from the workstation brings each back.
+/// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 [Trait("Category", "Full")]

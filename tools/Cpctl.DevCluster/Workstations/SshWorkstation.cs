@@ -9,7 +9,9 @@ using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.DevCluster.Workstations;
 
-/// <summary>This machine as the workstation of <c>cpctl apply</c>: a folder with an ssh key, ssh's configuration and cluster.yaml.</summary>
+/// <summary>
+/// This machine as the workstation of <c>cpctl apply</c>: a folder with an ssh key, ssh's configuration and cluster.yaml.
+/// </summary>
 public sealed class SshWorkstation(Cluster cluster, Toolchain toolchain, Progress progress) : IDisposable
 {
     /// <summary>The environment variable that names another program for the workstation's side, such as the .NET tool.</summary>

@@ -1,10 +1,11 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
+using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
 using Cpctl.Workstation.Ssh;
 
-namespace Cpctl.Cli.Options;
+namespace Cpctl.Cli.Remote;
 
 /// <summary>The option --host: runs a node's command on that node, over ssh.</summary>
 internal static class HostOption
@@ -50,7 +51,6 @@ internal static class HostOption
             {
                 result.AddError($"Write --host after {command.Name}.");
             }
-
         });
         return command;
     }
