@@ -10,6 +10,7 @@ using Cpctl.Cluster.AddOns;
 using Cpctl.Cluster.Dns;
 using Cpctl.Cluster.Endpoint;
 using Cpctl.Cluster.Events;
+using Cpctl.Cluster.History;
 using Cpctl.Cluster.KubeProxy;
 using Cpctl.Cluster.KubernetesService;
 using Cpctl.Cluster.Manifests;
@@ -69,7 +70,7 @@ internal sealed class OperatorControllers(
             status,
             BuildInfo.Version,
             services.Time,
-            loggers.CreateLogger<OwnObjectsController>()
+            Log<OwnObjectsController>()
         );
 
     /// <summary>Creates the caches and the controllers that subscribe to them. The caller runs both.</summary>
@@ -77,7 +78,7 @@ internal sealed class OperatorControllers(
     {
         var (paths, time) = (services.Paths, services.Time);
         var caches = new ClusterCaches(client, new NodeClocks(time), _signers.Current, time, loggers);
-        var recorder = new EventRecorder(client, ComponentNames.Operator, identity.Name, time, loggers.CreateLogger<EventRecorder>());
+        var recorder = new EventRecorder(client, ComponentNames.Operator, identity.Name, time, Log<EventRecorder>());
 
         // etcd maintenance follows etcd's leader, not the lease: a full database rejects all writes, including lease renewals.
         var maintenance = new MaintenanceController(
@@ -85,13 +86,15 @@ internal sealed class OperatorControllers(
             caches.Nodes,
             identity,
             EtcdCredentialFiles.Operator(paths),
-            new MaintenanceReporter(client, recorder, loggers.CreateLogger<MaintenanceReporter>()),
+            new MaintenanceReporter(client, recorder, Log<MaintenanceReporter>()),
             time
         );
         return new ComposedOperator(caches, [maintenance], ComposeLeader(caches, recorder));
     }
 
     public void Dispose() => _disposables.ForEach(disposable => disposable.Dispose());
+
+    private ILogger<T> Log<T>() => loggers.CreateLogger<T>();
 
     private IController[] ComposeLeader(ClusterCaches caches, EventRecorder recorder)
     {
@@ -104,7 +107,7 @@ internal sealed class OperatorControllers(
                 _signers.Required,
                 identity.Endpoint,
                 time,
-                loggers.CreateLogger<NodeIdentityController>()
+                Log<NodeIdentityController>()
             )
         );
         var cluster = ComposeCluster(caches, recorder);
@@ -112,17 +115,9 @@ internal sealed class OperatorControllers(
         var nodes = new NodeRemovalCaches(caches.ControlPlanes, caches.Nodes, caches.KubeNodes);
         ObserveEtcd observe = new ClusterObserver(members).ObserveAsync;
         var removal = Owned(
-            new NodeRemovalController(
-                client,
-                recorder,
-                nodes,
-                observe,
-                _signers.Required,
-                time,
-                loggers.CreateLogger<NodeRemovalController>()
-            )
+            new NodeRemovalController(client, recorder, nodes, observe, _signers.Required, time, Log<NodeRemovalController>())
         );
-        var spares = Owned(new SpareController(client, recorder, nodes, observe, time, loggers.CreateLogger<SpareController>()));
+        var spares = Owned(new SpareController(client, recorder, nodes, observe, time, Log<SpareController>()));
         var rotation = Owned(
             new RotationController(
                 client,
@@ -138,20 +133,12 @@ internal sealed class OperatorControllers(
                 number => caches.Revisions.Find(number) is { } revision ? RevisionKeys.Of(revision) : null,
                 new OperatorNode(identity.Name, () => SealingKey.LoadOrCreate(paths), _signers.Required, identity.Endpoint),
                 time,
-                loggers.CreateLogger<RotationController>()
+                Log<RotationController>()
             )
         );
         BackupMetrics.Observe(metrics.Meter, caches.ControlPlanes, metrics.Leads, caches.Clocks.OffsetOf, time);
         var backup = Owned(
-            new BackupController(
-                client,
-                recorder,
-                caches.ControlPlanes,
-                caches.Nodes,
-                caches.Backups,
-                time,
-                loggers.CreateLogger<BackupController>()
-            )
+            new BackupController(client, recorder, caches.ControlPlanes, caches.Nodes, caches.Backups, time, Log<BackupController>())
         );
         return
         [
@@ -168,13 +155,13 @@ internal sealed class OperatorControllers(
                 caches.WantedEtcd,
                 EtcdCredentialFiles.Operator(paths),
                 time,
-                loggers.CreateLogger<MembershipController>()
+                Log<MembershipController>()
             ),
             new StorageMigrationController(
                 client,
                 work => administrate("storage-migration", work),
                 time,
-                loggers.CreateLogger<StorageMigrationController>()
+                Log<StorageMigrationController>()
             ),
             .. cluster,
         ];
@@ -213,7 +200,7 @@ internal sealed class OperatorControllers(
                 addons.ReadSetsAsync,
                 progress.Waves,
                 time,
-                loggers.CreateLogger<ManifestsController>()
+                Log<ManifestsController>()
             )
         );
         var outcomes = new OutcomeRule(client, manifests.Resync, time);
@@ -225,7 +212,7 @@ internal sealed class OperatorControllers(
                 progress.Waves,
                 manifests.Resync,
                 time,
-                loggers.CreateLogger<AddOnController>()
+                Log<AddOnController>()
             )
         );
         manifests.Applied = addOnWaves.Refresh;
@@ -241,7 +228,7 @@ internal sealed class OperatorControllers(
                     new RevisionFiles(paths),
                     _signers.Current,
                     time,
-                    loggers.CreateLogger<RevisionController>()
+                    Log<RevisionController>()
                 )
             ),
             Owned(
@@ -251,7 +238,7 @@ internal sealed class OperatorControllers(
                     new EtcdGateStore(pool),
                     progress,
                     time,
-                    loggers.CreateLogger<RolloutController>()
+                    Log<RolloutController>()
                 )
             ),
             Owned(
@@ -274,7 +261,7 @@ internal sealed class OperatorControllers(
                     ],
                     state,
                     time,
-                    loggers.CreateLogger<ControlPlaneStatusController>()
+                    Log<ControlPlaneStatusController>()
                 )
             ),
             manifests,
@@ -287,7 +274,7 @@ internal sealed class OperatorControllers(
                     progress,
                     UpdateSources.Of(new IndexSource(client, time).ReadAsync, work => administrate("updates", work), time),
                     time,
-                    loggers.CreateLogger<UpdateController>()
+                    Log<UpdateController>()
                 )
             ),
             Owned(
@@ -297,7 +284,7 @@ internal sealed class OperatorControllers(
                     progress.Waves,
                     facts.ClusterId,
                     time,
-                    loggers.CreateLogger<NodePoolController>()
+                    Log<NodePoolController>()
                 )
             ),
             Owned(
@@ -305,19 +292,10 @@ internal sealed class OperatorControllers(
                     client,
                     new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools),
                     time,
-                    loggers.CreateLogger<DrainController>()
+                    Log<DrainController>()
                 )
             ),
-            Owned(
-                new NodeLabelController(
-                    client,
-                    caches.ControlPlanes,
-                    caches.Nodes,
-                    caches.KubeNodes,
-                    time,
-                    loggers.CreateLogger<NodeLabelController>()
-                )
-            ),
+            Owned(new NodeLabelController(client, caches.ControlPlanes, caches.Nodes, caches.KubeNodes, time, Log<NodeLabelController>())),
             Owned(
                 new NodeAddressController(
                     client,
@@ -325,16 +303,17 @@ internal sealed class OperatorControllers(
                     caches.Nodes,
                     IdentityProbe.Of(paths, time).AnswersAsync,
                     time,
-                    loggers.CreateLogger<NodeAddressController>()
+                    Log<NodeAddressController>()
                 )
             ),
+            Owned(new HistoryController(client, caches.ControlPlanes, caches.Nodes, time, Log<HistoryController>())),
             new ServiceEndpointsController(
                 client,
                 caches.ControlPlanes,
                 caches.Nodes,
                 probe.IsReadyAsync,
                 time,
-                loggers.CreateLogger<ServiceEndpointsController>()
+                Log<ServiceEndpointsController>()
             ),
             new ServerAnnouncer(caches.Nodes.List, ComponentPorts.ServerAnnouncements, time),
             new ClusterEventPublisher(

@@ -12,7 +12,6 @@ namespace Cpctl.Machines.Pools;
 internal static class DrainPlan
 {
     public const string ForReboot = "a reboot";
-    public const string ForUpdates = "updates";
 
     /// <param name="nodes">All nodes of the cluster.</param>
     /// <param name="reasons">Why a node needs a drain now, by node name.</param>

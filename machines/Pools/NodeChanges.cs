@@ -28,10 +28,10 @@ internal static class NodeChanges
         foreach (var pool in pools)
         {
             foreach (var name in pool.Updates.Drained)
-                drains.TryAdd(name, DrainPlan.ForUpdates);
+                drains.TryAdd(name, NodeDrain.ForUpdates);
             foreach (var node in pool.Nodes.Where(node => IsTurnOf(node, pool.Updates.Step)))
             {
-                drains.TryAdd(node.Metadata.Name!, DrainPlan.ForUpdates);
+                drains.TryAdd(node.Metadata.Name!, NodeDrain.ForUpdates);
                 if (node.Spec is { Drain.State: NodeDrain.Done, Reboot: null })
                     changes.Add(new NodeChange.GiveMachine(node, pool.Machine.WithUpdateOf(node)));
             }

@@ -103,7 +103,7 @@ internal sealed record UpdateWave(WaveStep Step, IReadOnlyList<string> Drained, 
 
         public bool IsUpdating => Given is not null && MachineProgress.IsUnderWay(Node);
 
-        public bool IsDraining => Node.Spec.Drain?.Reason == DrainPlan.ForUpdates;
+        public bool IsDraining => Node.Spec.Drain?.Reason == NodeDrain.ForUpdates;
 
         /// <summary>Whether the node needs an update and is healthy, so that harm done by the update can be seen.</summary>
         public bool IsDue => Member is { IsReady: true, Answers: true } && Report?.Pending > 0 && Pending is { } id && id != Given;

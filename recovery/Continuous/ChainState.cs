@@ -16,6 +16,9 @@ internal sealed record ChainState(SegmentName? Head, BundleRecord? Bundle, long 
     /// <summary>No segment that begins before this revision matters to the writer any more.</summary>
     public long First { get; private init; }
 
+    /// <summary>The chain is known to have no gap after this revision.</summary>
+    public long Begins { get; private init; }
+
     /// <summary>Why the chain needs a new bundle; null if it does not.</summary>
     public string? Need =>
         Bundle is null ? "no bundle precedes the segments"
@@ -35,6 +38,7 @@ internal sealed record ChainState(SegmentName? Head, BundleRecord? Bundle, long 
         return new ChainState(head, newest, since.Sum(segment => segment.SizeBytes), since.Count)
         {
             First = since is [.., var oldest] ? oldest.Name.After : head?.After ?? 0,
+            Begins = head is null ? newest.Revision : begins,
         };
     }
 
@@ -47,6 +51,7 @@ internal sealed record ChainState(SegmentName? Head, BundleRecord? Bundle, long 
             ? this with
             {
                 Head = next,
+                Begins = Head is not null && next.Follows(Head) ? Begins : next.After,
                 Bytes = Bytes + bytes,
                 Count = Count + 1,
             }

@@ -29,6 +29,7 @@ internal sealed class ContinuousReporter(AgentDutyContext context, TimeProvider 
 
         // A writer that has just started knows nothing yet, and what its predecessor has stored still counts.
         var before = context.ControlPlane?.Status?.ContinuousBackup?.Destinations ?? [];
+        _ = GoDuration.TryParse(context.ControlPlane?.Spec.Backup?.Continuous?.KeepFor, out var keepFor);
         var status = new ContinuousBackupStatus
         {
             Node = context.Node.Name,
@@ -44,6 +45,7 @@ internal sealed class ContinuousReporter(AgentDutyContext context, TimeProvider 
                     Revision = one.State.StoredAt is null ? earlier?.Revision : one.State.Head?.Last,
                     Message = one.State.Failure,
                     NeedsBundle = one.State.Need,
+                    Spans = StoredSpans.Next(earlier, one.State, context.Node.Name, time.GetUtcNow() - keepFor),
                 },
             ],
         };

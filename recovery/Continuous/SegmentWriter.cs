@@ -45,6 +45,9 @@ internal sealed class SegmentWriter : IAsyncDisposable
     public WriterState State =>
         _uploader.Chain is var chain && _sealer is not null
             ? new(chain.Head, chain.Bundle is null ? null : _stored?.At, _storeFailure ?? _readFailure, chain.Need)
+            {
+                Start = chain.Bundle is { } bundle ? (chain.Begins, bundle.VerifiedAt) : null,
+            }
             : new(null, null, _readFailure, null);
 
     /// <summary>Whether the node's disk is too full for a spool, so that another node should write.</summary>
@@ -192,4 +195,8 @@ internal sealed class SegmentWriter : IAsyncDisposable
 /// <param name="StoredAt">Every write before this time can be restored; null if none can.</param>
 /// <param name="Failure">Why changes are not read or not stored.</param>
 /// <param name="Need">Why a new bundle is needed.</param>
-internal sealed record WriterState(SegmentName? Head, DateTimeOffset? StoredAt, string? Failure, string? Need);
+internal sealed record WriterState(SegmentName? Head, DateTimeOffset? StoredAt, string? Failure, string? Need)
+{
+    /// <summary>The revision after which the chain has no gap, and the time of its newest bundle; null without a bundle.</summary>
+    public (long Revision, DateTimeOffset BundleAt)? Start { get; init; }
+}

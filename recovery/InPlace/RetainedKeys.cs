@@ -29,6 +29,8 @@ internal static class RetainedKeys
         RegistryKeys.ConfigMaps + "cpctl-system/evicted-nodes",
         // Certificates issued to users since the backup remain valid.
         RegistryKeys.ConfigMaps + "cpctl-system/issued-kubeconfigs",
+        // The timeline shows what has led to the restore.
+        RegistryKeys.History,
         // A token that was used up since the backup must not become valid again.
         RegistryKeys.Secrets + "kube-system/bootstrap-token-",
         RegistryKeys.CertificateSigningRequests,

@@ -30,6 +30,8 @@ internal static class ScrubRules
         RegistryKeys.KubernetesEndpointSlice,
         // Sealed to the old machines, and possibly of another generation. They are recreated from the bundle's signers.
         RegistryKeys.Signers,
+        // The operations of the old machines, of which some would never end.
+        RegistryKeys.History,
     ];
 
     /// <summary>Prefixes of the objects that are named after a control-plane node.</summary>

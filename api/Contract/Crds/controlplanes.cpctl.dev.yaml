@@ -2194,6 +2194,29 @@ spec:
                         needsBundle:
                           type: string
                           description: Why the writer asks the operator for a new bundle.
+                        spans:
+                          type: array
+                          description: Newest five spans within keepFor in which every moment can be restored, oldest first.
+                          items:
+                            type: object
+                            description: One span, as the writers have stored it.
+                            required: [from, until]
+                            properties:
+                              from:
+                                type: string
+                                format: date-time
+                                description: First moment.
+                              until:
+                                type: string
+                                format: date-time
+                                description: Last moment.
+                              revision:
+                                type: integer
+                                format: int64
+                                description: etcd revision of the last moment.
+                              node:
+                                type: string
+                                description: Node that wrote the end of the span.
               updates:
                 type: object
                 description: Releases that the operator knows, and the one that it has chosen; absent without spec.updates.

@@ -28,6 +28,23 @@ public sealed record SegmentsStatus
 
     /// <summary>Why the writer asks the operator for a new bundle; null if it does not.</summary>
     public string? NeedsBundle { get; set; }
+
+    /// <summary>The newest spans within keepFor in which every moment can be restored, oldest first.</summary>
+    public IReadOnlyList<StoredSpan>? Spans { get; set; }
+}
+
+/// <summary>A time in which every moment can be restored.</summary>
+public sealed record StoredSpan
+{
+    public DateTimeOffset From { get; set; }
+
+    public DateTimeOffset Until { get; set; }
+
+    /// <summary>The etcd revision at its end.</summary>
+    public long Revision { get; set; }
+
+    /// <summary>The node that wrote its end, and has it if the destination is a directory of its own.</summary>
+    public string Node { get; set; } = "";
 }
 
 /// <summary>The node that the operator has assigned to the continuous backup.</summary>

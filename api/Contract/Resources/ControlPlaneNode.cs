@@ -128,6 +128,9 @@ public sealed record NodeDrain
     public const string Blocked = "Blocked";
     public const string Done = "Done";
 
+    /// <summary>The reason of a drain for the distribution's updates.</summary>
+    public const string ForUpdates = "updates";
+
     /// <summary>What the node is drained for, as in "a reboot".</summary>
     public string Reason { get; set; } = "";
 

@@ -61,6 +61,9 @@ public sealed partial class Informer<T> : IController
     /// <summary>Whether the first list is complete.</summary>
     public bool HasSynced => _synced.Task.IsCompletedSuccessfully;
 
+    /// <summary>Whether several lists or watches in a row have failed, so that the cache may be old.</summary>
+    public bool IsFailing => _failures > 4;
+
     /// <summary>Completes when the first list is in the cache. The informer must be running.</summary>
     public Task WaitForSyncAsync(CancellationToken cancellationToken) => _synced.Task.WaitAsync(cancellationToken);
 

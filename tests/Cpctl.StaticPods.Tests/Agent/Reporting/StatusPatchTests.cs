@@ -106,7 +106,12 @@ public sealed class StatusPatchTests
         reporter.Publish(new ControlPlaneNodeStatus { Machine = new() { Phase = "Applying" } });
         await reporter.ReportAsync(TestContext.Current.CancellationToken);
 
-        reporter.Machine = () => new() { Phase = "Failed", Updates = new() { Failure = "containerd.service does not start" } };
+        reporter.Machine = () =>
+            new()
+            {
+                Phase = "Failed",
+                Updates = new() { Failure = "containerd.service does not start" },
+            };
         await reporter.ReportAsync(TestContext.Current.CancellationToken);
 
         var machine = api.Patches[^1]["status"]!["machine"]!;

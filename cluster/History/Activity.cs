@@ -1,0 +1,39 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Cpctl.Cluster.History;
+
+/// <summary>One part of an operation: what one node, or the cluster as a whole, did for a time.</summary>
+/// <param name="Operation">The same for all parts of one operation.</param>
+/// <param name="Kind">One of <see cref="ActivityKinds"/>.</param>
+/// <param name="Title">Names the operation, as in "revision 4".</param>
+/// <param name="Node">Null for a step of the whole cluster.</param>
+public sealed record Activity(string Operation, string Kind, string Title, string? Node)
+{
+    /// <summary>The step of an operation that has several.</summary>
+    public string? Step { get; init; }
+
+    /// <summary>The revision that a rollout applies.</summary>
+    public long? Revision { get; init; }
+
+    /// <summary>When the leading operator first saw it, by its own clock.</summary>
+    public DateTimeOffset From { get; init; }
+
+    /// <summary>Null while it lasts.</summary>
+    public DateTimeOffset? Until { get; init; }
+
+    public bool Failed { get; init; }
+
+    internal bool IsSameAs(Activity other) => (Operation, Node, Step) == (other.Operation, other.Node, other.Step);
+}
+
+/// <summary>The content of the ConfigMap.</summary>
+internal sealed record StoredHistory(int FormatVersion, IReadOnlyList<Activity> Activities);
+
+[JsonSourceGenerationOptions(
+    JsonSerializerDefaults.Web,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
+    GenerationMode = JsonSourceGenerationMode.Metadata
+)]
+[JsonSerializable(typeof(StoredHistory))]
+internal sealed partial class HistoryJson : JsonSerializerContext;

@@ -1,0 +1,85 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+
+namespace Cpctl.Cluster.History;
+
+/// <summary>Reads from the objects what is under way. An activity that is returned as failed is over. Pure.</summary>
+internal static class CurrentActivities
+{
+    public static IEnumerable<Activity> Of(ControlPlane cluster)
+    {
+        var status = cluster.Status ?? new();
+        if (status.Rotation is { CompletedAt: null } rotation)
+        {
+            yield return new($"rotation/{rotation.Id}", ActivityKinds.Rotation, $"rotation of {rotation.Name}", null)
+            {
+                Step = rotation.Step,
+            };
+        }
+
+        if (status.Updates?.Target is { FinishedAt: null } target)
+            yield return Update(target.Name);
+        foreach (var release in status.Updates?.Failed ?? [])
+        {
+            yield return Update(release.Name) with
+            {
+                Failed = true,
+            };
+        }
+
+        foreach (var line in status.Rollouts?.Where(line => line.Phase is RolloutLine.RollingOut or RolloutLine.Failed) ?? [])
+        {
+            yield return new(line.Name, ActivityKinds.Rollout, $"rollout to {line.Name}", null)
+            {
+                Failed = line.Phase == RolloutLine.Failed,
+            };
+        }
+
+        // The nodes' own objects show the other operations that pass the gate.
+        if (status.Gate?.Holder is { Operation: not (Disruptions.Rollout or Disruptions.Reboot or Disruptions.Removal) } holder)
+            yield return new($"gate/{holder.Node}/{holder.Operation}", ActivityKinds.Maintenance, holder.Reason, holder.Node);
+    }
+
+    public static IEnumerable<Activity> Of(ControlPlaneNode node)
+    {
+        var (name, spec) = (node.Metadata.Name, node.Spec);
+        if (spec is { Role: NodeRoles.ControlPlane, TargetRevision: > 0 and var target } && target != node.Status?.CurrentRevision)
+        {
+            yield return new($"revision/{target}", ActivityKinds.Rollout, $"revision {target}", name)
+            {
+                Revision = target,
+                Failed = node.Status?.FailedRevision == target,
+            };
+        }
+
+        // A thousand workers must not push everything else out of the history.
+        var whose =
+            spec.Role == NodeRoles.ControlPlane ? name
+            : spec.Pool is null ? "workers"
+            : $"pool {spec.Pool}";
+        if (spec.Drain?.Reason == NodeDrain.ForUpdates)
+        {
+            yield return new($"system/{whose}", ActivityKinds.Update, $"system update of {whose}", name)
+            {
+                Failed = node.Status?.Machine?.Updates?.Failure is not null,
+            };
+        }
+        else if (spec.Reboot is { } reboot && (spec.Drain is not null || reboot.SkipDrain == true))
+        {
+            yield return new($"reboot/{whose}", ActivityKinds.Reboot, $"reboot of {whose}", name);
+        }
+
+        var change = spec switch
+        {
+            { DesiredRole: NodeRoles.ControlPlane } => "promotion",
+            { DesiredRole: NodeRoles.Worker, Role: NodeRoles.ControlPlane } => "demotion",
+            { ReplacedBy: not null } => "replacement",
+            { Leave: true, Role: NodeRoles.ControlPlane } => "removal",
+            _ => null,
+        };
+        if (change is not null)
+            yield return new($"{change}/{name}", ActivityKinds.Replacement, $"{change} of {name}", name);
+    }
+
+    private static Activity Update(string release) => new($"update/{release}", ActivityKinds.Update, $"update to {release}", null);
+}

@@ -1,0 +1,81 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Runtime;
+using Cpctl.Pki.Joining;
+using Microsoft.Extensions.Logging;
+
+namespace Cpctl.Cluster.History;
+
+/// <summary>Records when operations begin and end. Nothing is decided from the record. Runs in the leading operator.</summary>
+public sealed class HistoryController : ControlPlaneController
+{
+    private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(200);
+
+    private readonly IKubernetesClient _client;
+    private readonly Informer<ControlPlaneNode> _nodes;
+    private readonly TimeProvider _time;
+
+    /// <summary>Creates the controller. The caller runs the caches.</summary>
+    public HistoryController(
+        IKubernetesClient client,
+        Informer<ControlPlane> controlPlanes,
+        Informer<ControlPlaneNode> nodes,
+        TimeProvider time,
+        ILogger<HistoryController> logger
+    )
+        : base(Declaration.Name, controlPlanes, Debounce, time, logger)
+    {
+        (_client, _nodes, _time) = (client, nodes, time);
+        Follow(controlPlanes, change => Differs(change, CurrentActivities.Of));
+        Follow(nodes, change => Differs(change, CurrentActivities.Of));
+    }
+
+    public static ControllerDeclaration Declaration { get; } =
+        new(
+            "history",
+            Reads: ["ControlPlane", "ControlPlaneNode"],
+            Writes:
+            [
+                new(
+                    ["ConfigMap"],
+                    $"{ClusterNames.SystemNamespace}/{OperationHistory.Name}",
+                    [],
+                    "the last operations, for [the timeline](overview.md#the-timeline)"
+                ),
+            ]
+        );
+
+    protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
+    {
+        var (now, current) = (_time.GetUtcNow(), CurrentActivities.Of(controlPlane).Concat(_nodes.List().SelectMany(CurrentActivities.Of)));
+        var map = await _client.TryGetAsync(
+            ResourceTypes.ConfigMaps,
+            ClusterNames.SystemNamespace,
+            OperationHistory.Name,
+            cancellationToken
+        );
+        if (
+            OperationHistory.Read(map) is { } before
+            && OperationHistory.Next(before, current, now) is var next
+            && !next.SequenceEqual(before)
+        )
+        {
+            var content = new JsonObject
+            {
+                ["apiVersion"] = "v1",
+                ["kind"] = "ConfigMap",
+                ["metadata"] = new JsonObject { ["namespace"] = ClusterNames.SystemNamespace, ["name"] = OperationHistory.Name },
+                ["data"] = new JsonObject { [OperationHistory.Key] = OperationHistory.Write(next) },
+            };
+            await _client.ApplyAsync(content, "cpctl-history", cancellationToken);
+        }
+
+        return ReconcileResult.Done;
+    }
+
+    private static bool Differs<T>(InformerChange<T> change, Func<T, IEnumerable<Activity>> activities)
+        where T : class, IKubeObject =>
+        !activities(change.Object)
+            .SequenceEqual(change is { Type: WatchEventType.Modified, Previous: { } before } ? activities(before) : []);
+}

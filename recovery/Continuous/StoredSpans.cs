@@ -1,0 +1,56 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Recovery.Destinations;
+
+namespace Cpctl.Recovery.Continuous;
+
+/// <summary>Keeps the status's list of the spans that can be restored, without listing the destination. Pure.</summary>
+internal static class StoredSpans
+{
+    private const int Most = 5;
+
+    /// <param name="earlier">The destination's status before, also that of another writer.</param>
+    /// <param name="node">The writer.</param>
+    /// <param name="window">The start of spec.backup.continuous.keepFor. Retention may have deleted what is older.</param>
+    public static IReadOnlyList<StoredSpan> Next(SegmentsStatus? earlier, WriterState state, string node, DateTimeOffset window)
+    {
+        List<StoredSpan> spans = [.. earlier?.Spans ?? []];
+        if (state is { Head: { } head, Start: var (begins, bundleAt) })
+        {
+            var (from, until) = (Rfc3339.WholeSecond(bundleAt).AddSeconds(1), Rfc3339.WholeSecond(head.Until));
+            var (last, next) = (
+                spans.LastOrDefault(),
+                new StoredSpan
+                {
+                    Until = until,
+                    Revision = head.Last,
+                    Node = node,
+                }
+            );
+
+            // A node that continues the chain on its own disk dates the changes of its absence at its return.
+            if (last is not null && last.Node != node && !BundlePlaces.IsBucket(earlier!.Location))
+            {
+                if (until > last.Until && until >= from)
+                    spans.Add(next with { From = until });
+            }
+            else if (begins <= last?.Revision)
+            {
+                spans[^1] = next with { From = last.From };
+            }
+            else if (from <= until)
+            {
+                spans.Add(next with { From = from });
+            }
+        }
+
+        var start = Rfc3339.WholeSecond(window);
+        return
+        [
+            .. spans
+                .Where(span => span.Until >= start)
+                .TakeLast(Most)
+                .Select(span => span.From < start ? span with { From = start } : span),
+        ];
+    }
+}
