@@ -21,9 +21,11 @@ using Cpctl.Cli.Kubeconfig;
 using Cpctl.Cli.Node;
 using Cpctl.Cli.Operator;
 using Cpctl.Cli.Options;
+using Cpctl.Cli.Overview;
 using Cpctl.Cli.Preflight;
 using Cpctl.Cli.Recover;
 using Cpctl.Cli.Release;
+using Cpctl.Cli.Remote;
 using Cpctl.Cli.Render;
 using Cpctl.Cli.Reset;
 using Cpctl.Cli.Restore;
@@ -55,6 +57,7 @@ internal static class CommandTree
             JoinCommand.Create(services),
             TokenCommand.Create(services),
             StatusCommand.Create(services),
+            UiCommand.Create(services),
             DoctorCommand.Create(services),
             AdoptCommand.Create(services),
             EjectCommand.Create(services),

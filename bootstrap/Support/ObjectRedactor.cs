@@ -9,7 +9,7 @@ namespace Cpctl.Bootstrap.Support;
 /// Redacts the fields of objects that may hold secrets of any form: container environment values, extraEnv and extraFiles of components, a
 /// machine's files and units, and kubectl's last-applied annotation. Names are kept.
 /// </summary>
-internal static class ObjectRedactor
+public static class ObjectRedactor
 {
     private const string LastApplied = "kubectl.kubernetes.io/last-applied-configuration";
     private const string Machine = "poolMachine";

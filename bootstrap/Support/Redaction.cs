@@ -9,7 +9,7 @@ namespace Cpctl.Bootstrap.Support;
 /// Removes credentials from a text: this node's known secrets, and anything that matches a secret pattern. Names, subjects, fingerprints
 /// and certificates are public and stay readable.
 /// </summary>
-internal sealed partial class Redaction(IReadOnlyCollection<string> secrets)
+public sealed partial class Redaction(IReadOnlyCollection<string> secrets)
 {
     internal const string Mark = UrlPasswords.Mark;
 

@@ -40,12 +40,16 @@ internal sealed class SupportArchive : IAsyncDisposable
     /// <summary>
     /// Adds the text from <paramref name="make"/> to the support archive, redacted. On any error, lists the file as missing instead.
     /// </summary>
-    public async Task TryAddAsync(string path, Func<Task<string>> make, CancellationToken cancellationToken)
+    public Task TryAddAsync(string path, Func<Task<string>> make, CancellationToken cancellationToken) =>
+        TryAddAsync(path, async redact => redact(await make()), cancellationToken);
+
+    /// <param name="make">Applies the redaction itself, because it would break the file's format.</param>
+    public async Task TryAddAsync(string path, Func<Func<string, string>, Task<string>> make, CancellationToken cancellationToken)
     {
         string text;
         try
         {
-            text = _redaction.Apply(await make());
+            text = await make(_redaction.Apply);
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {

@@ -90,6 +90,7 @@ public sealed class SupportCollection(NodeServices services, Func<KubernetesClie
 
             // Probe once first: without an API, each of the following requests would wait for its own timeout.
             await api.GetRawAsync("/version", cancellationToken);
+            await archive.TryAddAsync("overview.html", redact => texts.Overview(api, redact, cancellationToken), cancellationToken);
             var cluster = new ClusterCollector(api);
             await cluster.CollectObjectsAsync(archive, cancellationToken);
             await cluster.CollectNodesAsync(archive, thisNode, logMegabytes, cancellationToken);

@@ -1,7 +1,10 @@
 using System.CommandLine;
+using Cpctl.Api.Contract;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
+using Cpctl.Cli.Overview;
 using Cpctl.Cli.Services;
+using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli.Status;
 
@@ -11,6 +14,10 @@ internal static class StatusCommand
     {
         var output = CommonOptions.Output();
         var kubeconfig = CommonOptions.Kubeconfig();
+        var watch = new Option<bool>("--watch", "-w")
+        {
+            Description = "Keep showing the state until Ctrl+C. Without a terminal, print each change.",
+        };
         var command = new DetailedCommand(
             "status",
             "Show the state of the control plane: nodes, revisions, etcd, conditions and certificate expiry.",
@@ -21,17 +28,36 @@ internal static class StatusCommand
 
             Examples:
               cpctl status
+              cpctl status --watch
               cpctl status -o json | jq -r '.problems[]'
             """
         )
         {
+            watch,
             output,
             kubeconfig,
         };
         command.SetAction(
             (parsed, cancellationToken) =>
-                new StatusHandler(services, parsed.GetValue(kubeconfig)).RunAsync(output.Of(parsed), cancellationToken)
+                parsed.GetValue(watch)
+                    ? WatchAsync(services, parsed.GetValue(kubeconfig), output.Of(parsed), cancellationToken)
+                    : new StatusHandler(services, parsed.GetValue(kubeconfig)).RunAsync(output.Of(parsed), cancellationToken)
         );
         return command;
     }
+
+    private static Task<int> WatchAsync(
+        CliServices services,
+        string? kubeconfig,
+        OutputFormat format,
+        CancellationToken cancellationToken
+    ) =>
+        format == OutputFormat.Table
+            ? LiveView.RunAsync(services, kubeconfig, new StatusWatch(services.Console, services.Time).RunAsync, cancellationToken)
+            : throw new CpctlException(
+                ExitCode.BadInput,
+                "--watch can't be combined with --output",
+                "it prints only text",
+                "Leave one of them out."
+            );
 }

@@ -31,8 +31,8 @@ internal static class StatusTable
             output.WriteLine($"notice: {new IndentedText(notice, 4)}");
         if (report.SoonestCertificateExpiry is { } expiry)
             output.WriteLine($"soonest certificate expiry: {ReadableTime.Minutes(expiry)}");
-        if (report.Nodes.Where(node => node.HasVirtualIP == true).MaxBy(node => node.LastHeartbeat) is { } holder)
-            output.WriteLine($"virtual address: on {holder.Name}");
+        if (report.AddressHolder() is { } holder)
+            output.WriteLine($"virtual address: on {holder}");
         if (report.Rotation is { } rotation)
             output.WriteLine($"rotation: {RotationPreconditions.Text(rotation)}");
         WriteGate(output, report.Gate);

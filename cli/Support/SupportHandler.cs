@@ -5,15 +5,20 @@ using Cpctl.Bootstrap.Support;
 using Cpctl.Cli.Etcd;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
+using Cpctl.Overview.Pictures;
+using Cpctl.Overview.Web;
 
 namespace Cpctl.Cli.Support;
 
 /// <summary><c>cpctl support</c>: collects the data needed to diagnose a problem remotely into one archive.</summary>
 internal sealed class SupportHandler(CliServices services)
 {
-    private static readonly SupportTexts Texts = new(ContainerTable, view =>
-        Text(writer => ResultWriter.Write(writer, OutputFormat.Json, MembersReport.ToJson(view)))
-    );
+    private SupportTexts Texts =>
+        new(
+            ContainerTable,
+            view => Text(writer => ResultWriter.Write(writer, OutputFormat.Json, MembersReport.ToJson(view))),
+            async (api, redact, token) => OverviewPage.Filled(await LiveCluster.ReadAsync(api, services.Time, token), redact)
+        );
 
     /// <param name="output">The archive's path; "-" is stdout, and null generates a name in the current directory.</param>
     /// <param name="kubeconfig">Null for the default kubeconfig.</param>

@@ -18,6 +18,12 @@ internal sealed record CliConsole(
     /// <summary>Standard input as bytes.</summary>
     public Func<Stream> OpenInput { get; init; } = Console.OpenStandardInput;
 
+    /// <summary>The size of a terminal that does not tell its own.</summary>
+    public static (int Width, int Height) UsualWindow => (80, 24);
+
+    /// <summary>The present size of standard output's window; null if the cursor can't be moved there.</summary>
+    public Func<(int Width, int Height)?> Window { get; init; } = () => null;
+
     public static CliConsole OfProcess() =>
         new(
             Console.In,
@@ -26,7 +32,13 @@ internal sealed record CliConsole(
             !Console.IsInputRedirected,
             !Console.IsOutputRedirected,
             !Console.IsErrorRedirected && IsCapable()
-        );
+        )
+        {
+            Window = () =>
+                Console.IsOutputRedirected || !IsCapable() ? null
+                : (Console.WindowWidth, Console.WindowHeight) is (> 0, > 0) size ? size
+                : UsualWindow,
+        };
 
     // A terminal that can't move its cursor ("dumb") gets plain lines.
     private static bool IsCapable() => Environment.GetEnvironmentVariable("TERM") is { Length: > 0 } term && term != "dumb";

@@ -14,8 +14,13 @@ internal sealed class TextTable(params string[] headings)
 
     public void Write(TextWriter output, string indent = "")
     {
+        foreach (var line in Lines())
+            output.WriteLine((indent + line).TrimEnd());
+    }
+
+    public IEnumerable<string> Lines()
+    {
         var widths = Enumerable.Range(0, headings.Length).Select(column => _rows.Max(row => row[column].Length)).ToArray();
-        foreach (var row in _rows)
-            output.WriteLine((indent + string.Join(Gap, row.Select((cell, column) => cell.PadRight(widths[column])))).TrimEnd());
+        return _rows.Select(row => string.Join(Gap, row.Select((cell, column) => cell.PadRight(widths[column]))).TrimEnd());
     }
 }

@@ -39,6 +39,9 @@ public sealed record StatusReport
 
     /// <summary>The CA rotation that is in progress; null if there is none.</summary>
     public KeyRotationStatus? Rotation { get; init; }
+
+    /// <summary>The node that has the virtual address. A lost node's last report may still claim it.</summary>
+    public string? AddressHolder() => Nodes.Where(node => node.HasVirtualIP == true).MaxBy(node => node.LastHeartbeat)?.Name;
 }
 
 /// <summary>The cluster's name, endpoint, versions and newest revision, for the head of the status report.</summary>

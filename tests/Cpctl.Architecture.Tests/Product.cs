@@ -23,6 +23,7 @@ internal static class Product
         "Cpctl.Recovery",
         "Cpctl.Adoption",
         "Cpctl.Workstation",
+        "Cpctl.Overview",
         "cpctl",
     ];
 
@@ -40,6 +41,7 @@ internal static class Product
         "recovery",
         "adoption",
         "workstation",
+        "overview",
         "cli",
     ];
 

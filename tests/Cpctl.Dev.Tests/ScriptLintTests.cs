@@ -23,6 +23,15 @@ public sealed class ScriptLintTests
     ];
 
     [Fact]
+    [Trait("Category", "Long")]
+    public async Task PageCode_PassesTheTypeCheckerTheLinterAndTheFormatter()
+    {
+        var result = await new Command(DevPaths.Tool("binaries/page.sh"), "check").RunAsync(TestContext.Current.CancellationToken);
+
+        Assert.True(result.ExitCode == 0, result.Output + result.Error);
+    }
+
+    [Fact]
     public async Task Scripts_PassShellCheck()
     {
         var scripts = Directory

@@ -23,12 +23,13 @@ public sealed partial class ContributingTests
         "recovery",
         "adoption",
         "workstation",
+        "overview",
         "cli",
         "tests",
         "tools",
         "docs",
     ];
-    private static readonly string[] Built = ["bin", "obj", "artifacts"];
+    private static readonly string[] Built = ["bin", "obj", "artifacts", "node_modules"];
 
     [Theory]
     [InlineData("Add a field to the spec")]

@@ -107,7 +107,10 @@ internal sealed class Release(ReleaseOptions options, Progress progress, Cancell
         return new PublishedProgram(
             architecture,
             Path.Combine(folder, "cpctl"),
-            RestoredPackage.Read(Path.Combine(folder, "project.assets.json")),
+            [
+                .. RestoredPackage.Read(Path.Combine(folder, "project.assets.json")),
+                .. RestoredPackage.OfPage(Path.Combine(source, "overview/page")),
+            ],
             root
         );
     }

@@ -3,7 +3,7 @@ using System.Xml.Linq;
 
 namespace Cpctl.Dev.Releasing;
 
-/// <summary>A NuGet package that is compiled into the program.</summary>
+/// <summary>A package of NuGet or npm that is compiled into the program.</summary>
 /// <param name="Licence">An SPDX expression.</param>
 /// <param name="Copyright">The copyright notice.</param>
 /// <param name="Sha512">SHA-512 of the package file, in hexadecimal.</param>
@@ -22,7 +22,29 @@ internal sealed record RestoredPackage(
     /// <summary>Parts of the ids of the runtime packs that are compiled in: .NET's, and ASP.NET Core's for Kestrel.</summary>
     private static readonly string[] RuntimePacks = [".Runtime.NativeAOT.", ".AspNetCore.App.Runtime."];
 
-    public string Purl => $"pkg:nuget/{Id}@{Version}";
+    public string Purl => $"pkg:{Registry}/{Id}@{Version}";
+
+    private string Registry { get; init; } = "nuget";
+
+    /// <summary>Reads the npm packages that are bundled into the overview page; none for a commit from before the page.</summary>
+    /// <param name="page">The folder with package-lock.json and the installed packages.</param>
+    public static IEnumerable<RestoredPackage> OfPage(string page) =>
+        from locked in Directory.Exists(page) ? Parse(Path.Combine(page, "package-lock.json"))["packages"]!.AsObject() : []
+        where locked.Key.Length > 0 && locked.Value!["dev"] is null
+        let folder = Path.Combine(page, locked.Key)
+        let manifest = Parse(Path.Combine(folder, "package.json"))
+        select new RestoredPackage(
+            (string)manifest["name"]!,
+            (string)manifest["version"]!,
+            (string)manifest["license"]!,
+            $"Copyright {manifest["author"]}",
+            Convert.ToHexStringLower(Convert.FromBase64String(((string)locked.Value!["integrity"]!)["sha512-".Length..])),
+            [],
+            folder
+        )
+        {
+            Registry = "npm",
+        };
 
     /// <summary>Reads the packages that NuGet restored for a project's single runtime.</summary>
     /// <param name="assets">NuGet's project.assets.json.</param>

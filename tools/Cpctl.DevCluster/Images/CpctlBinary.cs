@@ -25,6 +25,7 @@ public sealed record CpctlBinary(string Path, string Version, string Hash)
         "recovery",
         "adoption",
         "workstation",
+        "overview",
         "cli",
     ];
     private static readonly string[] SourceFiles = ["Directory.Build.props", "Directory.Packages.props", "global.json"];
@@ -60,7 +61,9 @@ public sealed record CpctlBinary(string Path, string Version, string Hash)
             Directory.EnumerateFiles(System.IO.Path.Combine(DevPaths.Repository, folder), "*", SearchOption.AllDirectories)
         );
         return folders
-            .Where(path => !path.Contains("/bin/", StringComparison.Ordinal) && !path.Contains("/obj/", StringComparison.Ordinal))
+            .Where(path =>
+                !System.IO.Path.GetRelativePath(DevPaths.Repository, path).Split('/').Any(part => part is "bin" or "obj" or "node_modules")
+            )
             .Concat(SourceFiles.Select(file => System.IO.Path.Combine(DevPaths.Repository, file)));
     }
 

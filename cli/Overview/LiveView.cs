@@ -1,0 +1,34 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Cli.Services;
+using Cpctl.Overview.Pictures;
+
+namespace Cpctl.Cli.Overview;
+
+/// <summary>Runs a view of the cluster until the user interrupts it, which is its normal end.</summary>
+internal static class LiveView
+{
+    public static Task<int> RunAsync(
+        CliServices services,
+        string? kubeconfig,
+        Func<LiveCluster, CancellationToken, Task> show,
+        CancellationToken cancellationToken
+    ) =>
+        ClusterErrors.ExplainAsync(async () =>
+        {
+            using var api = ClusterConnection.Open(services, kubeconfig);
+            using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            var cluster = new LiveCluster(api, services.Time);
+            var following = cluster.RunAsync(end.Token);
+
+            // Wait for the first result, so that missing rights are an error, and a plugin can ask for a login on the terminal.
+            await Task.WhenAny(following, cluster.NextAsync(LiveCluster.Connecting, end.Token));
+            var showing = following.IsCompleted ? following : show(cluster, end.Token);
+            var ended = await Task.WhenAny(following, showing);
+            await end.CancelAsync();
+            await Task.WhenAll(following, showing).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!cancellationToken.IsCancellationRequested)
+                await ended;
+            return (int)ExitCode.Done;
+        });
+}

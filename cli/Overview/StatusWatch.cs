@@ -1,0 +1,61 @@
+using Cpctl.Api.Contract.Text;
+using Cpctl.Cli.Terminal;
+using Cpctl.Overview.Pictures;
+
+namespace Cpctl.Cli.Overview;
+
+/// <summary><c>cpctl status --watch</c>: one screen that follows the cluster, or one line for each change without a terminal.</summary>
+internal sealed class StatusWatch(CliConsole console, TimeProvider time)
+{
+    /// <summary>Switches to the terminal's second screen, hides the cursor and turns line wrapping off.</summary>
+    private const string Enter = "\e[?1049h\e[?25l\e[?7l";
+
+    private const string Leave = "\e[?7h\e[?25h\e[?1049l";
+
+    /// <summary>How often the size of the window and the ages are checked.</summary>
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(200);
+
+    public Task RunAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        console.Window() is null ? PrintAsync(cluster, cancellationToken) : DrawAsync(cluster, cancellationToken);
+
+    private async Task PrintAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    {
+        var changes = new StatusChanges();
+        for (Sight? sight = null; ; await console.Out.FlushAsync(cancellationToken))
+        {
+            sight = await cluster.NextAsync(sight, cancellationToken);
+            foreach (var line in changes.Next(sight))
+                await console.Out.WriteLineAsync($"{Rfc3339.Seconds(time.GetUtcNow())} {line}");
+        }
+    }
+
+    private async Task DrawAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    {
+        var output = console.Out.Plain;
+        await output.WriteAsync(Enter);
+        try
+        {
+            for (var drawn = ""; ; await Task.Delay(Tick, time, cancellationToken))
+            {
+                var (sight, window) = (cluster.Sight, console.Window() ?? CliConsole.UsualWindow);
+                var lines = StatusScreen.Of(sight, time.GetUtcNow(), window.Width, window.Height);
+
+                // The first line is bold. An old picture is faint, below the lines that say so.
+                var styles = lines.Select(
+                    (_, index) =>
+                        index == 0 ? 1
+                        : sight.Lost is not null && index >= StatusScreen.LostLines ? 2
+                        : 0
+                );
+                var screen = $"\e[H{string.Join("\r\n", lines.Zip(styles, (line, style) => $"\e[2K\e[{style}m{line}\e[0m"))}\e[J";
+                if ($"{window}{screen}" != drawn)
+                    await output.WriteAsync(screen);
+                drawn = $"{window}{screen}";
+            }
+        }
+        finally
+        {
+            await output.WriteAsync(Leave);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using System.CommandLine;
+using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
+using Cpctl.Cli.Services;
+using Cpctl.Overview.Web;
+
+namespace Cpctl.Cli.Overview;
+
+/// <summary><c>cpctl ui</c>: serves the overview page until it is interrupted.</summary>
+internal static class UiCommand
+{
+    public static DetailedCommand Create(CliServices services)
+    {
+        var port = new Option<ushort>("--port") { Description = "Port on 127.0.0.1. [default: any free one]", HelpName = "PORT" };
+        var kubeconfig = CommonOptions.Kubeconfig();
+        var command = new DetailedCommand(
+            "ui",
+            "Show the control plane live in a browser.",
+            """
+            The command prints an address on 127.0.0.1 with a random token, and serves it until you press Ctrl+C.
+            The page shows what your kubeconfig may read, and changes nothing.
+
+            Examples:
+              cpctl ui --kubeconfig cluster.kubeconfig
+              cpctl ui --port 8080
+            """
+        )
+        {
+            port,
+            kubeconfig,
+        };
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                LiveView.RunAsync(
+                    services,
+                    parsed.GetValue(kubeconfig),
+                    async (cluster, token) =>
+                    {
+                        await using var server = new OverviewServer(cluster);
+                        var address = await server.StartAsync(parsed.GetValue(port), token);
+                        await services.Console.Error.WriteLineAsync("Open this address in a browser. Ctrl+C ends the command.");
+                        await services.Console.Out.WriteLineAsync(address.AbsoluteUri);
+                        await Task.Delay(Timeout.InfiniteTimeSpan, services.Time, token);
+                    },
+                    cancellationToken
+                )
+        );
+        return command;
+    }
+}

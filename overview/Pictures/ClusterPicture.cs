@@ -1,0 +1,97 @@
+using System.Text.Json.Serialization;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.History;
+using Cpctl.Cluster.Status;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Overview.Pictures;
+
+/// <summary>Everything that the terminal and the page show. page/picture.ts has the same types.</summary>
+public sealed record ClusterPicture
+{
+    public required StatusReport Status { get; init; }
+
+    public required RolloutReport Rollout { get; init; }
+
+    public IReadOnlyList<Activity> History { get; init; } = [];
+
+    public IReadOnlyList<RevisionPicture> Revisions { get; init; } = [];
+
+    public IReadOnlyList<PoolPicture> Pools { get; init; } = [];
+
+    public string? VirtualAddress { get; init; }
+
+    public string? AddressHolder { get; init; }
+
+    public long QuotaBytes { get; init; }
+
+    /// <summary>The size of each control-plane node's database.</summary>
+    public IReadOnlyDictionary<string, long> DatabaseBytes { get; init; } = new Dictionary<string, long>(StringComparer.Ordinal);
+
+    /// <summary>Of each name, the certificate that expires first; soonest first.</summary>
+    public IReadOnlyList<CertificatePicture> Certificates { get; init; } = [];
+
+    /// <summary>Null without spec.backup.</summary>
+    public BackupsPicture? Backups { get; init; }
+
+    /// <summary>What is left out, and why.</summary>
+    public IReadOnlyList<string> Hidden { get; init; } = [];
+}
+
+/// <summary>A picture, and whether it is current.</summary>
+/// <param name="Picture">Null until the API has answered once.</param>
+/// <param name="At">When the API last confirmed the picture.</param>
+/// <param name="Lost">Why the picture is not current; null while it is.</param>
+public sealed record Sight(ClusterPicture? Picture, DateTimeOffset? At, string? Lost);
+
+/// <param name="Diff">From the revision before, as <c>cpctl rollout diff</c> prints it; null for the oldest that is kept.</param>
+public sealed record RevisionPicture(long Number, IReadOnlyList<string> Changes, string? Diff);
+
+/// <param name="Name">Null for the workers without a pool.</param>
+/// <param name="Applied">The pool's condition.</param>
+public sealed record PoolPicture(string? Name, Condition? Applied, IReadOnlyList<WorkerPicture> Workers);
+
+/// <param name="Ready">Whether its Node is Ready; null if the user may not read Nodes.</param>
+/// <param name="Note">What sets it apart from a worker at rest.</param>
+public sealed record WorkerPicture(string Name, bool? Ready, string? Kubelet, string? Note);
+
+public sealed record CertificatePicture(
+    string Name,
+    string Node,
+    DateTimeOffset? NotBefore,
+    DateTimeOffset NotAfter,
+    DateTimeOffset? RenewAt
+);
+
+/// <param name="NewestAt">When the newest verified bundle was made.</param>
+/// <param name="StoredAt">The time up to which a continuous backup has all writes.</param>
+public sealed record BackupsPicture(
+    DateTimeOffset? NewestAt,
+    DateTimeOffset? NextAt,
+    DateTimeOffset? StoredAt,
+    bool IsEncrypted,
+    IReadOnlyList<BundlePicture> Bundles,
+    IReadOnlyList<SpanPicture> Spans
+);
+
+/// <param name="Source">What <c>cpctl restore</c> takes; null if the backup has not succeeded.</param>
+public sealed record BundlePicture(
+    string Name,
+    DateTimeOffset At,
+    string Phase,
+    string? Message,
+    string? Source,
+    string? Node,
+    DrillResult? Drill
+);
+
+/// <summary>A time in which every moment can be restored from a destination.</summary>
+public sealed record SpanPicture(string Source, string Node, DateTimeOffset From, DateTimeOffset Until);
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    GenerationMode = JsonSourceGenerationMode.Metadata
+)]
+[JsonSerializable(typeof(Sight))]
+internal sealed partial class PictureJson : JsonSerializerContext;

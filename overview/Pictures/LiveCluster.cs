@@ -1,0 +1,150 @@
+using System.Net;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Overview.Pictures;
+
+/// <summary>
+/// Keeps one picture of the cluster current for any number of viewers. A watch can die in silence, so it also reads the ControlPlane
+/// every two seconds; a picture counts as current only while that works and the watch keeps up.
+/// </summary>
+public sealed class LiveCluster(IKubernetesClient api, TimeProvider time)
+{
+    /// <summary>Changes within this time share one picture.</summary>
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250);
+
+    private static readonly TimeSpan ProbeEvery = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan ListLimit = TimeSpan.FromSeconds(30);
+
+    private volatile Shown _shown = new(Connecting);
+    private volatile bool _hasChanged;
+
+    /// <summary>The sight until the first request has ended.</summary>
+    public static Sight Connecting { get; } = new(null, null, "connecting to the API server");
+
+    public Sight Sight => _shown.Sight;
+
+    /// <summary>Reads one picture.</summary>
+    public static async Task<Sight> ReadAsync(IKubernetesClient api, TimeProvider time, CancellationToken cancellationToken)
+    {
+        var cluster = await new RolloutObjects(api).ControlPlaneAsync(cancellationToken);
+        await using var watch = new ClusterWatch(api, time, () => { });
+        await WithinAsync(ListLimit, watch.StartAsync, time, cancellationToken);
+        return new Sight(watch.Picture(watch.Cluster ?? cluster), time.GetUtcNow(), Lost: null);
+    }
+
+    /// <summary>Waits for another sight than the given one. While the API answers, there is one at least every few seconds.</summary>
+    public async Task<Sight> NextAsync(Sight? after, CancellationToken cancellationToken)
+    {
+        if (_shown is var shown && ReferenceEquals(shown.Sight, after))
+            await shown.Replaced.Task.WaitAsync(cancellationToken);
+        return Sight;
+    }
+
+    /// <summary>Runs until it is cancelled. Once there has been a picture, no error of the API ends it.</summary>
+    /// <exception cref="KubernetesApiException">The user may not read the status.</exception>
+    /// <exception cref="CpctlException">The cluster has no ControlPlane.</exception>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                await FollowAsync(cancellationToken);
+            }
+            catch (Exception e)
+                when (!cancellationToken.IsCancellationRequested
+                    && (
+                        e is TimeoutException
+                        || TemporaryFailure.Is(e)
+                        || (Sight.Picture is not null && e is KubernetesApiException or CpctlException)
+                    )
+                )
+            {
+                var isRefusal = e is CpctlException or KubernetesApiException { Status: < HttpStatusCode.InternalServerError };
+                var why = e is TimeoutException or CpctlException ? e.Message : RefusalClassifier.Explain(e);
+                Show(Sight with { Lost = isRefusal ? why : $"the API server does not answer: {why}" });
+            }
+
+            await Task.Delay(ProbeEvery / 2, time, cancellationToken);
+        }
+    }
+
+    private static async Task WithinAsync(
+        TimeSpan limit,
+        Func<CancellationToken, Task> work,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        using var timer = new CancellationTokenSource(limit, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timer.Token);
+        try
+        {
+            await work(either.Token);
+        }
+        catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new TimeoutException($"waited {GoDuration.Format(limit)}", e);
+        }
+    }
+
+    private async Task FollowAsync(CancellationToken cancellationToken)
+    {
+        // A kubeconfig's plugin may wait for a login, so the first request has only the client's own limits.
+        var read = Sight.Picture is null
+            ? await new RolloutObjects(api).ControlPlaneAsync(cancellationToken)
+            : await ProbeAsync(cancellationToken);
+        await using var watch = new ClusterWatch(api, time, () => _hasChanged = true);
+        await WithinAsync(ListLimit, watch.StartAsync, time, cancellationToken);
+        var (probedAt, behind) = (time.GetTimestamp(), (string?)null);
+        _hasChanged = true;
+        while (true)
+        {
+            if (time.GetElapsedTime(probedAt) >= ProbeEvery)
+            {
+                read = await ProbeAsync(cancellationToken);
+                var cached = watch.Cluster?.Metadata.ResourceVersion;
+                if (watch.IsFailing || (cached != read.Metadata.ResourceVersion && cached == behind))
+                    throw new TimeoutException("a watch has stopped");
+                (probedAt, behind, _hasChanged) = (time.GetTimestamp(), cached == read.Metadata.ResourceVersion ? null : cached, true);
+            }
+
+            if (_hasChanged)
+            {
+                _hasChanged = false;
+                Show(new Sight(watch.Picture(watch.Cluster ?? read), time.GetUtcNow(), Lost: null));
+            }
+
+            await Task.Delay(Tick, time, cancellationToken);
+        }
+    }
+
+    private async Task<ControlPlane> ProbeAsync(CancellationToken cancellationToken)
+    {
+        ControlPlane? read = null;
+        await WithinAsync(
+            ProbeLimit,
+            async token => read = await new RolloutObjects(api).ControlPlaneAsync(token),
+            time,
+            cancellationToken
+        );
+        return read!;
+    }
+
+    private void Show(Sight sight)
+    {
+        var before = _shown;
+        _shown = new Shown(sight);
+        before.Replaced.SetResult();
+    }
+
+    private sealed record Shown(Sight Sight)
+    {
+        public TaskCompletionSource Replaced { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    }
+}

@@ -1,0 +1,60 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Overview.Pictures;
+
+namespace Cpctl.Overview.Web;
+
+/// <summary>The page as one file: its script and style are inline, and its policy allows no others.</summary>
+public static class OverviewPage
+{
+    private static readonly string Script = Resource("page.js");
+    private static readonly string Style = Resource("page.css");
+
+    /// <summary>The fields that hold names and versions. They are most of a large cluster's texts, and need no redaction.</summary>
+    private static readonly string[] Names = ["name", "node", "kubelet"];
+
+    internal static string Policy { get; } =
+        $"default-src 'none'; script-src {Hash(Script)}; style-src {Hash(Style)}; connect-src 'self'; img-src data:; base-uri 'none'; "
+        + "form-action 'none'; require-trusted-types-for 'script'";
+
+    /// <summary>The page that follows the server's events.</summary>
+    internal static string Live => With("null");
+
+    /// <summary>The page with one picture, which needs no server.</summary>
+    /// <param name="redact">Removes credentials from a text.</param>
+    public static string Filled(Sight sight, Func<string, string> redact) => With(Json(sight, redact));
+
+    /// <summary>The JSON is one line, and has every &lt; escaped, so it can end neither an event nor a script element.</summary>
+    internal static string Json(Sight sight, Func<string, string> redact) =>
+        Redacted(JsonSerializer.SerializeToNode(sight, PictureJson.Default.Sight), redact)!.ToJsonString();
+
+    private static JsonNode? Redacted(JsonNode? node, Func<string, string> redact) =>
+        node switch
+        {
+            JsonObject fields => new JsonObject(
+                fields.Select(field =>
+                    KeyValuePair.Create(field.Key, Names.Contains(field.Key) ? field.Value?.DeepClone() : Redacted(field.Value, redact))
+                )
+            ),
+            JsonArray items => new JsonArray([.. items.Select(item => Redacted(item, redact))]),
+            JsonValue value when value.GetValueKind() == JsonValueKind.String => redact((string)value!),
+            _ => node?.DeepClone(),
+        };
+
+    private static string With(string json) =>
+        Resource("index.html")
+            .Replace("{{policy}}", Policy, StringComparison.Ordinal)
+            .Replace("{{style}}", Style, StringComparison.Ordinal)
+            .Replace("{{script}}", Script, StringComparison.Ordinal)
+            .Replace("{{sight}}", json, StringComparison.Ordinal);
+
+    private static string Hash(string text) => $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(text)))}'";
+
+    private static string Resource(string name)
+    {
+        using var reader = new StreamReader(typeof(OverviewPage).Assembly.GetManifestResourceStream(name)!);
+        return reader.ReadToEnd();
+    }
+}
