@@ -11,12 +11,23 @@ public static class SnapshotFile
         if (!SnapshotHasher.HasTrailer(file))
             return new SnapshotReport(DatabaseInspection.Run(file, cancellationToken), null);
 
-        // Hashing takes as long as the inspection, so the two run in parallel.
-        var digest = Task.Run(() => SnapshotHasher.Hash(file, cancellationToken), cancellationToken);
+        var (database, digest) = await InspectAsync(file, file, cancellationToken);
+        return new SnapshotReport(database, digest.TrailerMatches);
+    }
+
+    /// <summary>Inspects and hashes a snapshot in parallel, because one takes as long as the other.</summary>
+    /// <param name="beside">The same bytes, for the second thread.</param>
+    /// <inheritdoc cref="ReadDatabase" path="/exception"/>
+    public static async Task<(DatabaseReport Database, SnapshotDigest Digest)> InspectAsync(
+        IByteSource snapshot,
+        IByteSource beside,
+        CancellationToken cancellationToken
+    )
+    {
+        var digest = Task.Run(() => SnapshotHasher.Hash(beside, cancellationToken), cancellationToken);
         try
         {
-            var report = DatabaseInspection.Run(file, cancellationToken);
-            return new SnapshotReport(report, (await digest).TrailerMatches);
+            return (DatabaseInspection.Run(snapshot, cancellationToken), await digest);
         }
         finally
         {

@@ -15,6 +15,7 @@ internal sealed class BundleDraft : IDisposable
     private readonly int _gap;
     private FileBytes? _stored;
     private AgePayload? _payload;
+    private AgePayload? _beside;
 
     /// <param name="age">Encrypts into <paramref name="file"/>; null for an unencrypted bundle. The draft disposes it.</param>
     public BundleDraft(WritebackStream file, AgeWriter? age, Func<IReadOnlyList<AgeStanza>, byte[]?>? unwrap, int gap)
@@ -29,9 +30,9 @@ internal sealed class BundleDraft : IDisposable
     /// <summary>Takes the snapshot.</summary>
     public Stream Output => (Stream?)_age ?? _file;
 
-    /// <summary>Ends the archive, and returns the snapshot as the file has it.</summary>
+    /// <summary>Ends the archive, and returns the snapshot as the file has it, once for each of two threads.</summary>
     /// <exception cref="IOException">The file can't be written.</exception>
-    public IByteSource ReadBack()
+    public (IByteSource Snapshot, IByteSource Beside) ReadBack()
     {
         var length = Output.Position - _gap;
 
@@ -41,7 +42,11 @@ internal sealed class BundleDraft : IDisposable
         _file.Flush();
         _stored = new FileBytes(_file.Name);
         _payload = _unwrap is null ? null : AgePayload.Open(_stored, _unwrap);
-        return new SourcePart((IByteSource?)_payload ?? _stored, _gap, length);
+        _beside = _payload?.CreateReader();
+        return (
+            new SourcePart((IByteSource?)_payload ?? _stored, _gap, length),
+            new SourcePart((IByteSource?)_beside ?? _stored, _gap, length)
+        );
     }
 
     /// <exception cref="IOException">The file can't be written.</exception>
@@ -62,6 +67,7 @@ internal sealed class BundleDraft : IDisposable
 
     public void Dispose()
     {
+        _beside?.Dispose();
         _payload?.Dispose();
         _stored?.Dispose();
         _age?.Dispose();

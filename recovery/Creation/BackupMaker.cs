@@ -143,8 +143,8 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
         await using (var watched = Watched(draft.Output, file.Name, request))
             await request.Fetch(watched, cancellationToken);
 
-        var snapshot = draft.ReadBack();
-        var (database, digest) = Check(snapshot, cancellationToken);
+        var (snapshot, beside) = draft.ReadBack();
+        var (database, digest) = await CheckAsync(snapshot, beside, cancellationToken);
 
         // The keys are read after the snapshot, so that they include every key that its values need.
         var content = request.Kubeadm?.Content(snapshot, database, request.View, paths.BackupDirectory, cancellationToken)
@@ -167,16 +167,16 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
         return new KnownSnapshot(database, digest);
     }
 
-    /// <summary>
-    /// Checks the stored snapshot page by page and against etcd's own SHA-256, which covers its whole way into the file. One thread does
-    /// both, after the transfer: on a small node, anything more would take the core that etcd needs.
-    /// </summary>
-    private static (DatabaseReport Database, SnapshotDigest Digest) Check(IByteSource snapshot, CancellationToken cancellationToken)
+    /// <summary>Checks the stored snapshot page by page and against etcd's own SHA-256, which covers its whole way into the file.</summary>
+    private static async Task<(DatabaseReport Database, SnapshotDigest Digest)> CheckAsync(
+        IByteSource snapshot,
+        IByteSource beside,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            using var hasher = new SnapshotHasher(snapshot);
-            var (database, digest) = (SnapshotFile.ReadDatabase(hasher, cancellationToken), hasher.Finish(cancellationToken));
+            var (database, digest) = await SnapshotFile.InspectAsync(snapshot, beside, cancellationToken);
             var report = new SnapshotReport(database, digest.TrailerMatches);
             return report is { IsIntact: true, TrailerMatches: true }
                 ? (database, digest)

@@ -15,22 +15,6 @@ public sealed class SnapshotHasherTests
             .Sample(content => Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(content)), Hash(content).Sha256));
 
     [Fact]
-    public void Finish_AfterReadsInAnyOrder_IsTheHashOfAll() =>
-        Gen.Select(Gen.Int[0, 11_000], Gen.Int[0, 6_000])
-            .Array[0, 12]
-            .Seeded()
-            .Sample(reads =>
-            {
-                var database = RandomNumberGenerator.GetBytes(20 * 512);
-                byte[] sent = [.. database, .. SHA256.HashData(database)];
-                using var hasher = new SnapshotHasher(new MemoryBytes(sent));
-                foreach (var (offset, length) in reads)
-                    hasher.Read(new byte[length], offset % sent.Length);
-
-                Assert.Equal(Hash(sent) with { TrailerMatches = true }, hasher.Finish(CancellationToken.None));
-            });
-
-    [Fact]
     public void Hash_WithWhatEtcdAppends_TellsWhetherItMatches() =>
         Gen.Select(Gen.Int[0, 4].Select(half => half * 256), Gen.Int[0, 1_000_000], Gen.Bool)
             .Seeded()
