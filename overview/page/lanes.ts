@@ -35,7 +35,12 @@ export function lanes(width: number, names: string[], marks: Mark[], [from, unti
             cursor: { show: false },
             scales: { x: { range: [from, until] }, y: { range: [0, names.length], dir: -1 } },
             axes: [
-                { ...axis, size: 32, space: 110, values: (_plot, times, _axis, _space, step) => times.map((time) => label(time, step)) },
+                {
+                    ...axis,
+                    size: 32,
+                    space: Math.min(110, width / 6),
+                    values: (_plot, times, _axis, _space, step) => times.map((time) => label(time, step)),
+                },
                 {
                     ...axis,
                     size: Math.min(width / 3, 20 + 7.5 * Math.max(...names.map((name) => name.length))),

@@ -13,19 +13,27 @@ const list = (items: Child[]) =>
 /** The condition Degraded joins its problems. A semicolon within parentheses is part of a remedy. */
 const parts = (problem: string) => problem.replace(/^degraded: /, "").split(/; (?![^(]*\))/);
 
-export const verdict: Section<Pick<Status, "health" | "problems" | "notices" | "cluster"> & { hidden: string[]; available?: Condition }> = {
+function readyWorkers(pools: Picture["pools"]): string {
+    const known = pools.flatMap((pool) => pool.workers).filter((worker) => worker.ready !== undefined);
+    return known.length === 0 ? "" : ` · ${known.filter((worker) => worker.ready).length} of ${known.length} workers ready`;
+}
+
+export const verdict: Section<
+    Pick<Status, "health" | "problems" | "notices" | "cluster"> & { hidden: string[]; workers: string; available?: Condition }
+> = {
     id: "verdict",
-    select: ({ status: { health, problems, notices, cluster, conditions }, hidden }) => ({
+    select: ({ status: { health, problems, notices, cluster, conditions }, hidden, pools }) => ({
         health,
         problems,
         notices,
         cluster,
         hidden,
+        workers: readyWorkers(pools),
         available: conditions.find((one) => one.type === "Available"),
     }),
-    draw: ({ health, problems, notices, cluster, hidden, available }) => [
+    draw: ({ health, problems, notices, cluster, hidden, workers, available }) => [
         el("h1", {}, state(health === "healthy" ? "good" : "bad", `Cluster ${cluster.name} is ${health}`)),
-        el("p", { className: "quiet" }, `${cluster.endpoint ?? ""} · Kubernetes ${cluster.version ?? "unknown"}`),
+        el("p", { className: "quiet" }, `${cluster.endpoint ?? ""} · Kubernetes ${cluster.version ?? "unknown"}`, workers),
         problems.length > 0 && [
             available?.status === "True" && el("p", {}, el("b", {}, "It still serves: "), available.message),
             el("div", { className: "problems" }, folded("problems", problems.flatMap(parts).map(message), 8, list)),

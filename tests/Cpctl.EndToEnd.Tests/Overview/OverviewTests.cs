@@ -150,25 +150,36 @@ public sealed class OverviewTests(FreshNodes fresh)
             await node.KubectlAsync("create -f /root/workers.yaml");
             await using var browser = await OverviewBrowser.StartAsync(fresh.Toolchain, node);
             var (before, page, address) = (await WatchesAsync(), await browser.NewPageAsync(), "");
-            for (var round = 1; round <= 3; round++)
+            for (var round = 0; round < 3; round++)
             {
-                await TimeAsync("the first picture of 1,000 workers, from the command's start", async () =>
-                {
-                    await page.GotoAsync(address = await browser.ServeAsync(Cancel));
-                    await page.WaitForFunctionAsync("() => document.querySelector('#workers h3')?.textContent.includes('of 1000 ready')");
-                });
-                for (var tab = 0; tab < 2; tab++)
-                    await (await browser.NewPageAsync()).GotoAsync(address);
-                await Eventually.HoldsAsync("one watch for each command", Limit, async () =>
-                    await WatchesAsync() is var now && now == before + round ? null : $"{now}"
-                );
+                using var serving = new CancellationTokenSource();
+                await TimeAsync("the first picture of 1,000 workers, from the command's start", () => OpenAsync(serving.Token));
+                await serving.CancelAsync();
+                await page.GotoAsync("about:blank");
             }
 
+            await OpenAsync(Cancel);
+            for (var number = 0; number < 3; number++)
+            {
+                var tab = await browser.NewPageAsync();
+                await tab.GotoAsync(address);
+                await Expect(tab.Locator("#verdict")).ToContainTextAsync("0 of 1000 workers ready");
+            }
+
+            await Eventually.HoldsAsync("one more watch", Limit, async () =>
+                await WatchesAsync() is var now && now == before + 1 ? null : $"{now}"
+            );
             await page.GetByRole(AriaRole.Searchbox).FillAsync("w999");
             await Expect(page.Locator("#workers td:first-child")).ToHaveTextAsync(["w999"]);
             await page.GetByRole(AriaRole.Searchbox).FillAsync("");
             await OverviewBrowser.ScreenshotAsync(page, "thousand");
             Assert.Empty(browser.Errors);
+
+            async Task OpenAsync(CancellationToken stop)
+            {
+                await page.GotoAsync(address = await browser.ServeAsync(stop));
+                await page.WaitForFunctionAsync("() => document.querySelector('#workers h3')?.textContent.includes('of 1000 ready')");
+            }
 
             async Task<int> WatchesAsync() =>
                 int.Parse(
