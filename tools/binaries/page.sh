@@ -9,8 +9,8 @@ here=$(dirname "$(readlink -f "$0")")
 need_tools node:nodejs npm
 cd "$here/../../overview/page"
 
-# A build and a publish may run at the same time.
-exec 9< package.json
+# A build and a publish may run at the same time. The lock is on the folder, because .NET refuses to read a locked file.
+exec 9< .
 flock 9
 if ! cmp -s package-lock.json node_modules/.installed; then
   npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
