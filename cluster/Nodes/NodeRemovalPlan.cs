@@ -33,7 +33,7 @@ internal static class NodeRemovalPlan
         if (!view.IsLinearizable)
             return new NodeRemovalStep.Wait($"no quorum of etcd answers: {view.Problem}");
 
-        var member = view.FindByPeerUrl(PeerUrl(node));
+        var member = view.FindByPeerUrl(EtcdUrls.Peer(node));
         if (node.Spec.Leave == true)
         {
             return member is not null ? new NodeRemovalStep.Wait("its etcd member has not been removed yet")
@@ -75,7 +75,7 @@ internal static class NodeRemovalPlan
 
         return
             others.FirstOrDefault(other => other.Metadata.Name == successor) is { } node
-            && view.FindByPeerUrl(PeerUrl(node)) is { IsVoter: true, IsHealthy: true }
+            && view.FindByPeerUrl(EtcdUrls.Peer(node)) is { IsVoter: true, IsHealthy: true }
             ? new NodeRemovalStep.Leave($"{successor} has replaced it and votes")
             : new NodeRemovalStep.Wait($"{successor} must join and vote first");
     }
@@ -91,8 +91,6 @@ internal static class NodeRemovalPlan
 
     private static bool IsHeard(ControlPlaneNode node, DateTimeOffset now) =>
         node.Status is { CurrentRevision: not null, LastHeartbeat: { } heartbeat } && now - heartbeat < Silence;
-
-    private static string PeerUrl(ControlPlaneNode node) => node.Status?.Etcd?.PeerURL ?? EtcdUrls.Peer(node.Spec.Ip);
 }
 
 /// <summary>The next step for a control-plane node that is leaving or appears to be gone.</summary>

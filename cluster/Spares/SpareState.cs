@@ -99,7 +99,7 @@ internal sealed record SpareState
         Uri.TryCreate($"https://{cluster.Endpoint}", UriKind.Absolute, out var endpoint)
         && (endpoint.IdnHost == node.Spec.Ip || endpoint.IdnHost == node.Metadata.Name);
 
-    public ObservedMember? MemberOf(ControlPlaneNode node) => View.FindByPeerUrl(node.Status?.Etcd?.PeerURL ?? EtcdUrls.Peer(node.Spec.Ip));
+    public ObservedMember? MemberOf(ControlPlaneNode node) => View.FindByPeerUrl(EtcdUrls.Peer(node));
 
     /// <summary>The number of control-plane nodes in the node's zone. Nodes without the label share one zone.</summary>
     public int MembersInZoneOf(ControlPlaneNode node) => Members.Count(member => ZoneOf(member) == ZoneOf(node));

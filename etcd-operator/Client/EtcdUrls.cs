@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Etcd.Client;
 
@@ -11,6 +12,9 @@ public static class EtcdUrls
     public static string Client(string ip) => Of(ip, ComponentPorts.EtcdClients);
 
     public static string Peer(string ip) => Of(ip, ComponentPorts.EtcdPeers);
+
+    /// <summary>The peer URL of a node's member: the one that its agent reports, or else the one that it will have.</summary>
+    public static string Peer(ControlPlaneNode node) => node.Status?.Etcd?.PeerURL ?? Peer(node.Spec.Ip);
 
     public static string BootstrapClient(string ip) => Of(ip, ComponentPorts.TemporaryEtcdClients);
 

@@ -109,6 +109,6 @@ internal static class LeavingStep
             ? Claim.Of(member, Disruptions.Removal)
             : null;
 
-    private static bool IsBootstrap(ObservedMember member) =>
+    internal static bool IsBootstrap(ObservedMember member) =>
         string.Equals(member.Info.Name, MembershipRequests.BootstrapName, StringComparison.Ordinal);
 }

@@ -21,7 +21,7 @@ internal static class MemberRequestReader
         var etcd = node.Status?.Etcd;
         return new MemberRequest(
             node.Metadata.Name!,
-            etcd?.PeerURL ?? EtcdUrls.Peer(node.Spec.Ip),
+            EtcdUrls.Peer(node),
             etcd?.WantsToJoin ?? false,
             node.Spec.Leave == true || etcd?.WantsToLeave == true,
             MemberId.TryParse(etcd?.MemberId, out var id) ? id : null
@@ -39,15 +39,12 @@ internal static class MemberRequestReader
     /// </summary>
     private static bool BootstrapMayGo(List<ControlPlaneNode> nodes, ClusterView view)
     {
-        var bootstrap = view.Voters.FirstOrDefault(m =>
-            string.Equals(m.Info.Name, MembershipRequests.BootstrapName, StringComparison.Ordinal)
-        );
+        var bootstrap = view.Voters.FirstOrDefault(LeavingStep.IsBootstrap);
         if (bootstrap is null)
             return false;
 
         var hosts = bootstrap.Info.PeerUrls.Select(u => new Uri(u).Host).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var host = nodes.Find(n => hosts.Contains(new Uri(EtcdUrls.Peer(n.Spec.Ip)).Host));
-        return host?.Status?.CurrentRevision is not null
-            && view.FindByPeerUrl(ToRequest(host).PeerUrl) is { IsVoter: true, IsHealthy: true };
+        return host?.Status?.CurrentRevision is not null && view.FindByPeerUrl(EtcdUrls.Peer(host)) is { IsVoter: true, IsHealthy: true };
     }
 }

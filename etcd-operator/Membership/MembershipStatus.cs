@@ -61,5 +61,5 @@ public static class MembershipStatus
         };
 
     private static string NodeNameOf(ObservedMember member, IReadOnlyList<ControlPlaneNode> nodes) =>
-        nodes.FirstOrDefault(n => member.Info.HasPeerUrl(n.Status?.Etcd?.PeerURL ?? EtcdUrls.Peer(n.Spec.Ip)))?.Metadata.Name ?? "";
+        nodes.FirstOrDefault(n => member.Info.HasPeerUrl(EtcdUrls.Peer(n)))?.Metadata.Name ?? "";
 }

@@ -29,11 +29,22 @@ public static class WrittenFields
     /// Merges as <c>kubectl apply</c> does: an omitted field keeps its value, unless the file that was applied last had it.
     /// </summary>
     /// <param name="present">The stored fields; null gives the result of <c>kubectl replace</c>.</param>
-    public static JsonObject Merge(JsonObject? present, JsonObject written, JsonObject? lastApplied)
+    public static JsonObject Merge(JsonObject? present, JsonObject written, JsonObject? lastApplied) =>
+        SpecPatch.Merge(present, Patch(written, lastApplied));
+
+    /// <summary>A merge patch that sets what is written, and removes what was written last time and is not now.</summary>
+    public static JsonObject Patch(JsonObject written, JsonObject? last)
     {
-        var kept = present?.DeepClone().AsObject() ?? [];
-        RemoveDropped(kept, written, lastApplied);
-        return SpecPatch.Merge(kept, written);
+        var patch = written.DeepClone().AsObject();
+        foreach (var (name, before) in last ?? [])
+        {
+            if (!written.ContainsKey(name))
+                patch[name] = null;
+            else if (written[name] is JsonObject inner)
+                patch[name] = Patch(inner, before as JsonObject);
+        }
+
+        return patch;
     }
 
     /// <summary>The spec after <c>kubectl apply</c>.</summary>
@@ -59,16 +70,5 @@ public static class WrittenFields
             Images = spec.Images with { Cpctl = spec.Images.Cpctl ?? present.Images.Cpctl },
             KubeProxy = spec.KubeProxy with { Enabled = spec.KubeProxy.Enabled ?? present.KubeProxy.Enabled },
         };
-    }
-
-    private static void RemoveDropped(JsonObject present, JsonObject written, JsonObject? lastApplied)
-    {
-        foreach (var (name, last) in lastApplied ?? [])
-        {
-            if (!written.ContainsKey(name))
-                present.Remove(name);
-            else if (present[name] is JsonObject inner && written[name] is JsonObject innerWritten)
-                RemoveDropped(inner, innerWritten, last as JsonObject);
-        }
     }
 }

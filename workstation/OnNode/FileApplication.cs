@@ -75,21 +75,6 @@ internal sealed class FileApplication(KubernetesClient api, ChangeFile file)
         return noted;
     }
 
-    /// <summary>A merge patch that sets what is written, and removes what was written last time and is not now.</summary>
-    internal static JsonObject Patch(JsonObject written, JsonObject? last)
-    {
-        var patch = written.DeepClone().AsObject();
-        foreach (var (name, before) in last ?? [])
-        {
-            if (!written.ContainsKey(name))
-                patch[name] = null;
-            else if (written[name] is JsonObject inner)
-                patch[name] = Patch(inner, before as JsonObject);
-        }
-
-        return patch;
-    }
-
     /// <summary>The API server stores nothing for a patch that changes nothing.</summary>
     private async Task WriteAsync<T>(ResourceType<T> type, string name, JsonObject spec, CancellationToken cancellationToken)
         where T : class, IKubeObject
@@ -108,7 +93,7 @@ internal sealed class FileApplication(KubernetesClient api, ChangeFile file)
             {
                 ["annotations"] = new JsonObject { [WrittenFields.LastAppliedAnnotation] = applied.ToJsonString() },
             },
-            ["spec"] = Patch(spec, last?["spec"] as JsonObject),
+            ["spec"] = WrittenFields.Patch(spec, last?["spec"] as JsonObject),
         };
         await api.MergePatchAsync(type, null, name, patch, cancellationToken);
     }

@@ -156,7 +156,7 @@ public sealed class HostDecisionTests
     public void Patch_AFieldThatLeftTheFile_IsRemoved() =>
         Assert.Equal(
             """{"a":{"b":2,"c":null},"d":null}""",
-            FileApplication.Patch(Yaml.Read("a: {b: 2}")!.AsObject(), Yaml.Read("{a: {b: 1, c: 1}, d: 1}")!.AsObject()).ToJsonString()
+            WrittenFields.Patch(Yaml.Read("a: {b: 2}")!.AsObject(), Yaml.Read("{a: {b: 1, c: 1}, d: 1}")!.AsObject()).ToJsonString()
         );
 
     private static Member Voter(int number, bool isHealthy = true) => new($"cp{number}", $"10.0.0.{number}", true, true, isHealthy);
