@@ -27,6 +27,9 @@ public sealed record PoolView(
     WaveStep MachineStep
 )
 {
+    /// <summary>How long a worker counts as new. In this time it must get its machine configuration, and then its kubelet's.</summary>
+    private static readonly TimeSpan NewFor = TimeSpan.FromMinutes(5);
+
     /// <summary>
     /// A pseudo-pool for the nodes without a pool, so that their kubelets are upgraded by the same rules as those of a real pool.
     /// </summary>
@@ -206,21 +209,22 @@ public sealed record PoolView(
 
     private static WaveMember[] Members(IEnumerable<ControlPlaneNode> nodes, IReadOnlyList<KubeNode> kubeNodes, DateTimeOffset now)
     {
-        var ready = kubeNodes.Where(node => node.IsReady()).Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
-        return [.. nodes.Select(node => Member(node, ready.Contains(node.Metadata.Name), now))];
+        var registered = kubeNodes.ToDictionary(node => node.Metadata.Name!, StringComparer.Ordinal);
+        return [.. nodes.Select(node => Member(node, registered.GetValueOrDefault(node.Metadata.Name!), now))];
     }
 
-    private static WaveMember Member(ControlPlaneNode node, bool isReady, DateTimeOffset now) =>
+    private static WaveMember Member(ControlPlaneNode node, KubeNode? registered, DateTimeOffset now) =>
         new(
             node.Metadata.Name!,
             node.Spec.Role == NodeRoles.ControlPlane,
             PoolKubelet.Given(node),
             node.Status?.PoolKubeletId,
-            isReady,
+            registered?.IsReady() == true,
             !AgentLiveness.IsSilent(node, now),
             FailureOf(node)
         )
         {
+            IsNew = node.Spec.Role == NodeRoles.Worker && now - registered?.Metadata.CreationTimestamp < NewFor,
             IsCordoned = node.Spec.Drain is not null,
             IsOccupied = WorkerWave.IsChanging(node) && !AgentLiveness.IsSilent(node, now),
         };

@@ -23,6 +23,9 @@ public sealed record WaveMember(string Name, bool IsControlPlane, string? Given,
     /// </summary>
     public bool IsSkipped { get; init; }
 
+    /// <summary>The node is a worker that has just joined.</summary>
+    public bool IsNew { get; init; }
+
     /// <summary>Nodes of a lower rank change first.</summary>
     public int Rank { get; init; }
 

@@ -7,7 +7,8 @@ namespace Cpctl.StaticPods.Rollouts;
 /// Decides which nodes get a change next, for every change that reaches more than one node. Invariants: no node begins while the rollout is
 /// paused or blocked; no other node changes until the first node runs the settings and is ready; at most maxUnavailable nodes change at
 /// once; settings that failed on one node go to no other; a node that is off delays only itself. Control-plane nodes whose change comes
-/// with a revision are assigned first and together, because the revision then reaches them one at a time. Pure.
+/// with a revision are assigned first and together, because the revision then reaches them one at a time. Workers that have just joined get
+/// their first settings together, once another node has proved those: they have little to disturb yet. Pure.
 /// </summary>
 public static class WavePlan
 {
@@ -39,6 +40,11 @@ public static class WavePlan
             return new WaveStep.Wait($"{Names(first)} changes first");
 
         var hasWorker = given.Any(node => !node.IsControlPlane && node.Has(wanted) && node.IsReady);
+
+        // A node that is being drained keeps its turn: the drain would end if the step no longer named it.
+        if (hasWorker && !outdated.Any(node => node.IsCordoned) && outdated.Where(AwaitsFirstSettings).ToArray() is { Length: > 0 } joined)
+            return Give(joined);
+
         busy = [.. busy.Union(members.Where(node => node.IsOccupied && node.Given == node.Runs))];
         var room = (hasWorker ? maxUnavailable : 1) - busy.Count(node => !node.IsControlPlane);
 
@@ -57,6 +63,9 @@ public static class WavePlan
             : busy.Length > 0 ? new WaveStep.Wait($"{Names(busy)} changes, or is not Ready") { Subjects = busy }
             : new WaveStep.Wait($"{Names(members.Where(node => !node.Has(wanted)))} is not Ready, and changes when it is");
     }
+
+    private static bool AwaitsFirstSettings(WaveMember node) =>
+        node is { IsNew: true, Given: null or MachineAssignment.NoneId, Answers: true, IsOccupied: false, IsSkipped: false };
 
     private static WaveStep.Give Give(IEnumerable<WaveMember> nodes) =>
         new([.. nodes.Select(node => node.Name).Order(StringComparer.Ordinal)]);

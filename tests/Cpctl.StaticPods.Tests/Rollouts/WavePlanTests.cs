@@ -14,6 +14,11 @@ public sealed class WavePlanTests
     [InlineData("nobody follows while it changes", 3, "w1 new/-; w2 old/old; w3 old/old", "Wait")]
     [InlineData("nobody follows while it runs with the settings but is not Ready", 3, "w1 new/new off; w2 old/old; w3 old/old", "Wait")]
     [InlineData("the others follow together", 2, "w1 new/new; w2 old/old; w3 old/old; w4 old/old", "Give w2, w3")]
+    [InlineData("those that have just joined follow together", 1, "w1 new/new; w2 -/- joined; w3 -/- joined; w4 -/-", "Give w2, w3")]
+    [InlineData("but one of them goes first", 1, "cp1 new/new; w2 -/- joined; w3 -/- joined", "Give w2")]
+    [InlineData("and only for their first settings", 1, "w1 new/new; w2 old/old joined; w3 old/old joined", "Give w2")]
+    [InlineData("and after a drain that has begun", 1, "w1 new/new; w2 -/- joined; w3 old/old cordoned", "Give w3")]
+    [InlineData("and not after a failure", 1, "w1 new/new; w2 new/- failed joined; w3 -/- joined", "Stopped")]
     [InlineData("one place is free", 2, "w1 new/new; w2 new/-; w3 old/old; w4 old/old", "Give w3")]
     [InlineData("one by one by default", 1, "w1 new/new; w2 new/-; w3 old/old", "Wait")]
     [InlineData("one that is not Ready takes a place", 1, "w1 new/new; w2 new/new off; w3 old/old", "Wait")]
@@ -85,13 +90,15 @@ public sealed class WavePlanTests
         return new(
             parts[0],
             parts[0].StartsWith("cp", StringComparison.Ordinal),
-            parts[1],
+            parts[1] == "-" ? null : parts[1],
             parts[2] == "-" ? null : parts[2],
             !parts.Contains("off") && !parts.Contains("down"),
             !parts.Contains("off"),
             parts.Contains("failed") ? "it starts no pod" : null
         )
         {
+            IsCordoned = parts.Contains("cordoned"),
+            IsNew = parts.Contains("joined"),
             IsOccupied = parts.Contains("occupied"),
             IsSkipped = parts.Contains("skipped"),
         };

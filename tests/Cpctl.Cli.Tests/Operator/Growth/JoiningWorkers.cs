@@ -1,16 +1,21 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Cpctl.Adoption.Tasks;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Node;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Signers;
+using Cpctl.StaticPods.Rendering;
 using static System.FormattableString;
 
 namespace Cpctl.Cli.Tests.Operator.Growth;
 
 /// <summary>
 /// Machines that boot within five seconds and join a pool with one token. Each asks for its identity, then for its kubelet's two
-/// certificates, then registers its Node and reports.
+/// certificates, then registers its Node and reports. It applies the pool's machine configuration and kubelet settings within a second.
 /// </summary>
 internal sealed class JoiningWorkers(SimulatedOperator simulated, int count)
 {
@@ -33,7 +38,7 @@ internal sealed class JoiningWorkers(SimulatedOperator simulated, int count)
         workers.Prepare();
         simulated.Start();
 
-        var period = simulated.Pass(TimeSpan.FromSeconds(12), workers.NextWrites);
+        var period = simulated.Pass(TimeSpan.FromSeconds(16), workers.NextWrites);
 
         Assert.Empty(simulated.Failures);
         workers.AssertJoined();
@@ -46,7 +51,8 @@ internal sealed class JoiningWorkers(SimulatedOperator simulated, int count)
 
     private void Prepare()
     {
-        var pool = new NodePool { Metadata = { Generation = 1 }, Spec = { Labels = new Dictionary<string, string> { [Label] = "4" } } };
+        var spec = Yaml.Read($"{{labels: {{{Label}: '4'}}, kubelet: {{maxPods: 200}}, machine: {{sysctls: {{vm.swappiness: '1'}}}}}}");
+        var pool = new NodePool { Metadata = { Generation = 1 }, Spec = spec.Deserialize(ApiJson.Default.NodePoolSpec)! };
         simulated.Api.Put(new("nodepools", null, GeneratedCluster.Pool, () => GeneratedCluster.Json(ResourceTypes.NodePools, pool)));
         var secret = BootstrapTokenSecret.Create(
             _token,
@@ -68,6 +74,7 @@ internal sealed class JoiningWorkers(SimulatedOperator simulated, int count)
         Assert.All(_requests, name => Assert.NotNull(simulated.Api.Get("certificatesigningrequests", name)["status"]?["certificate"]));
         Assert.All(Nodes, node => Assert.NotNull(simulated.Api.Get("nodes", GeneratedCluster.NameOf(node))["metadata"]!["labels"]![Label]));
         Assert.Equal(count, (int)simulated.Api.Get("nodepools", GeneratedCluster.Pool)["status"]!["ready"]!);
+        Assert.Equal(count, (int)simulated.Api.Get("nodepools", GeneratedCluster.Pool)["status"]!["updated"]!);
     }
 
     private List<GeneratedObject> NextWrites()
@@ -108,8 +115,23 @@ internal sealed class JoiningWorkers(SimulatedOperator simulated, int count)
                 ),
             2 * TicksPerStep => [simulated.Cluster.KubeNode(node, isNew: true)],
             3 * TicksPerStep => [FirstReport(node)],
+            > 3 * TicksPerStep when ticksSinceBoot % TicksPerStep == 0 => Applied(name),
             _ => [],
         };
+    }
+
+    /// <summary>The agent's report that the node runs what it was given; none if it has said so already.</summary>
+    private IEnumerable<GeneratedObject> Applied(string name)
+    {
+        var stored = simulated.Api.Get("controlplanenodes", name);
+        var (spec, status) = (stored["spec"]!, stored["status"]!);
+        var (machine, kubelet) = ((string?)spec["poolMachine"]?["id"], PoolKubelet.IdOf((string?)spec["poolKubelet"]));
+        if (machine == (string?)status["machine"]?["id"] && kubelet == (string?)status["poolKubeletId"])
+            return [];
+
+        status["machine"] = new JsonObject { ["id"] = machine, ["phase"] = MachinePhases.Applied };
+        status["poolKubeletId"] = kubelet;
+        return [new("controlplanenodes", null, name, () => stored.DeepClone().AsObject())];
     }
 
     /// <summary>The object that the operator has made, with the status of the node's agent.</summary>
