@@ -12,6 +12,8 @@ namespace Cpctl.Agent.Failover;
 /// </summary>
 public sealed class EtcdFailover : IEtcdFailover, IDisposable
 {
+    private static readonly TimeSpan RereadAfter = TimeSpan.FromSeconds(2);
+
     private readonly NodePaths _paths;
     private readonly Nft _nft;
     private readonly TimeProvider _time;
@@ -21,6 +23,7 @@ public sealed class EtcdFailover : IEtcdFailover, IDisposable
     private CancellationTokenSource? _renewing;
     private Task _renewal = Task.CompletedTask;
     private EtcdFailoverState? _found;
+    private long? _closedAt;
 
     public EtcdFailover(NodePaths paths, TimeProvider time, ILogger logger)
         : this(paths, ["nft"], time, logger) { }
@@ -33,13 +36,18 @@ public sealed class EtcdFailover : IEtcdFailover, IDisposable
         if (_open is not null)
             return EtcdFailoverState.Open;
 
-        // Do not cache while a temporary etcd exists: bootstrap may redirect to it again after a reboot.
+        // While a temporary etcd exists, a resumed bootstrap may redirect to it again. A closed redirect is therefore read again, but not
+        // in each of the many passes of a first install.
         var hasTemporary = File.Exists(_paths.BootstrapEtcdEndpointFile);
         if (_found is { } found && !hasTemporary)
             return found;
+        if (hasTemporary && _closedAt is { } closed && _time.GetElapsedTime(closed) < RereadAfter)
+            return EtcdFailoverState.Closed;
 
-        var state = EtcdFailoverScript.Read(await _nft.ListAsync(EtcdFailoverScript.Table, cancellationToken), hasTemporary);
+        var listing = await _nft.ListAsync(EtcdFailoverScript.Table, cancellationToken);
+        var state = EtcdFailoverScript.Read(listing, hasTemporary);
         _found = hasTemporary ? null : state;
+        _closedAt = listing is not null && state == EtcdFailoverState.Closed ? _time.GetTimestamp() : null;
         return state;
     }
 
@@ -74,7 +82,7 @@ public sealed class EtcdFailover : IEtcdFailover, IDisposable
         await _renewal;
         if (state == EtcdFailoverState.Temporary)
             await _nft.ApplyAsync(EtcdFailoverScript.CloseTemporary, cancellationToken);
-        else
+        else if (state != EtcdFailoverState.Closed)
             await _nft.DeleteAsync(EtcdFailoverScript.Table, cancellationToken);
         _found = null;
         if (_open is { } relay)

@@ -4,8 +4,8 @@ using Cpctl.Api.Node.Cri;
 namespace Cpctl.Agent.Failover;
 
 /// <summary>
-/// Redirects the first node's API server to the temporary etcd, because the node's own member is not a voter yet. The agent removes the
-/// redirect after the promotion.
+/// Redirects the first node's API server to the temporary etcd, because the node's own member is not a voter yet. Bootstrap or the agent
+/// removes the redirect when that member leads.
 /// </summary>
 public sealed class TemporaryEtcdRoute(ICri cri, string nodeName, TimeProvider time)
 {
@@ -23,4 +23,7 @@ public sealed class TemporaryEtcdRoute(ICri cri, string nodeName, TimeProvider t
         await _nft.ApplyAsync(EtcdFailoverScript.OpenTemporary, cancellationToken);
         await _exited.ForgetAsync(apiServer, cancellationToken);
     }
+
+    /// <exception cref="SlotException">nft could not be run or refused.</exception>
+    public Task CloseAsync(CancellationToken cancellationToken) => _nft.ApplyAsync(EtcdFailoverScript.CloseTemporary, cancellationToken);
 }

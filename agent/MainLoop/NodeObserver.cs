@@ -5,6 +5,8 @@ using Cpctl.Agent.Planning;
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Node;
+using Cpctl.Cluster.Status;
+using Cpctl.Etcd.Launch;
 using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Agent.MainLoop;
@@ -64,8 +66,8 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
             target.KubeletFiles.FirstOrDefault(file => parts.Paths.At(file.Path) == parts.Paths.KubeletConfigFile)?.Text,
             cancellationToken
         );
-        var member = parts.ControlPlane?.Etcd.ObserveAsync(runs, hints, cancellationToken) ?? Task.FromResult(new EtcdFacts());
-        var answers = AskAllAsync(node, cancellationToken);
+        var member = ObserveEtcdAsync(node, hints, cancellationToken);
+        var answers = AskAllAsync(node, hints, cancellationToken);
         var plugins = parts.KmsPlugins.ObserveAsync(target.KnownKmsEndpoints, target.Kms, cancellationToken);
         node = node with
         {
@@ -98,10 +100,26 @@ internal sealed class NodeObserver(NodeParts parts, PodObserver pods, IPodHealth
         return !File.Exists(path) || File.ReadAllText(path) != file.Text;
     }
 
-    private async Task<IReadOnlyDictionary<string, PodHealth>> AskAllAsync(NodeObservation node, CancellationToken cancellationToken)
+    private async Task<EtcdFacts> ObserveEtcdAsync(NodeObservation node, EtcdHints hints, CancellationToken cancellationToken)
     {
-        // Skip the probes: a starting API server blocks them for seconds, which would delay the identity of a first install's etcd.
-        if (node.IsFirstInstall && !File.Exists(parts.Paths.MembershipFile))
+        // The temporary etcd blocks requests until it has elected itself. The pod of the node's own member starts meanwhile.
+        var isPodDue =
+            EtcdSteps.LacksFirstPod(node)
+            && !File.Exists(parts.Paths.MembershipFile)
+            && !new DataDirectory(parts.Paths.EtcdDataDirectory).HasLog;
+        return parts.ControlPlane is null || isPodDue
+            ? new EtcdFacts()
+            : await parts.ControlPlane.Etcd.ObserveAsync(node.Pods, hints, cancellationToken);
+    }
+
+    private async Task<IReadOnlyDictionary<string, PodHealth>> AskAllAsync(
+        NodeObservation node,
+        EtcdHints hints,
+        CancellationToken cancellationToken
+    )
+    {
+        // Skip the probes: a starting API server blocks them for seconds, in which a first install hands over to the node's own etcd.
+        if (node.IsFirstInstall && (hints.Published is null || !File.Exists(parts.Paths.MembershipFile)))
             return new Dictionary<string, PodHealth>(StringComparer.Ordinal);
 
         var asked = node

@@ -29,14 +29,6 @@ internal static class ApiServerSteps
         return node.OldManifestsOf(pod).FirstOrDefault() is { } old ? new ApplyStep.RemoveManifest(old.PodName) : null;
     }
 
-    /// <summary>
-    /// A wait step while the target revision's API server runs but is unhealthy; null when it is healthy or has not started.
-    /// </summary>
-    public static ApplyStep? Unready(NodeObservation node) =>
-        node.Target.Pod(ComponentNames.ApiServer) is { } pod && node.IsWritten(pod) && node.RunOf(pod) is not null
-            ? InPlaceSteps.Settling(node, pod)
-            : null;
-
     private static ApplyStep Starting(NodeObservation node, TargetPod pod)
     {
         // The manifest was edited. Overwrite it instead of removing it, because this may be the only API server.

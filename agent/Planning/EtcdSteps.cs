@@ -34,11 +34,13 @@ internal static class EtcdSteps
     /// the member catches up while the API server starts.
     /// </summary>
     private static ApplyStep.WriteManifest? Early(NodeObservation node, TargetPod pod) =>
-        node is { LastGood: null, IsFirstInstall: true, Etcd: { HasIdentity: false, HasData: false } }
+        LacksFirstPod(node) && node.Etcd is { HasIdentity: false, HasData: false } ? new ApplyStep.WriteManifest(pod) : null;
+
+    /// <summary>Whether a first install has not started the pod of the node's own member yet.</summary>
+    public static bool LacksFirstPod(NodeObservation node) =>
+        node is { LastGood: null, IsFirstInstall: true }
         && !node.ManifestsOf(ComponentNames.Etcd).Any()
-        && !node.HasLiveRunOf(ComponentNames.Etcd)
-            ? new ApplyStep.WriteManifest(pod)
-            : null;
+        && !node.HasLiveRunOf(ComponentNames.Etcd);
 
     private static ApplyStep? Membership(NodeObservation node) => node.Etcd.HasIdentity ? WithIdentity(node) : WithoutIdentity(node);
 
@@ -208,7 +210,7 @@ internal static class EtcdSteps
     public static string? OwnerOf(NodeObservation node) =>
         node.LiveRunsOf(ComponentNames.Etcd).Where(run => run.IsRunning).MinBy(run => run.RunningSince)?.PodName;
 
-    private static ApplyStep? Settling(NodeObservation node, TargetPod pod)
+    private static ApplyStep.Wait? Settling(NodeObservation node, TargetPod pod)
     {
         if (node.RunOf(pod) is null)
             return Waits.ForComponent(ComponentNames.Etcd, $"{pod.PodName} has not started yet");
@@ -218,8 +220,7 @@ internal static class EtcdSteps
             : node.Etcd.State == MemberState.Learner
                 ? Waits.ForOthers("the operator has not promoted this node's learner yet", ComponentNames.Etcd)
             : !node.IsFirstInstall ? null
-            : node.Etcd.BootstrapMemberLeads
-                ? Waits.ForOthers("the operator has not moved leadership away from the temporary etcd yet", ComponentNames.Etcd)
-            : ApiServerSteps.Unready(node) ?? Waits.ForOthers("the API server still stores in the temporary etcd", ComponentNames.Etcd);
+            : node.Etcd.BootstrapMemberLeads ? Waits.ForOthers("the temporary etcd still leads", ComponentNames.Etcd)
+            : Waits.ForOthers("the API server still stores in the temporary etcd", ComponentNames.Etcd);
     }
 }

@@ -39,8 +39,7 @@ internal static class StartingSteps
 
             // A starting controller manager exits at the first failed write, and the next one waits 15 s for the lease. Writes fail when
             // etcd's leader changes, and when the API server leaves the temporary etcd, which is the step after this one.
-            ComponentNames.ControllerManager when node.IsFirstInstall => node.Etcd is { IsHealthyVoter: true, BootstrapMemberLeads: false }
-                && ApiServerSteps.Unready(node) is null,
+            ComponentNames.ControllerManager when node.IsFirstInstall => node.Etcd is { IsHealthyVoter: true, BootstrapMemberLeads: false },
 
             // The other components exit when this node's API server does not answer within some seconds.
             _ => node.Redirect is not null || IsAboutToServe(node),

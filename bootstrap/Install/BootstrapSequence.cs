@@ -29,11 +29,12 @@ public sealed class BootstrapSequence(NodeServices services, ICri cri)
         var guard = new EndpointGuard(installation, slots);
         var objects = new ObjectsPhase(installation, guard);
         await using var holder = FirstHolder.Begin(installation, progress.Warn);
+        await using var etcd = new EtcdPhase(installation);
         await new PhaseRunner(journal, progress).RunAsync(
             [
                 new CertificatesPhase(installation),
                 new KubeletPhase(installation),
-                new EtcdPhase(installation),
+                etcd,
                 new ApiServerPhase(installation, slots),
                 objects,
                 new AgentPhase(installation),

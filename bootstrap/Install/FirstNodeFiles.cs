@@ -68,7 +68,7 @@ public sealed class FirstNodeFiles
             revision,
             node,
             NodePlaceholders.Fill(revision, identity, SlotPort),
-            TemporaryEtcd.Manifest(node, spec, Images.Etcd(spec), paths),
+            TemporaryEtcd.Manifest(node, restored is null ? TemporaryEtcd.WithQuickElection(spec) : spec, Images.Etcd(spec), paths),
             [ComponentNames.ApiServer, ComponentNames.Agent, .. restored is null ? [ComponentNames.Operator] : Array.Empty<string>()]
         );
     }

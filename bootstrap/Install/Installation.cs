@@ -97,6 +97,9 @@ public sealed class Installation(BootstrapRecord record, Journal journal, NodePa
     /// <summary>True once the temporary etcd has been removed and this node's own etcd serves the cluster.</summary>
     public bool IsHandedOver => HandOver.IsComplete(Paths, Journal);
 
+    /// <summary>Whether the temporary etcd may still run. In a new cluster it leaves long before the hand-over is recorded.</summary>
+    public bool HasTemporaryEtcd => !IsHandedOver && File.Exists(Paths.Manifest(TemporaryEtcd.PodName));
+
     /// <param name="pods">Name prefixes of the pods whose logs are quoted when the wait fails.</param>
     public NodeWait Wait(params string[] pods) => new(new NodeServices(Time, Host, Paths), Cri, Polling, pods);
 

@@ -52,6 +52,8 @@ internal static class TemporaryEtcd
             $"--initial-cluster={MembershipRequests.BootstrapName}={peer}",
             "--initial-cluster-state=new",
             $"--initial-cluster-token={InitialClusterToken.Create()}",
+            // This member removes itself, as soon as a write has arrived at the other one.
+            "--strict-reconfig-check=false",
             "--client-cert-auth=true",
             $"--trusted-ca-file={pki}/ca.crt",
             $"--cert-file={pki}/server.crt",
@@ -63,4 +65,20 @@ internal static class TemporaryEtcd
             .. EtcdFlags.For(ReleaseVersion.Parse(spec.EtcdVersion), spec.Etcd),
         ];
     }
+
+    /// <summary>
+    /// Halves etcd's timers for the temporary member of a new cluster: even the only member waits up to an election timeout before it
+    /// serves. Its only peer is on the same machine.
+    /// </summary>
+    public static ControlPlaneSpec WithQuickElection(ControlPlaneSpec spec) =>
+        spec with
+        {
+            Etcd = spec.Etcd with
+            {
+                HeartbeatInterval = Half(spec.Etcd.HeartbeatInterval),
+                ElectionTimeout = Half(spec.Etcd.ElectionTimeout),
+            },
+        };
+
+    private static string Half(string duration) => GoDuration.Format(GoDuration.Parse(duration) / 2);
 }

@@ -54,9 +54,10 @@ public sealed partial class KubeletSupervision(IHost host, NodePaths paths)
         AtomicFile.Write(paths.KubeletGuardFile, KubeletGuard.Script(paths, paths.OnNode, Program), FileModes.Public);
         if (!host.HasSystemd)
             return;
-        var written = Units(Program).Select(unit => AtomicFile.Write(unit.File, unit.Text, FileModes.Public)).ToList();
-        if (written.Contains(true))
-            await SystemctlAsync(["daemon-reload"], cancellationToken);
+        foreach (var (file, text) in Units(Program))
+            AtomicFile.Write(file, text, FileModes.Public);
+
+        // This also reloads the units.
         await SystemctlAsync(["enable", .. Watches, KubeletUnits.Kubelet], cancellationToken);
 
         // The kubelet may already be running with its package's settings.

@@ -30,6 +30,10 @@ public static class LocalApi
     internal static Task<string?> FaultForAdministratorAsync(IKubernetesClient api, CancellationToken cancellationToken) =>
         FaultAsync(api, "/readyz?exclude=poststarthook/rbac/bootstrap-roles", cancellationToken);
 
+    /// <summary>Checks that this node's API server answers and reaches its etcd; returns the problem, or null.</summary>
+    internal static Task<string?> StorageFaultAsync(IKubernetesClient api, CancellationToken cancellationToken) =>
+        FaultAsync(api, "/readyz/etcd", cancellationToken);
+
     private static async Task<string?> FaultAsync(IKubernetesClient api, string path, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

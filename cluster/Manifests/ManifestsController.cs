@@ -21,6 +21,7 @@ public sealed partial class ManifestsController : ControlPlaneController
     private readonly IKubernetesClient _client;
     private readonly Func<Func<IObjectClient, Task>, Task> _administrate;
     private readonly Func<ControlPlane, CancellationToken, Task<IReadOnlyList<LoadedManifestSet>>> _ownSets;
+    private readonly Informer<ControlPlaneNode> _nodes;
     private readonly WaveBoard _board;
     private readonly StoppedWorkloads _stopped;
     private readonly ILogger _logger;
@@ -46,6 +47,7 @@ public sealed partial class ManifestsController : ControlPlaneController
         _client = client;
         _administrate = administrate;
         _ownSets = ownSets;
+        _nodes = caches.Nodes;
         _board = board;
         _stopped = new StoppedWorkloads(() => KubeNode.HaveNoNetworkPlugin(caches.KubeNodes.List()), time);
         _logger = logger;
@@ -103,6 +105,8 @@ public sealed partial class ManifestsController : ControlPlaneController
         // The other rollouts are reported only together with this one, and must not wait for a slow first run.
         if (_report is null)
             Publish(controlPlane);
+        if (IsBeingInstalled())
+            return ReconcileResult.After(ResyncInterval);
 
         try
         {
@@ -158,6 +162,12 @@ public sealed partial class ManifestsController : ControlPlaneController
         _failures = 0;
         return ReconcileResult.After(waits ? PodPollInterval : ResyncInterval);
     }
+
+    /// <summary>
+    /// Whether the cluster's only node still applies its first revision. Its API server creates the default roles then, which manifests
+    /// refer to, and no controller would act on them yet.
+    /// </summary>
+    private bool IsBeingInstalled() => _nodes.List() is [{ Spec.TargetRevision: 1, Status: null or { LastGoodRevision: null } }];
 
     private void Publish(ControlPlane controlPlane) => _board.Publish(WaveSource.Manifests, ManifestsWave.Lines(controlPlane, _report));
 

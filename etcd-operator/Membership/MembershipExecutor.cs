@@ -30,7 +30,7 @@ internal sealed class MembershipExecutor(EtcdMemberPool pool, TimeProvider time)
                 break;
             case MembershipStep.RemoveVoter remove:
                 await _proof.RunAsync(view, remove.MemberId, cancellationToken);
-                await Leader(view).RemoveAsync(remove.MemberId, cancellationToken);
+                await Remover(view, view.Find(remove.MemberId)!).RemoveAsync(remove.MemberId, cancellationToken);
                 break;
             case MembershipStep.EnableDowngrade downgrade:
                 await Leader(view).EnableDowngradeAsync(downgrade.To, cancellationToken);
@@ -44,6 +44,13 @@ internal sealed class MembershipExecutor(EtcdMemberPool pool, TimeProvider time)
                 throw new ArgumentException($"unknown step {step}", nameof(step));
         }
     }
+
+    /// <summary>
+    /// The member that is asked to remove a voter. etcd refuses a removal until its members have been connected for five seconds, which a
+    /// first install would only wait for. The temporary member runs without that check, so it removes itself.
+    /// </summary>
+    private EtcdMember Remover(ClusterView view, ObservedMember leaving) =>
+        leaving.IsHealthy && LeavingStep.IsBootstrap(leaving) ? At(leaving) : Leader(view);
 
     private EtcdMember At(ObservedMember member) => pool.At(member.Info.ClientUrl!);
 

@@ -37,12 +37,13 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
         var objects = new ObjectsPhase(installation, guard);
         await using var holder = FirstHolder.Begin(installation, progress.Warn);
         using var pool = new EtcdMemberPool(EtcdCredentialFiles.Agent(services.Paths));
+        await using var etcd = new EtcdPhase(installation);
         await new PhaseRunner(journal, progress).RunAsync(
             [
                 new RestoreDataPhase(installation, cluster),
                 new CertificatesPhase(installation),
                 new KubeletPhase(installation),
-                new EtcdPhase(installation),
+                etcd,
                 new ApiServerPhase(installation, slots),
                 objects,
                 new OperatorPhase(installation),

@@ -34,7 +34,7 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
                 "the API server to be ready",
                 Limit,
                 async token =>
-                    await LocalApi.FaultForAdministratorAsync(installation.Api, token) is not { } fault ? null
+                    await FaultAsync(token) is not { } fault ? null
                     : installation.IsHandedOver ? fault
                     : await installation.Pods.DescribeAsync(podName, token),
                 progress.Report,
@@ -42,4 +42,13 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
                 cancellationToken
             );
     }
+
+    /// <summary>
+    /// A new cluster's API server begins to create the default roles a second after it answers. cpctl's resource definitions use that second,
+    /// and would slow the roles down later. Restored data and a KMS can take longer than the objects phase retries, so they are waited for.
+    /// </summary>
+    private Task<string?> FaultAsync(CancellationToken cancellationToken) =>
+        installation is { Record.Restored: null, Signers.Encryption.KmsEndpoints.Count: 0 }
+            ? LocalApi.StorageFaultAsync(installation.Api, cancellationToken)
+            : LocalApi.FaultForAdministratorAsync(installation.Api, cancellationToken);
 }

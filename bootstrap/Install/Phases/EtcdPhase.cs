@@ -1,23 +1,28 @@
+using Cpctl.Agent.Failover;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Node;
 using Cpctl.Bootstrap.Sequence;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
 /// <summary>
-/// Waits until etcd serves: either bootstrap's temporary member or, in a resumed run, the permanent member that has replaced it.
+/// Waits until etcd serves: either bootstrap's temporary member or, in a resumed run, the permanent member that has replaced it. In a new
+/// cluster it then starts the hand-over from one to the other.
 /// </summary>
-public sealed class EtcdPhase(Installation installation) : IPhase
+public sealed class EtcdPhase(Installation installation) : IPhase, IAsyncDisposable
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
+
+    private readonly CancellationTokenSource _ended = new();
+    private Task _handingOver = Task.CompletedTask;
 
     public string Name => PhaseNames.Etcd;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        // Probe both members. Once the revision is applied, the operator may remove the temporary member at any time, even while bootstrap
-        // is not running, and the hand-over is recorded only afterwards.
+        // Probe both members: the operator may remove the temporary one at any time, even while bootstrap is not running.
         using var temporary = EtcdConnection.Connect(new Uri(TemporaryEtcd.ClientUrl(installation.Node)), installation.Paths);
         using var own = EtcdConnection.Connect(EtcdConnection.LocalUrl, installation.Paths);
         await installation
@@ -27,11 +32,11 @@ public sealed class EtcdPhase(Installation installation) : IPhase
                 Limit,
                 async token =>
                 {
-                    if (!installation.IsHandedOver && await EtcdConnection.FaultAsync(temporary.Member, token) is null)
+                    if (installation.HasTemporaryEtcd && await EtcdConnection.FaultAsync(temporary.Member, token) is null)
                         return null;
                     if (await EtcdConnection.FaultAsync(own.Member, token) is null)
                         return null;
-                    return installation.IsHandedOver
+                    return !installation.HasTemporaryEtcd
                         ? $"etcd at {EtcdConnection.LocalUrl} does not serve yet"
                         : await installation.Pods.DescribeAsync(TemporaryEtcd.PodName, token);
                 },
@@ -39,8 +44,33 @@ public sealed class EtcdPhase(Installation installation) : IPhase
                 "Correct the problem that its log shows, then run the same command again.",
                 cancellationToken
             );
-        if (installation is { IsHandedOver: false, Record.Restored: null } && !File.Exists(installation.Paths.MembershipFile))
-            await AddOwnMemberAsync(temporary.Member, cancellationToken);
+        if (installation is not { IsHandedOver: false, Record.Restored: null } || File.Exists(installation.Paths.MembershipFile))
+            return;
+
+        await AddOwnMemberAsync(temporary.Member, cancellationToken);
+        _handingOver = HandOverAsync(_ended.Token);
+    }
+
+    /// <summary>Ends the hand-over, which runs beside the later phases. The operator and the agent do what it has left undone.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await _ended.CancelAsync();
+        await _handingOver.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _ended.Dispose();
+    }
+
+    private async Task HandOverAsync(CancellationToken cancellationToken)
+    {
+        var (node, paths, time) = (installation.Node, installation.Paths, installation.Time);
+        var route = new TemporaryEtcdRoute(installation.Cri, node.Name, time);
+        string[] members = [EtcdUrls.BootstrapClient(node.Ip), EtcdUrls.Client(node.Ip)];
+        await new FirstHandOver(node.Name, EtcdUrls.Peer(node.Ip), members, EtcdCredentialFiles.Agent(paths), time).RunAsync(
+            () => route.CloseAsync(cancellationToken),
+            cancellationToken
+        );
+
+        // A removed member exits, and the kubelet would restart it. Its other files mark the installation as unfinished, and stay.
+        File.Delete(paths.Manifest(TemporaryEtcd.PodName));
     }
 
     /// <summary>

@@ -1,13 +1,15 @@
 using Cpctl.Agent.Etcd;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Kubernetes;
 using Cpctl.Api.Node.Cri;
 using Cpctl.Bootstrap.Sequence;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
 /// <summary>
-/// Waits until the operator has removed bootstrap's temporary etcd member, then clears that member's leftovers from the node. The operator
-/// first verifies that etcd accepts writes without the member. If this process dies, the agent cleans up instead.
+/// Waits until bootstrap's temporary etcd member has been removed, clears its leftovers from the node, and waits until the operator reports
+/// the node's own member. If this process dies, the operator removes the member and the agent cleans up.
 /// </summary>
 public sealed class HandOverPhase(Installation installation) : IPhase
 {
@@ -15,27 +17,52 @@ public sealed class HandOverPhase(Installation installation) : IPhase
 
     public string Name => PhaseNames.HandOver;
 
-    public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
+    public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var remains = new BootstrapLeftovers(installation.Paths, installation.Identity, installation.Cri, installation.Time);
-        return installation
+        await installation
             .Wait(ComponentNames.Operator)
             .UntilAsync(
                 "the temporary etcd member to leave",
                 Limit,
                 token => MissingAsync(remains, token),
                 progress.Report,
-                "The operator removes it as soon as the node's own member serves. "
+                "It is removed as soon as the node's own member serves. "
                     + "Check the operator's log and `cpctl status`, then run the same command again to continue.",
                 cancellationToken
             );
+        await installation
+            .Wait(ComponentNames.Operator)
+            .UntilAsync(
+                "the operator to manage etcd",
+                Limit,
+                UnreportedAsync,
+                progress.Report,
+                "Check the operator's log and `cpctl status`, then run the same command again to continue.",
+                cancellationToken
+            );
+    }
+
+    private async Task<string?> UnreportedAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var cluster = await installation.Api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+            return cluster.Status?.Etcd?.Members.Any(member => member.Name == installation.Node.Name && !member.IsLearner) == true
+                ? null
+                : "the operator has not reported this node's etcd member yet";
+        }
+        catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
+        {
+            return e.Message;
+        }
     }
 
     private static async Task<string?> MissingAsync(BootstrapLeftovers remains, CancellationToken cancellationToken)
     {
         try
         {
-            return await remains.RemoveAsync(cancellationToken) ? null : "the operator has not removed the temporary member yet";
+            return await remains.RemoveAsync(cancellationToken) ? null : "the temporary member has not been removed yet";
         }
         catch (CriException e)
         {

@@ -78,7 +78,7 @@ public sealed class KubeletPhase(Installation installation) : IPhase
     /// </summary>
     private async Task<bool> HasOwnEtcdAsync(CancellationToken cancellationToken)
     {
-        if (installation.IsHandedOver)
+        if (!installation.HasTemporaryEtcd)
             return true;
         if (!File.Exists(installation.Paths.MembershipFile))
             return false;

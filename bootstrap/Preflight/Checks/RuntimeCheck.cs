@@ -30,7 +30,11 @@ internal sealed class RuntimeCheck(ICri cri, IHost host) : IPreflightCheck
             var version = await cri.VersionAsync(cancellationToken);
             if ((await cri.SettingsAsync(cancellationToken)).RuntimeWithoutType is { } runtime)
                 return [WithoutType(runtime)];
-            return version.IsContainerd1 && await KubeletVersion.ReadAsync(host, cancellationToken) is { } kubelet
+
+            // No kubelet is newer than its cluster, so that of an older cluster need not be started to ask it.
+            var isOlder =
+                ReleaseVersion.TryParse(subject.KubernetesVersion)?.Minor < SupportedReleases.NeedsContainerd2SinceKubernetesMinor;
+            return version.IsContainerd1 && !isOlder && await KubeletVersion.ReadAsync(host, cancellationToken) is { } kubelet
                 ? TooOld(version.RuntimeVersion, kubelet)
                 : [];
         }

@@ -1,3 +1,5 @@
+using Cpctl.Etcd.Membership;
+
 namespace Cpctl.Etcd.Tests.Real;
 
 [Trait("Category", "Etcd")]
@@ -39,5 +41,29 @@ public sealed class GrowAndHandOverTests
             $"etcd {cluster.Release.Version}: first voter {firstVoter.TotalSeconds:0.0} s, all {all.TotalSeconds:0.0} s, {writers.Acknowledged} writes acknowledged, "
                 + $"longest gap {writers.LongestGap.TotalMilliseconds:0} ms, refused {driver.Refusals.Count} times\n{string.Join('\n', driver.Timeline)}\n{string.Join('\n', driver.Refusals.Distinct())}"
         );
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task FirstHandOver_ALearnerHasStarted_MovesClientsOnceItLeadsAndLeavesItAlone()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        await using var cluster = await TestCluster.StartAsync("testing");
+        var (temporary, own) = (cluster.Client("bootstrap"), cluster.Node("cp1"));
+        await temporary.AddLearnerAsync(own.PeerUrl, cancellation);
+        await cluster.StartJoinedAsync("cp1", temporary);
+        List<string> moves = [];
+
+        await new FirstHandOver("cp1", own.PeerUrl, [.. cluster.Endpoints], cluster.Certificates.Client, TimeProvider.System).RunAsync(
+            async () =>
+            {
+                var then = await cluster.ObserveAsync();
+                moves.Add($"{then.Leader?.Info.Name} leads {then.Voters.Count()} voters");
+            },
+            cancellation
+        );
+
+        Assert.Equal(["cp1 leads 2 voters"], moves);
+        Assert.Equal("cp1", Assert.Single((await cluster.Client("cp1").MembersAsync(cancellation)).Members).Name);
     }
 }

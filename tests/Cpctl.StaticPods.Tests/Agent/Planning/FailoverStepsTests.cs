@@ -162,7 +162,7 @@ public sealed class FailoverStepsTests
     [Theory]
     [InlineData("ready", "follows", "start kube-controller-manager")]
     [InlineData("ready", "leads", "wait for etcd")]
-    [InlineData("starting", "follows", "wait for kube-apiserver")]
+    [InlineData("starting", "follows", "start kube-controller-manager")]
     [InlineData("ended", "follows", "start kube-controller-manager")]
     [InlineData("of a corrected revision", "follows", "start kube-controller-manager")]
     [InlineData("ready", "has left", "close")]

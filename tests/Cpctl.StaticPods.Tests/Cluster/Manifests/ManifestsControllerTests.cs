@@ -25,6 +25,18 @@ public sealed class ManifestsControllerTests
         Assert.Equal((RolloutLine.Complete, 2), await ReconcileAsync("new", isPaused: false));
     }
 
+    [Fact]
+    public async Task Reconcile_FirstInstall_WaitsUntilTheNodeHasCommittedItsRevision()
+    {
+        _cluster.Progress.Waves.Publish(WaveSource.Nodes, []);
+        _cluster.Progress.Waves.Publish(WaveSource.AddOns, []);
+
+        _cluster.PutNode("cp1", target: 1);
+        Assert.Equal((RolloutLine.RollingOut, 0), await ReconcileAsync("a", isPaused: false));
+        _cluster.PutNode("cp1", target: 1, runs: 1);
+        Assert.Equal((RolloutLine.Complete, 1), await ReconcileAsync("a", isPaused: false));
+    }
+
     private async Task<(string Phase, int Writes)> ReconcileAsync(string name, bool isPaused)
     {
         var (api, spec) = (_cluster.Kubernetes, TestSpecs.Spec() with { Manifests = [new() { Name = "net", ConfigMap = "net" }] });

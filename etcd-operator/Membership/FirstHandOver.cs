@@ -1,0 +1,67 @@
+using Cpctl.Api.Kubernetes.Resilience;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Observation;
+
+namespace Cpctl.Etcd.Membership;
+
+/// <summary>
+/// Replaces the temporary member of a new cluster by the first node's own, with the steps that the operator would take once it has an API.
+/// Taken while the API server still starts, they fail no write, and no write has to reach two members.
+/// </summary>
+/// <param name="peerUrl">That of the node's own member.</param>
+/// <param name="clientUrls">Those of both members.</param>
+public sealed class FirstHandOver(
+    string nodeName,
+    string peerUrl,
+    IReadOnlyList<string> clientUrls,
+    EtcdCredentialFiles credentials,
+    TimeProvider time
+)
+{
+    /// <summary>Returns when the node's member, which must have been added as a learner, is the only one.</summary>
+    /// <param name="leaveTemporary">Connects the API server to the node's member. Called once, when that member leads.</param>
+    public async Task RunAsync(Func<Task> leaveTemporary, CancellationToken cancellationToken)
+    {
+        using var pool = new EtcdMemberPool(credentials, MembershipRound.Timeouts);
+        var (observer, executor, history) = (new ClusterObserver(pool), new MembershipExecutor(pool, time), new MemberHistory(time));
+        var own = new MemberRequest(nodeName, peerUrl, WantsToJoin: false, WantsToLeave: false, MemberId: null);
+        var requests = new MembershipRequests([own], BootstrapMayGo: false);
+        while (true)
+        {
+            var view = await observer.ObserveAsync(clientUrls, cancellationToken);
+            // etcd stores that a change is committed only with the next write. Until then, a power loss would bring the member back.
+            var isRemoved = view.IsLinearizable && !view.Members.Any(LeavingStep.IsBootstrap);
+            if (isRemoved && await TryAsync(() => new ReplicationProbe(pool, time).RunAsync(view, leaving: 0, cancellationToken)))
+                return;
+
+            if (!requests.BootstrapMayGo && view.Leader is { } leader && !LeavingStep.IsBootstrap(leader))
+            {
+                await leaveTemporary();
+                requests = requests with { BootstrapMayGo = true };
+            }
+
+            var step = MembershipPlan.Next(view, requests, history.Observe(view, requests));
+            if (!IsPartOfIt(step, view) || !await TryAsync(() => executor.ExecuteAsync(view, step, cancellationToken)))
+                await Task.Delay(Polling.Interval, time, cancellationToken);
+        }
+    }
+
+    private static async Task<bool> TryAsync(Func<Task> change)
+    {
+        try
+        {
+            await change();
+            return true;
+        }
+        catch (EtcdException)
+        {
+            // The learner lags, or the operator was faster. The operator reports a refusal that lasts.
+            return false;
+        }
+    }
+
+    /// <summary>Other steps are left to the operator, because only it knows all nodes.</summary>
+    private static bool IsPartOfIt(MembershipStep step, ClusterView view) =>
+        step is MembershipStep.Promote or MembershipStep.MoveLeader
+        || (step is MembershipStep.RemoveVoter remove && LeavingStep.IsBootstrap(view.Find(remove.MemberId)!));
+}
