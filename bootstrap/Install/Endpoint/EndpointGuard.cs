@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Agent.Slots;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Kubelets;
 using Cpctl.Bootstrap.Reset;
 using Cpctl.Pki.Signers;
@@ -19,6 +20,8 @@ public sealed class EndpointGuard(Installation installation, IApiServerSlots slo
     /// reach only one backend.
     /// </summary>
     private const int Probes = 4;
+
+    private const int WatchedSeconds = 3;
 
     /// <summary>Checks, before anything is created, that no API server answers at the endpoint.</summary>
     /// <exception cref="CpctlException">Refused (3): the endpoint serves a cluster already.</exception>
@@ -65,6 +68,27 @@ public sealed class EndpointGuard(Installation installation, IApiServerSlots slo
         // If this node yielded in an earlier run, the rival is now gone. Others can join this cluster, so a reset must no longer treat it
         // as abandoned.
         LeftClusterMarker.Remove(installation.Paths);
+    }
+
+    /// <summary>
+    /// Checks for a rival at the end of an installation. A load balancer leads to an API server only some time after that is ready, and a
+    /// new cluster is complete in the same moment, so its balancer is watched for a while.
+    /// </summary>
+    /// <inheritdoc cref="RefuseRivalAsync"/>
+    public async Task WatchForRivalAsync(Action<string> say, CancellationToken cancellationToken)
+    {
+        await RefuseRivalAsync(say, cancellationToken);
+        if (installation.Record.Restored is not null || !TrySplit(installation.Endpoint, out var host, out _))
+            return;
+        if (host == installation.Node.Ip || installation.Spec.VirtualAddresses.Contains(host, StringComparer.Ordinal))
+            return;
+
+        say($"checking that no other cluster appears at {installation.Endpoint}");
+        for (var second = 0; second < WatchedSeconds; second++)
+        {
+            await Task.Delay(TimeSpan.FromSeconds(1), installation.Time, cancellationToken);
+            await RefuseRivalAsync(say, cancellationToken);
+        }
     }
 
     private static bool TrySplit(string endpoint, out string host, out int port)

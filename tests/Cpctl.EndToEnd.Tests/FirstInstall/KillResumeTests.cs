@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
@@ -50,6 +51,30 @@ public sealed class KillResumeTests(FreshNodes nodes)
             await nodes.RemoveAsync(node);
         }
     }
+
+    [Fact]
+    [Trait("Category", "Full")]
+    public Task Bootstrap_PowerLostWhenTheTemporaryEtcdHasLeft_FinishesWithTheSameCommand() => nodes.WithNodesAsync(["kill2"], async all =>
+        {
+            const string manifest = "/etc/kubernetes/manifests/bootstrap-etcd.yaml";
+            var (node, cancellation) = (all[0], TestContext.Current.CancellationToken);
+            await nodes.WriteConfigurationAsync(node, $"{node.Address}:6443", _ => { });
+            await node.BashAsync(
+                $"cpctl {string.Join(' ', Command)} >/root/log 2>&1 & until [ -e {manifest} ]; do kill -0 $! || exit 1; sleep 0.02; done; "
+                    + $"while [ -e {manifest} ]; do kill -0 $! || exit 1; sleep 0.02; done; pkill -STOP 'etcd|kube|cpctl'"
+            );
+            await node.KillAsync(cancellation);
+            await node.StartAsync(cancellation);
+            await Eventually.HoldsAsync("containerd runs", TimeSpan.FromMinutes(1), async () =>
+                await node.BashAsync("systemctl is-active containerd || true") is var state && state == "active\n" ? null : state
+            );
+
+            var resumed = await node.CpctlAsync(Command);
+
+            Assert.True(resumed.ExitCode == 0, resumed.Error);
+            Assert.Contains("hand-over: done", resumed.Error, StringComparison.Ordinal);
+            await ControlPlaneHealth.IsWholeAsync([node]);
+        });
 
     /// <summary>Starts a curl loop that creates an object every 50 ms as the administrator, as soon as the API server answers.</summary>
     private static async Task StartWriterAsync(Node node)
