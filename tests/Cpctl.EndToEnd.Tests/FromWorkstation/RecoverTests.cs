@@ -78,6 +78,52 @@ public sealed class RecoverTests(FreshNodes fresh)
         });
 
     [Fact]
+    public Task Recover_TheConnectionDropsInEachStep_TheSameCommandContinues() =>
+        fresh.WithWorkstationAsync(async workstation =>
+        {
+            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancel);
+            var cp2 = await workstation.AddAsync("cp2", isBare: false, Cancel);
+            var cp3 = await workstation.AddAsync("cp3", isBare: false, Cancel);
+            await workstation.WriteAsync([cp1, cp2, cp3]);
+            (await workstation.ApplyAsync()).Says(0);
+            await cp1.KubectlAsync("create configmap before");
+            var recipient = (string)(await cp1.ControlPlaneAsync())["spec"]!["backup"]!["recipients"]![0]!;
+            (await workstation.CpctlAsync("backup", "create", "-r", recipient, "-o", "b.tar.age", "--host", $"admin@{cp1.Address}")).Says(
+                0
+            );
+
+            (cp2, cp3) = (await DestroyAsync(cp2), await DestroyAsync(cp3));
+            await DropAsync(cp1, "recover quorum");
+            await DropAsync(cp2, "join: kubelet");
+            await FinishAsync();
+
+            (cp1, cp2, cp3) = (await DestroyAsync(cp1), await DestroyAsync(cp2), await DestroyAsync(cp3));
+            await DropAsync(cp1, "restore: kubelet");
+            await DropAsync(cp3, "join: identity");
+            await FinishAsync();
+
+            async Task<Node> DestroyAsync(Node node)
+            {
+                await fresh.RemoveAsync(node);
+                return await workstation.AddAsync(node.Name, isBare: false, Cancel);
+            }
+
+            async Task DropAsync(Node node, string step) =>
+                Assert.Contains(
+                    "the connection dropped",
+                    (await workstation.WithDropAsync(node, step, "recover", "--yes", "--backup", "b.tar.age")).Error,
+                    StringComparison.Ordinal
+                );
+
+            async Task FinishAsync()
+            {
+                (await workstation.RecoverAsync("--yes", "--backup", "b.tar.age")).Says(0, "passed `cpctl verify`");
+                await cp3.KubectlAsync("get configmap before");
+                await ControlPlaneHealth.IsWholeAsync([cp1, cp2, cp3]);
+            }
+        });
+
+    [Fact]
     public Task Recover_FromAHostsFolderAndFromTheFilesBucket_BringsBackTheLastMomentAndAllWorkers() =>
         fresh.WithWorkstationAsync(async workstation =>
         {

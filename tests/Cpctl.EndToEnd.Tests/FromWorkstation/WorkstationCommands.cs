@@ -18,12 +18,15 @@ internal static class WorkstationCommands
     public static Task<CommandResult> RecoverAsync(this SshWorkstation workstation, params string[] options) =>
         workstation.CpctlAsync(["recover", "-f", "cluster.yaml", .. options]);
 
-    /// <summary>Runs apply, and ends the node's ssh sessions as soon as apply reports a step for it.</summary>
-    public static async Task<CommandResult> ApplyWithDropAsync(this SshWorkstation workstation, Node node, string step)
+    public static Task<CommandResult> ApplyWithDropAsync(this SshWorkstation workstation, Node node, string step) =>
+        workstation.WithDropAsync(node, step, "apply");
+
+    /// <summary>Runs a command with the cluster's file, and ends the node's ssh sessions as soon as it reports a step for it.</summary>
+    public static async Task<CommandResult> WithDropAsync(this SshWorkstation workstation, Node node, string step, params string[] command)
     {
         Task? drop = null;
         var result = await workstation.RunAsync(
-            ["apply", "-f", "cluster.yaml"],
+            [.. command, "-f", "cluster.yaml"],
             line =>
             {
                 if (line.Contains($"{node.Address}: {step}", StringComparison.Ordinal))
@@ -31,7 +34,7 @@ internal static class WorkstationCommands
             },
             Cancel
         );
-        await (drop ?? throw new InvalidOperationException($"apply did not reach {step} on {node.Name}: {result.Error}"));
+        await (drop ?? throw new InvalidOperationException($"{command[0]} did not reach {step} on {node.Name}: {result.Error}"));
         return result;
     }
 

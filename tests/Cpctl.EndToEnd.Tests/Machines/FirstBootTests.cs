@@ -1,6 +1,4 @@
-using Cpctl.DevCluster;
 using Cpctl.DevCluster.Nodes;
-using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
@@ -74,16 +72,8 @@ public sealed class FirstBootTests(FreshNodes nodes)
 
     private static async Task InstallCloudInitAsync(Node node)
     {
-        var fetch = new Command(DevPaths.Tool("binaries/fetch-missing.sh"), "cloud-init")
-        {
-            Input = await node.ReadFileAsync("/var/lib/dpkg/status", Cancellation),
-        };
-        await node.CopyInAsync((await fetch.RunAsync(Cancellation)).EnsureSuccess().Output.Trim(), "/root/packages", Cancellation);
         await node.WriteFileAsync("/etc/cloud/cloud.cfg.d/99-only-the-seed.cfg", OnlyTheSeed, Cancellation);
-        await node.BashAsync(
-            "cp /root/packages/*.deb /var/cache/apt/archives; DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-download "
-                + "--no-install-recommends --option=DPkg::Options::=--force-unsafe-io /root/packages/*.deb"
-        );
+        await DebianPackages.InstallAsync(node, "cloud-init");
     }
 
     /// <summary>Boots the node as a new instance, so that cloud-init reads the user data.</summary>

@@ -3,7 +3,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Machines;
 
-/// <summary>The nodes of a pool install updates with their apt, from a repository that the test makes on each of them.</summary>
+/// <summary>The nodes of a pool install updates with their apt or dnf, from a repository that the test makes on each of them.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 [Trait("Category", "Full")]
@@ -34,6 +34,26 @@ public sealed class SystemUpdateTests(FreshNodes nodes)
         rm -f /etc/apt/sources.list.d/*; echo 'deb [trusted=yes] file:/srv/security ./' > /etc/apt/sources.list
         for name in held linux-image-test; do publish $name 1; dpkg --install /srv/security/${name}_1.deb; publish $name 2; done
         apt-mark hold held; touch /run/before-the-reboot
+        """;
+
+    /// <summary>
+    /// Makes dnf the node's only package manager, with updates of three packages. Advisories name two of them, of which one is locked.
+    /// </summary>
+    private const string PrepareDnf = """
+        set -e; rm /usr/bin/apt-get; mkdir -p /srv/rpms /etc/yum.repos.d /etc/dnf/vars /etc/dnf/plugins /etc/rpm; cd /srv/rpms
+        echo '%_dbpath /var/lib/rpm' > /etc/rpm/macros; echo 9 > /etc/dnf/vars/releasever
+        printf '[main]\nenabled=0\n' > /etc/dnf/plugins/local.conf
+        printf '[test]\nname=test\nbaseurl=file:///srv/rpms\ngpgcheck=0\n' > /etc/yum.repos.d/test.repo
+        for name in kernel held feature; do for version in 1 2; do
+          printf 'Name: %s\nVersion: %s\nRelease: 1\nSummary: test\nLicense: MIT\nBuildArch: noarch\n%%description\n%%files\n' $name $version > spec
+          rpmbuild --quiet -bb --define '_rpmdir /srv/rpms' spec
+        done; done
+        { echo '<updates>'; for name in kernel held; do
+          echo "<update type='security'><id>$name</id><pkglist><collection><package name='$name' epoch='0' version='2' release='1' arch='noarch'/>"
+          echo '</collection></pkglist></update>'
+        done; echo '</updates>'; } > updateinfo.xml
+        createrepo_c .; modifyrepo_c updateinfo.xml repodata
+        dnf --assumeyes install kernel-1 held-1 feature-1; dnf versionlock add held
         """;
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
@@ -99,6 +119,32 @@ public sealed class SystemUpdateTests(FreshNodes nodes)
             Assert.Equal("containerd\t91\n", await broken.BashAsync("dpkg-query --show containerd"));
             await UncordonedAsync(first);
             await first.KubectlAsync("wait --for=condition=Ready nodes --all --timeout=120s");
+        });
+
+    [Fact]
+    public Task Updates_WithDnf_InstallTheSecurityOnesAndRebootForAKernel() => WithPoolAsync(["cp1", "w1"], async (all, pool) =>
+        {
+            var (first, worker) = (all[0], all[1]);
+            await DebianPackages.InstallAsync(worker, "dnf", "dnf-plugins-core", "createrepo-c", "rpm");
+            await worker.BashAsync(PrepareDnf);
+
+            // dnf asks for a reboot if a kernel was installed after the boot.
+            await worker.RestartAsync(Cancellation);
+            await worker.BashAsync("touch /run/before-the-reboot");
+            await pool.ApplyAsync("machine: {updates: {automatic: None}}");
+            await pool.AddAsync(worker);
+            await DescribesAsync(first, worker, "pending reboot: no; pending updates: feature.noarch, kernel.noarch\n");
+
+            await pool.ApplyAsync("machine: {updates: {automatic: Security}}");
+
+            await DescribesAsync(first, worker, "pending reboot: no; pending updates: none");
+            await worker.BashAsync("test ! -e /run/before-the-reboot");
+            Assert.Equal(
+                "feature-1-1.noarch\nheld-1-1.noarch\nkernel-1-1.noarch\nkernel-2-1.noarch\n",
+                await worker.BashAsync("rpm --query feature held kernel")
+            );
+            await pool.SaysAsync("AsExpected", nodes: 1);
+            await UncordonedAsync(first);
         });
 
     private static async Task<string[]> CordonedAsync(Node first) =>

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Cpctl.DevCluster.Failover;
 using Cpctl.DevCluster.Load;
 using Cpctl.DevCluster.Nodes;
+using Cpctl.EndToEnd.Tests.Certificates;
 using Cpctl.EndToEnd.Tests.Machines;
 
 namespace Cpctl.EndToEnd.Tests.Members;
@@ -66,6 +67,62 @@ public sealed class SpareTests(FreshNodes fresh)
             await Eventually.HoldsAsync("a healthy cluster", Roles.Limit, async () =>
                 await first.CpctlAsync("status") is { ExitCode: not 0 } status ? status.Output : null
             );
+        });
+
+    [Fact]
+    [Trait("Category", "Full")]
+    public Task Worker_ChangesItsRoleDuringRolloutsAndRotations_AllOfThemEnd() => fresh.WithNodesAsync(["cp1", "w1"], async nodes =>
+        {
+            const string bundle = "/etc/kubernetes/pki/etcd/ca.crt";
+            var (first, worker) = (nodes[0], nodes[1]);
+            await fresh.Installer.BootstrapAsync(first, WithTaints, Cancellation);
+            await fresh.Installer.JoinAsync(first, [worker], worker: true, Cancellation);
+            await Roles.HasAsync(first, worker, "worker");
+
+            // A rotation restarts etcd, which costs two voters their quorum.
+            await first.KubectlAsync("patch controlplane cluster --type merge -p 'spec: {rollout: {allowOutage: true}}'");
+            await ChangeApiServerAsync("2h");
+            await ChangeRoleAsync("promote", "control-plane");
+            await RolledOutAsync("2h", nodes);
+
+            await RotateAsync("front-proxy");
+            await ChangeRoleAsync("demote", "worker");
+            await RotationSteps.IsCompleteAsync(first, Roles.Limit);
+            await Roles.IsCleanAsync(first, worker);
+
+            var old = await first.FingerprintsAsync(bundle);
+            await RotateAsync("etcd");
+            await ChangeRoleAsync("promote", "control-plane");
+            await RotationSteps.IsCompleteAsync(first, Roles.Limit);
+            await ControlPlaneHealth.IsWholeAsync(nodes);
+            Assert.DoesNotContain(Assert.Single(await worker.FingerprintsAsync(bundle)), old);
+
+            await ChangeApiServerAsync("3h");
+            await ChangeRoleAsync("demote", "worker");
+            await RolledOutAsync("3h", [first]);
+            await Roles.IsCleanAsync(first, worker);
+
+            Task ChangeApiServerAsync(string ttl) =>
+                first.KubectlAsync($"patch controlplane cluster --type merge -p 'spec: {{apiServer: {{eventTTL: {ttl}}}}}'");
+
+            async Task RotateAsync(string name) => (await SayAsync(first, "certs", "rotate", name, "--no-wait")).EnsureSuccess();
+
+            // The request is refused while a voter restarts.
+            async Task ChangeRoleAsync(string verb, string role)
+            {
+                await Eventually.HoldsAsync($"{verb} is accepted", Roles.Limit, async () =>
+                    await SayAsync(first, "node", verb, worker.Name) is { ExitCode: 3 } refused ? refused.Error : null
+                );
+                await Roles.HasAsync(first, worker, role);
+            }
+
+            async Task RolledOutAsync(string ttl, Node[] members)
+            {
+                (await SayAsync(first, "rollout", "status", "--watch", "--timeout", "5m")).EnsureSuccess();
+                await ControlPlaneHealth.IsWholeAsync(members);
+                foreach (var member in members)
+                    Assert.Contains($"--event-ttl={ttl}", await member.BashAsync("pgrep -a kube-apiserver"), StringComparison.Ordinal);
+            }
         });
 
     [Fact]
