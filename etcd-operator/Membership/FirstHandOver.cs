@@ -18,15 +18,19 @@ public sealed class FirstHandOver(
     TimeProvider time
 )
 {
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
+
     /// <summary>Returns when the node's member, which must have been added as a learner, is the only one.</summary>
     /// <param name="leaveTemporary">Connects the API server to the node's member. Called once, when that member leads.</param>
+    /// <exception cref="TimeoutException">It takes too long, and is left to the operator.</exception>
     public async Task RunAsync(Func<Task> leaveTemporary, CancellationToken cancellationToken)
     {
         using var pool = new EtcdMemberPool(credentials, MembershipRound.Timeouts);
         var (observer, executor, history) = (new ClusterObserver(pool), new MembershipExecutor(pool, time), new MemberHistory(time));
         var own = new MemberRequest(nodeName, peerUrl, WantsToJoin: false, WantsToLeave: false, MemberId: null);
         var requests = new MembershipRequests([own], BootstrapMayGo: false);
-        while (true)
+        var started = time.GetTimestamp();
+        while (time.GetElapsedTime(started) < Limit)
         {
             var view = await observer.ObserveAsync(clientUrls, cancellationToken);
             // etcd stores that a change is committed only with the next write. Until then, a power loss would bring the member back.
@@ -44,6 +48,8 @@ public sealed class FirstHandOver(
             if (!IsPartOfIt(step, view) || !await TryAsync(() => executor.ExecuteAsync(view, step, cancellationToken)))
                 await Task.Delay(Polling.Interval, time, cancellationToken);
         }
+
+        throw new TimeoutException("the temporary etcd member has not left");
     }
 
     private static async Task<bool> TryAsync(Func<Task> change)

@@ -44,8 +44,8 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
     }
 
     /// <summary>
-    /// A new cluster's API server begins to create the default roles a second after it answers. cpctl's resource definitions use that second,
-    /// and would slow the roles down later. Restored data and a KMS can take longer than the objects phase retries, so they are waited for.
+    /// A new cluster's API server begins to create the default roles a second after it answers. cpctl's resource definitions use that
+    /// second, and would slow the roles down later. Restored data and a KMS can take longer than the objects phase retries.
     /// </summary>
     private Task<string?> FaultAsync(CancellationToken cancellationToken) =>
         installation is { Record.Restored: null, Signers.Encryption.KmsEndpoints.Count: 0 }
