@@ -52,7 +52,7 @@ internal static class TemporaryEtcd
             $"--initial-cluster={MembershipRequests.BootstrapName}={peer}",
             "--initial-cluster-state=new",
             $"--initial-cluster-token={InitialClusterToken.Create()}",
-            // This member removes itself, as soon as a write has arrived at the other one.
+            // With this check, etcd would refuse to remove this member until it has been connected to the other for five seconds.
             "--strict-reconfig-check=false",
             "--client-cert-auth=true",
             $"--trusted-ca-file={pki}/ca.crt",

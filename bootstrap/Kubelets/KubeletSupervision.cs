@@ -57,7 +57,7 @@ public sealed partial class KubeletSupervision(IHost host, NodePaths paths)
         foreach (var (file, text) in Units(Program))
             AtomicFile.Write(file, text, FileModes.Public);
 
-        // This also reloads the units.
+        // `systemctl enable` also reloads the unit files, so no daemon-reload is needed.
         await SystemctlAsync(["enable", .. Watches, KubeletUnits.Kubelet], cancellationToken);
 
         // The kubelet may already be running with its package's settings.

@@ -6,10 +6,10 @@ namespace Cpctl.Etcd.Membership;
 
 /// <summary>
 /// Replaces the temporary member of a new cluster by the first node's own, with the steps that the operator would take once it has an API.
-/// Taken while the API server still starts, they fail no write, and no write has to reach two members.
+/// Bootstrap takes them while the API server still starts, so that few writes, if any, meet a change of members.
 /// </summary>
-/// <param name="peerUrl">That of the node's own member.</param>
-/// <param name="clientUrls">Those of both members.</param>
+/// <param name="peerUrl">The peer URL of the node's own member.</param>
+/// <param name="clientUrls">The client URLs of both members.</param>
 public sealed class FirstHandOver(
     string nodeName,
     string peerUrl,
@@ -34,6 +34,7 @@ public sealed class FirstHandOver(
         {
             var view = await observer.ObserveAsync(clientUrls, cancellationToken);
             // etcd stores that a change is committed only with the next write. Until then, a power loss would bring the member back.
+            // The probe makes that write. No member has id 0, so it leaves none out.
             var isRemoved = view.IsLinearizable && !view.Members.Any(LeavingStep.IsBootstrap);
             if (isRemoved && await TryAsync(() => new ReplicationProbe(pool, time).RunAsync(view, leaving: 0, cancellationToken)))
                 return;

@@ -71,8 +71,8 @@ public sealed class EndpointGuard(Installation installation, IApiServerSlots slo
     }
 
     /// <summary>
-    /// Checks for a rival at the end of an installation. A load balancer leads to an API server only some time after that is ready, and a
-    /// new cluster is complete in the same moment, so its balancer is watched for a while.
+    /// Checks for a rival at the end of an installation, and for some seconds more if the endpoint may be a load balancer. A balancer uses
+    /// a rival's API server only after its next health check, by which time this installation could have ended.
     /// </summary>
     /// <inheritdoc cref="RefuseRivalAsync"/>
     public async Task WatchForRivalAsync(Action<string> say, CancellationToken cancellationToken)

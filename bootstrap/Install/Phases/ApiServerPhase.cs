@@ -44,8 +44,9 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
     }
 
     /// <summary>
-    /// A new cluster's API server begins to create the default roles a second after it answers. cpctl's resource definitions use that
-    /// second, and would slow the roles down later. Restored data and a KMS can take longer than the objects phase retries.
+    /// Why the API server can't take cpctl's objects yet; null if it can. A new cluster only has to reach etcd, so that cpctl's resource
+    /// definitions compete less with Kubernetes' default roles, which the server starts to create a second later. With restored data or a
+    /// KMS the server must be ready, because that can take longer than the objects phase retries.
     /// </summary>
     private Task<string?> FaultAsync(CancellationToken cancellationToken) =>
         installation is { Record.Restored: null, Signers.Encryption.KmsEndpoints.Count: 0 }

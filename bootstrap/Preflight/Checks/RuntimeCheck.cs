@@ -31,7 +31,7 @@ internal sealed class RuntimeCheck(ICri cri, IHost host) : IPreflightCheck
             if ((await cri.SettingsAsync(cancellationToken)).RuntimeWithoutType is { } runtime)
                 return [WithoutType(runtime)];
 
-            // No kubelet is newer than its cluster, so that of an older cluster need not be started to ask it.
+            // Skip the slow `kubelet --version` if the cluster's release still supports containerd 1: no kubelet may be newer.
             var isOlder =
                 ReleaseVersion.TryParse(subject.KubernetesVersion)?.Minor < SupportedReleases.NeedsContainerd2SinceKubernetesMinor;
             return version.IsContainerd1 && !isOlder && await KubeletVersion.ReadAsync(host, cancellationToken) is { } kubelet
