@@ -7,9 +7,9 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// The revision file with the settings that the agent applies itself: certificates, names, the virtual IP and rollout limits. Having them
-/// on disk lets an agent renew certificates while the API is down. The operator compares the next spec with these settings and with the API
-/// server's flags. Changing them restarts nothing.
+/// The revision file with the settings that the agent applies itself: certificates, names, the virtual IP, the pod network and rollout
+/// limits. Having them on disk lets an agent renew certificates while the API is down. The operator compares the next spec with these
+/// settings and with the API server's flags. Changing them restarts nothing.
 /// </summary>
 public static class NodeSettings
 {
@@ -31,6 +31,8 @@ public static class NodeSettings
 
         if (all["virtualIP"] is { } virtualIP)
             settings["virtualIP"] = virtualIP.DeepClone();
+        if (all["podNetwork"] is { } podNetwork)
+            settings["podNetwork"] = podNetwork.DeepClone();
         settings["controlPlaneEndpoint"] = spec.ControlPlaneEndpoint ?? facts.ControlPlaneEndpoint;
 
         settings["etcd"] = new JsonObject { ["version"] = spec.EtcdVersion };

@@ -6,8 +6,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// The part of the spec that decides what a worker runs: its agent's image and its kubelet's settings. A worker stores these settings and
-/// keeps using them until the operator assigns new ones, so a spec change reaches workers in batches.
+/// The part of the spec that decides what a worker runs: its agent's image, its kubelet's settings and the pod network. A worker stores
+/// these settings and keeps using them until the operator assigns new ones, so a spec change reaches workers in batches.
 /// </summary>
 public static class WorkerSettings
 {
@@ -31,6 +31,10 @@ public static class WorkerSettings
             ["images"] = new JsonObject { ["cpctl"] = spec.Images.Cpctl ?? cpctlImage, ["pause"] = spec.Images.Pause },
             ["apiServer"] = new JsonObject { ["featureGates"] = all["apiServer"]?["featureGates"]?.DeepClone() },
         };
+
+        // Add the field only if it is set, so that the settings of existing workers keep their id.
+        if (all["podNetwork"] is { } podNetwork)
+            settings["podNetwork"] = podNetwork.DeepClone();
         return JsonTree.Canonical(settings).ToJsonString();
     }
 
@@ -49,6 +53,7 @@ public static class WorkerSettings
                 {
                     Version = given.Version,
                     Networking = given.Networking,
+                    PodNetwork = given.PodNetwork,
                     Kubelet = given.Kubelet,
                     Images = given.Images,
                     ApiServer = spec.ApiServer with { FeatureGates = given.ApiServer.FeatureGates },

@@ -35,6 +35,9 @@ public static class ComponentPorts
     /// <summary>The UDP port on which the operator sends an API server's address to a worker that can't reach any.</summary>
     public const int ServerAnnouncements = 7443;
 
+    /// <summary>The UDP port on which the nodes of spec.podNetwork exchange encapsulated pod traffic.</summary>
+    public const int Vxlan = 4789;
+
     /// <summary>The port of the health and metrics endpoints of cpctl's agent.</summary>
     public const int Agent = 10290;
 

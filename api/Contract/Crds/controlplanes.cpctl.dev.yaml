@@ -925,6 +925,20 @@ spec:
                       Fields of KubeProxyConfiguration (kubeproxy.config.k8s.io/v1alpha1) that are merged over
                       cpctl's own.
                     x-kubernetes-preserve-unknown-fields: true
+              podNetwork:
+                type: object
+                description: >-
+                  Connects pods with the CNI reference plugins and the kernel's routes; `podNetwork: {}` suffices. It
+                  enforces no NetworkPolicy. If absent, install a network plugin. Removing the field stops all pods
+                  that use this network, until another plugin runs.
+                properties:
+                  vxlan:
+                    type: string
+                    description: >-
+                      Between which nodes pod traffic is encapsulated, on UDP port 4789. Choose Always if the network
+                      drops packets with pod addresses, as most clouds do.
+                    default: CrossSubnet
+                    enum: [CrossSubnet, Always]
               dns:
                 type: object
                 description: >-

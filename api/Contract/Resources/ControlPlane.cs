@@ -65,6 +65,9 @@ public sealed record ControlPlaneSpec
 
     public KubeProxySpec KubeProxy { get; set; } = new();
 
+    /// <summary>cpctl's own pod network; null means that the user installs a network plugin.</summary>
+    public PodNetworkSpec? PodNetwork { get; set; }
+
     /// <summary>The cluster DNS; null means that cpctl deploys none.</summary>
     public DnsSpec? Dns { get; set; }
 

@@ -27,7 +27,7 @@ internal static class SettingsKeptOnRestore
 
     /// <summary>
     /// The spec fields that describe the running nodes, their keys and their archives. An in-place restore keeps their current values,
-    /// because an old value would start a downgrade, a rotation, a pruning or a paused rollout.
+    /// because an old value would start a downgrade, a rotation, a pruning or a paused rollout, or take the pods' network away.
     /// </summary>
     public static IReadOnlyList<string> OfNodes { get; } =
     [
@@ -37,6 +37,7 @@ internal static class SettingsKeptOnRestore
         "images",
         "imageRepository",
         "controlPlaneEndpoint",
+        "podNetwork",
         "certificates",
         "encryption",
         "archives",

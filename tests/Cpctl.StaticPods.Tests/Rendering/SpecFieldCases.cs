@@ -219,6 +219,7 @@ internal static class SpecFieldCases
             ["kubeProxy.enabled"] = new(s => s.KubeProxy.Enabled = true, [], null),
             ["kubeProxy.mode"] = new(s => s.KubeProxy.Mode = KubeProxyMode.Ipvs, [], null),
             ["kubeProxy.config"] = new(s => s.KubeProxy.Config = new JsonObject { ["metricsBindAddress"] = "0.0.0.0" }, [], null),
+            ["podNetwork.vxlan"] = new(s => s.PodNetwork = new PodNetworkSpec { Vxlan = VxlanMode.Always }, [Settings], "vxlan: Always"),
             ["dns.replicas"] = new(s => s.Dns = new DnsSpec { Replicas = 3 }, [], null),
             ["dns.upstreams"] = new(s => s.Dns = new DnsSpec { Upstreams = ["192.0.2.1"] }, [], null),
             ["dns.stubDomains"] = new(

@@ -1,0 +1,17 @@
+using System.Text.Json.Serialization;
+
+namespace Cpctl.Api.Contract.Resources;
+
+/// <summary>Settings of cpctl's own pod network, which the agent of each node sets up.</summary>
+public sealed record PodNetworkSpec
+{
+    public VxlanMode Vxlan { get; set; } = VxlanMode.CrossSubnet;
+}
+
+/// <summary>Between which nodes pod traffic is encapsulated in VXLAN. Between all others it is routed as it is.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<VxlanMode>))]
+public enum VxlanMode
+{
+    CrossSubnet,
+    Always,
+}
