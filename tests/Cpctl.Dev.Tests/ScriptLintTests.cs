@@ -1,5 +1,6 @@
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Processes;
+using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.Dev.Tests;
 
@@ -27,6 +28,19 @@ public sealed class ScriptLintTests
     public async Task PageCode_PassesTheTypeCheckerTheLinterAndTheFormatter()
     {
         var result = await new Command(DevPaths.Tool("binaries/page.sh"), "check").RunAsync(TestContext.Current.CancellationToken);
+
+        Assert.True(result.ExitCode == 0, result.Output + result.Error);
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task Workflows_PassActionlint()
+    {
+        var cancellationToken = TestContext.Current.CancellationToken;
+        var folder = await FetchedRelease.FolderAsync("actionlint", "v1.7.12", Progress.Silent, cancellationToken);
+        var workflows = Directory.GetFiles(Path.Combine(DevPaths.Repository, ".github", "workflows"));
+
+        var result = await new Command(Path.Combine(folder, "actionlint"), workflows).RunAsync(cancellationToken);
 
         Assert.True(result.ExitCode == 0, result.Output + result.Error);
     }

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Puts the programs of a release of Kubernetes, CoreDNS or Helm into a folder, which appears at once, when complete.
-#   fetch-release.sh kubernetes|coredns|helm VERSION TARGET_DIR
+# Puts the programs of a release of Kubernetes, CoreDNS, Helm or actionlint into a folder, which appears at once, when complete.
+#   fetch-release.sh kubernetes|coredns|helm|actionlint VERSION TARGET_DIR
 # VERSION is like v1.34.3; for Kubernetes, v1.34 is the newest patch release that the source has.
 # The source is conda-forge when micromamba is on PATH, else the project's own downloads, checked against their SHA-256.
 # KUBE_RELEASE_URL and COREDNS_RELEASE_URL name a mirror of those downloads, which is then used in any case.
 set -euo pipefail
-[ $# -eq 3 ] || { echo "usage: fetch-release.sh kubernetes|coredns|helm VERSION TARGET_DIR" >&2; exit 2; }
+[ $# -eq 3 ] || { echo "usage: fetch-release.sh kubernetes|coredns|helm|actionlint VERSION TARGET_DIR" >&2; exit 2; }
 project=$1 version=$2 target=$3
 here=$(dirname "$(readlink -f "$0")")
 # shellcheck source=/dev/null
@@ -21,7 +21,8 @@ case $project in
     ;;
   coredns) programs=(coredns) packages=("coredns=${version#v}") mirror=${COREDNS_RELEASE_URL:-} ;;
   helm) programs=(helm) packages=("kubernetes-helm=${version#v}") mirror= ;;
-  *) echo "fetch-release.sh knows kubernetes, coredns and helm, not $project" >&2; exit 2 ;;
+  actionlint) programs=(actionlint) packages=("actionlint=${version#v}") mirror= ;;
+  *) echo "fetch-release.sh knows kubernetes, coredns, helm and actionlint, not $project" >&2; exit 2 ;;
 esac
 
 fail() { echo "$project $version: $1" >&2; exit 1; }
@@ -59,6 +60,14 @@ download_coredns() {
 download_helm() {
   download "https://get.helm.sh/helm-$version-linux-$architecture.tar.gz" "$work/helm.tgz"
   tar -xzf "$work/helm.tgz" -C "$work/bin" --strip-components 1 "linux-$architecture/helm"
+}
+
+download_actionlint() {
+  local base=https://github.com/rhysd/actionlint/releases/download/$version/actionlint_${version#v} sum
+  get -o "$work/actionlint.tgz" "${base}_linux_$architecture.tar.gz" || fail "it can't be downloaded. Put micromamba on PATH to take it from conda-forge."
+  sum=$(sha256sum < "$work/actionlint.tgz" | cut -c 1-64)
+  [[ $(get "${base}_checksums.txt") == *"$sum"* ]] || fail "the download does not have a published SHA-256. Nothing was kept; try again."
+  tar -xzf "$work/actionlint.tgz" -C "$work/bin" actionlint
 }
 
 # A development cluster and tests may both want it: the second waits for the first.

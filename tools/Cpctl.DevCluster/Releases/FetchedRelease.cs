@@ -8,7 +8,7 @@ internal static class FetchedRelease
     /// <summary>The only release that conda-forge has. It serves every supported Kubernetes.</summary>
     public const string CoreDnsVersion = "v1.8.4";
 
-    /// <param name="project">kubernetes, coredns or helm.</param>
+    /// <param name="project">kubernetes, coredns, helm or actionlint.</param>
     /// <returns>The folder with the programs.</returns>
     public static async Task<string> FolderAsync(string project, string version, Progress progress, CancellationToken cancellationToken)
     {
