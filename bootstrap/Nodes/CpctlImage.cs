@@ -79,7 +79,7 @@ public static class CpctlImage
                 "no image for cpctl's agent and operator",
                 $"spec.images.cpctl is not set, containerd has no image */cpctl:{version}*, "
                     + "and this build of cpctl is not a release with a registry",
-                "Load the image with `cpctl images load FILE`, "
+                $"Load the image with `cpctl images load FILE` (the package has it in /usr/{ReleasedImage.ArchiveFile}), "
                     + "or specify one in a registry with spec.images.cpctl (for a new or adopted cluster: --image)."
             ),
             _ => throw new CpctlException(

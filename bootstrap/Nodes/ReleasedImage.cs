@@ -1,8 +1,8 @@
 namespace Cpctl.Bootstrap.Nodes;
 
 /// <summary>
-/// The released image of this version. Packages ship its digest in a separate file, because the program can't contain the digest of an
-/// image that contains the program.
+/// The released image of this version. Packages ship its archive and its digest as separate files, because the program can't contain
+/// the digest of an image that contains the program.
 /// </summary>
 public static class ReleasedImage
 {
@@ -11,16 +11,25 @@ public static class ReleasedImage
     /// </summary>
     internal const string DigestFile = "share/cpctl/image-digest";
 
-    /// <summary>The released container image of the running cpctl; null in a build that is not a release.</summary>
+    /// <summary>The path of the image's archive, relative to the install prefix.</summary>
+    internal const string ArchiveFile = "share/cpctl/image.tar";
+
+    /// <summary>The released container image of the running cpctl; null in a build that knows no registry.</summary>
     public static string? OfThisProgram => Of(BuildInfo.ImageRepository, BuildInfo.Version, Environment.ProcessPath);
 
+    /// <summary>Returns the image archive that was installed with a cpctl program; null if there is none.</summary>
+    public static string? ArchiveOf(string? program) => InstalledWith(program, ArchiveFile);
+
     /// <summary>Returns a name like registry.example.org/cpctl:0.1.0@sha256:…, without the digest if there is no digest file.</summary>
-    internal static string? Of(string? repository, string version, string? program)
+    internal static string? Of(string? repository, string version, string? program) =>
+        repository is null ? null
+        : InstalledWith(program, DigestFile) is { } file ? $"{repository}:{version}@{File.ReadAllText(file).Trim()}"
+        : $"{repository}:{version}";
+
+    private static string? InstalledWith(string? program, string name)
     {
-        if (repository is null)
-            return null;
         var prefix = Path.GetDirectoryName(Path.GetDirectoryName(program));
-        var file = prefix is null ? null : Path.Combine(prefix, DigestFile);
-        return File.Exists(file) ? $"{repository}:{version}@{File.ReadAllText(file).Trim()}" : $"{repository}:{version}";
+        var file = prefix is null ? null : Path.Combine(prefix, name);
+        return File.Exists(file) ? file : null;
     }
 }

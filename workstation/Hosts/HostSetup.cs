@@ -23,7 +23,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
     public IEnumerable<string> Ignored => (file.Hosts.Ignore ?? []).Select(check => $"--ignore={check}");
 
     private IEnumerable<(string Local, string Remote)> Archives =>
-        (file.Hosts.Images ?? []).Select((name, index) => (file.Beside(name), $"{Inbox}/images-{index}.tar"));
+        uploads.CpctlImage.Union((file.Hosts.Images ?? []).Select(file.Beside)).Select((path, at) => (path, $"{Inbox}/images-{at}.tar"));
 
     private string? KubeletArchive => file.Hosts.Kubelet is null ? ArchiveWith(name => name == AirGapHostPackages.Kubelet) : null;
 

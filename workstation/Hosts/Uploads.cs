@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using Cpctl.Api.Contract;
 using Cpctl.Bootstrap;
 using Cpctl.Bootstrap.NodeImages;
+using Cpctl.Bootstrap.Nodes;
 using Cpctl.NodeLocal;
 using Cpctl.Workstation.Ssh;
 
@@ -18,6 +19,12 @@ internal sealed class Uploads(string? given) : IDisposable
     private readonly ConcurrentDictionary<string, Lazy<string>> _programs = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Lazy<IReadOnlyList<string>>> _offlineHostFiles = new(StringComparer.Ordinal);
     private readonly Lazy<DirectoryInfo> _unpacked = new(() => Directory.CreateTempSubdirectory("cpctl-release-"));
+
+    /// <summary>The image archive that came with the hosts' cpctl, for all architectures; empty if that is no release.</summary>
+    public IReadOnlyList<string> CpctlImage =>
+        Directory.Exists(given) ? Directory.GetFiles(given, $"cpctl-{BuildInfo.Version}-image.tar")
+        : ReleasedImage.ArchiveOf(given ?? Environment.ProcessPath) is { } archive ? [archive]
+        : [];
 
     /// <exception cref="CpctlException">Bad input (2): the workstation has no cpctl binary for that architecture.</exception>
     public string CpctlFor(string architecture) => _programs.GetOrAdd(architecture, key => new(() => FindCpctl(key))).Value;

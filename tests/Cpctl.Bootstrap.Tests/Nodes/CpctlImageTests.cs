@@ -79,6 +79,17 @@ public sealed class CpctlImageTests
         Assert.Equal("registry.example.org/cpctl:0.1.0@sha256:5f1e", ReleasedImage.Of("registry.example.org/cpctl", "0.1.0", program));
     }
 
+    [Fact]
+    public void ArchiveOf_AnInstalledProgram_IsBelowItsPrefix()
+    {
+        using var root = new TemporaryNode();
+        var program = Path.Combine(root.Paths.Root, "usr/bin/cpctl");
+        Assert.Null(ReleasedImage.ArchiveOf(program));
+
+        var archive = TemporaryNode.Write(Path.Combine(root.Paths.Root, "usr/share/cpctl/image.tar"));
+        Assert.Equal(archive, ReleasedImage.ArchiveOf(program));
+    }
+
     private static Task<string> FindAsync(params string[] images) => FindAsync(images, released: null);
 
     private static Task<string> FindAsync(string[] images, string? released)

@@ -32,6 +32,7 @@ public sealed class PackageTests : IDisposable
         "usr/bin/kubectl-cpctl",
         "usr/share/bash-completion/completions/cpctl",
         "usr/share/cpctl/image-digest",
+        "usr/share/cpctl/image.tar",
         "usr/share/fish/vendor_completions.d/cpctl.fish",
         "usr/share/man/man1/cpctl.1.gz",
     ];
@@ -124,7 +125,10 @@ public sealed class PackageTests : IDisposable
     }
 
     private static PackageContent Content(string version) =>
-        new(version, MachineArchitecture.Host, "/bin/true", DevPaths.Repository, Commit) { ImageDigest = "sha256:5f1e" };
+        new(version, MachineArchitecture.Host, "/bin/true", DevPaths.Repository, Commit)
+        {
+            Image = (Path.Combine(DevPaths.Repository, "LICENSE"), "sha256:5f1e"),
+        };
 
     /// <summary>Runs package operations and checks the files after each. The last one must leave nothing of the package.</summary>
     private async Task HoldsAsync(params Func<Task>[] steps)

@@ -3,6 +3,8 @@ using Cpctl.DevCluster.Clusters;
 using Cpctl.DevCluster.Images;
 using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Processes;
+using Cpctl.EndToEnd.Tests.FromWorkstation;
 
 namespace Cpctl.EndToEnd.Tests.Images;
 
@@ -35,6 +37,24 @@ public sealed class ReleaseGuideTests(FreshNodes nodes)
             await nodes.WriteConfigurationAsync(added[0], change: WithoutImage);
             await added[0].BashAsync(Bootstrap);
             Assert.Equal($"{ReleaseFiles.Repository}:{release.Version}", await ImageAsync(added[0]));
+        });
+    }
+
+    [Fact]
+    public async Task Package_OnTheWorkstation_BringsItsImageToABareHost()
+    {
+        var release = await ReleaseFiles.GetAsync();
+        await nodes.WithWorkstationAsync(async workstation =>
+        {
+            var root = workstation.PathOf("root");
+            (await new Command("dpkg-deb", "--extract", release.Package, root).RunAsync(Cancellation)).EnsureSuccess();
+            workstation.Program = Path.Combine(root, "usr/bin/cpctl");
+            var host = await workstation.AddAsync("cp1", isBare: true, Cancellation);
+            await workstation.WriteAsync([host], (spec, _) => spec["images"]!.AsObject().Remove("cpctl"));
+
+            (await workstation.ApplyAsync()).Says(0, "The cluster passed `cpctl verify`.");
+
+            Assert.Equal($"{ReleaseFiles.Repository}:{release.Version}", await ImageAsync(host));
         });
     }
 

@@ -9,11 +9,10 @@ internal static class ReleaseCommand
 {
     public static Command Create()
     {
-        var repository = new Option<string>("--image-repository")
+        var repository = new Option<string?>("--image-repository")
         {
-            Description = "Where the image will be pushed to and pulled from, without a tag: built into the program.",
+            Description = "Where the image will be pushed to and pulled from, without a tag: built into the program. [default: none]",
             HelpName = "REGISTRY/NAME",
-            Required = true,
         };
         var revision = new Option<string>("--revision")
         {
@@ -51,7 +50,7 @@ internal static class ReleaseCommand
                 var progress = new Progress(Console.Out);
                 var options = new ReleaseOptions(
                     parsed.GetRequiredValue(revision),
-                    parsed.GetRequiredValue(repository),
+                    parsed.GetValue(repository),
                     [.. parsed.GetRequiredValue(architectures).Distinct(StringComparer.Ordinal).Select(MachineArchitecture.Of)],
                     parsed.GetValue(key),
                     parsed.GetValue(output)

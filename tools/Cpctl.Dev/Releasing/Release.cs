@@ -14,6 +14,9 @@ namespace Cpctl.Dev.Releasing;
 /// </summary>
 internal sealed class Release(ReleaseOptions options, Progress progress, CancellationToken cancellationToken)
 {
+    /// <summary>The image's name in a release without a registry. Nobody can register the domain, and so offer another image.</summary>
+    private const string NoRepository = "cpctl.invalid/cpctl";
+
     /// <returns>The folder with the files.</returns>
     /// <exception cref="InvalidOperationException">The output folder is not empty, or the result is not fit to be published.</exception>
     public async Task<string> MakeAsync()
@@ -59,14 +62,15 @@ internal sealed class Release(ReleaseOptions options, Progress progress, Cancell
             );
         }
 
-        var digest = await progress.StepAsync("writing the image", () => WriteImageAsync(programs, version, commit, files));
+        var image = Path.Combine(files, $"cpctl-{version}-image.tar");
+        var digest = await progress.StepAsync("writing the image", () => WriteImageAsync(programs, version, commit, image));
         var restored = programs.SelectMany(program => program.Packages).DistinctBy(package => package.Purl).ToArray();
         var notices = ThirdPartyNotices.Of(restored, source);
         foreach (var program in programs)
         {
             var content = new PackageContent(version, program.Architecture, program.Path, source, commit)
             {
-                ImageDigest = digest,
+                Image = (image, digest),
                 Notices = notices,
             };
             await progress.StepAsync($"writing packages for {program.Architecture.Name}", () => WritePackagesAsync(content, files));
@@ -136,7 +140,7 @@ internal sealed class Release(ReleaseOptions options, Progress progress, Cancell
         (await build.RunAsync(cancellationToken)).EnsureSuccess();
     }
 
-    private Task<string> WriteImageAsync(IReadOnlyList<PublishedProgram> programs, string version, SourceCommit commit, string files)
+    private Task<string> WriteImageAsync(IReadOnlyList<PublishedProgram> programs, string version, SourceCommit commit, string file)
     {
         var labels = new Dictionary<string, string>
         {
@@ -146,14 +150,14 @@ internal sealed class Release(ReleaseOptions options, Progress progress, Cancell
             ["org.opencontainers.image.licenses"] = "Apache-2.0",
         };
         var recipes = programs.Select(program =>
-            ImageFactory.CpctlRecipe($"{options.ImageRepository}:{version}", program.ImageRoot, program.Path) with
+            ImageFactory.CpctlRecipe($"{options.ImageRepository ?? NoRepository}:{version}", program.ImageRoot, program.Path) with
             {
                 Architecture = program.Architecture,
                 Labels = labels,
                 IsCompressed = true,
             }
         );
-        return OciArchive.WriteAsync([.. recipes], Path.Combine(files, $"cpctl-{version}-image.tar"), cancellationToken);
+        return OciArchive.WriteAsync([.. recipes], file, cancellationToken);
     }
 
     private async Task WritePackagesAsync(PackageContent content, string files)

@@ -33,8 +33,12 @@ internal sealed class InstalledFiles(PackageContent content)
             Copy(Document("LICENSE"), prefix, "share/licenses/cpctl/LICENSE");
         if (content.Notices.Length > 0)
             Compress(System.Text.Encoding.UTF8.GetBytes(content.Notices), prefix, Documentation + "/third-party-notices.gz");
-        if (content.ImageDigest is { } digest)
-            Write(digest + "\n", prefix, "share/cpctl/image-digest");
+        if (content.Image is { } image)
+        {
+            Copy(image.Archive, prefix, "share/cpctl/image.tar");
+            Write(image.Digest + "\n", prefix, "share/cpctl/image-digest");
+        }
+
         SetModes(prefix);
     }
 

@@ -15,8 +15,8 @@ internal sealed record PackageContent(
     SourceCommit Source
 )
 {
-    /// <summary>Digest of the image that belongs to the program; null where the program knows no registry.</summary>
-    public string? ImageDigest { get; init; }
+    /// <summary>The archive and the digest of the program's image; null in a development build.</summary>
+    public (string Archive, string Digest)? Image { get; init; }
 
     /// <summary>Licences of what is compiled into the program.</summary>
     public string Notices { get; init; } = "";
