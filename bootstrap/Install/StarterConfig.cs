@@ -14,17 +14,6 @@ public sealed record StarterConfig(string? Version, IReadOnlyList<string> Recipi
     /// <summary>Where the nodes of a new cluster store their backups.</summary>
     public const string BackupFolder = "/srv/backups";
 
-    private const string Head = $"""
-        # Check this file with `cpctl config validate`, and create the cluster with `cpctl bootstrap -f`.
-        # `cpctl config print` shows it with every default.
-        apiVersion: {CpctlApiGroup.Current}
-        kind: ControlPlane
-        metadata:
-          name: {ControlPlane.OnlyName}
-        spec:
-
-        """;
-
     private const string NoEndpoint = """
         # Clients use the first node's address. For several control-plane nodes, set one of these:
         # virtualIP: {address: 10.0.0.10}             # a free address that the nodes share
@@ -33,10 +22,12 @@ public sealed record StarterConfig(string? Version, IReadOnlyList<string> Recipi
 
     private static readonly Dictionary<string, string> Comments = new(StringComparer.Ordinal)
     {
-        ["version"] = "# The version of Kubernetes. Install a kubelet of this version on every machine.",
+        ["version"] = "# The version of Kubernetes. Without `cpctl apply`, install a kubelet of this version on every machine.",
         ["controlPlaneEndpoint"] = "# Where clients and new nodes reach the API. It must lead to port 6443 of the control-plane nodes.",
         ["virtualIP"] = "# A free address in the nodes' network, which the control-plane nodes share.",
         ["networking"] = "# These ranges can't change later. They must not overlap the machines' networks.",
+        ["podNetwork"] = "# Connects the pods, but enforces no NetworkPolicy. Remove it to use another network plugin.",
+        ["kubelet"] = "# With `registerWithTaints: []`, control-plane nodes run workloads. It applies only when a node joins.",
         ["kubeProxy"] = "# Set enabled to false if your network plugin replaces kube-proxy.",
         ["dns"] = "# CoreDNS. It forwards other names to the nodes' resolvers, unless you add upstreams or stubDomains.",
         ["backup"] = """
@@ -54,11 +45,41 @@ public sealed record StarterConfig(string? Version, IReadOnlyList<string> Recipi
     /// <summary>The user's merge patch, which is applied over all generated settings; null for none.</summary>
     public SpecPatch? Patch { get; init; }
 
+    /// <summary>Settings that suit the hosts, as a merge patch of the defaults.</summary>
+    public JsonObject Proposed { get; init; } = [];
+
+    /// <summary>The spec of the file's Hosts; null for a cluster that is installed by hand.</summary>
+    public JsonObject? Hosts { get; init; }
+
+    /// <summary>Whether the user has given an address that leads to all control-plane nodes.</summary>
+    public bool HasEndpoint =>
+        (Endpoint ?? VirtualAddress) is not null || (Patch?.Fields["controlPlaneEndpoint"] ?? Patch?.Fields["virtualIP"]) is not null;
+
+    /// <summary>The command that creates the cluster from the file.</summary>
+    public string NextCommand => Hosts is null ? "cpctl bootstrap -f" : "cpctl apply -f";
+
+    private string Head =>
+        $"""
+            # Check this file with `cpctl config validate`, and create the cluster with `{NextCommand}`.
+            # `cpctl config print` shows it with every default.
+            apiVersion: {CpctlApiGroup.Current}
+            kind: ControlPlane
+            metadata:
+              name: {ControlPlane.OnlyName}
+            spec:
+
+            """;
+
+    private string HostsDocument =>
+        Hosts is null
+            ? ""
+            : $"---\napiVersion: {CpctlApiGroup.Current}\nkind: Hosts\n{Yaml.Write(new JsonObject { ["spec"] = Hosts.DeepClone() })}";
+
     /// <summary>Renders the configuration file as YAML that passes <c>cpctl config validate</c>.</summary>
     /// <exception cref="CpctlException">Bad input (2), with every problem.</exception>
     public string Render()
     {
-        var spec = SpecPatch.Merge(SpecPatch.Merge(target: null, Fields()), Patch?.Fields ?? []);
+        var spec = SpecPatch.Merge(SpecPatch.Merge(SpecPatch.Merge(target: null, Fields()), Proposed), Patch?.Fields ?? []);
         var hasEndpoint = spec.ContainsKey("controlPlaneEndpoint") || spec.ContainsKey("virtualIP");
         var sections = spec.Select(field => Section(field.Key, field.Value)).ToList();
         if (!hasEndpoint)
@@ -70,7 +91,7 @@ public sealed record StarterConfig(string? Version, IReadOnlyList<string> Recipi
         var text = Head + sections.Aggregate((all, next) => all + (all.EndsWith("\n\n", StringComparison.Ordinal) ? "" : "\n") + next);
         var problems = ConfigFile.NewClusterProblems(text);
         return problems.Count == 0
-            ? text
+            ? text + HostsDocument
             : throw new CpctlException(
                 ExitCode.BadInput,
                 "these options give no valid configuration",
@@ -98,6 +119,7 @@ public sealed record StarterConfig(string? Version, IReadOnlyList<string> Recipi
             ["controlPlaneEndpoint"] = Endpoint,
             ["virtualIP"] = VirtualAddress is null ? null : new JsonObject { ["address"] = VirtualAddress },
             ["networking"] = new JsonObject { ["podSubnet"] = networking.PodSubnet, ["serviceSubnet"] = networking.ServiceSubnet },
+            ["podNetwork"] = new JsonObject(),
             ["kubeProxy"] = new JsonObject { ["enabled"] = true },
             ["dns"] = new JsonObject(),
             ["backup"] = Backup(Recipients),

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
@@ -14,7 +15,17 @@ internal static class ConfigInitCommand
             Description = "File to create; - for standard output.",
             DefaultValueFactory = _ => "cluster.yaml",
         };
-        var version = Text("--kubernetes", "vX.Y.Z", "Version of Kubernetes. [default: that of this machine's kubelet]");
+        var hosts = new Option<string[]>("--hosts")
+        {
+            Description = "Examine these machines over ssh, and list them in the file for `cpctl apply`.",
+            HelpName = "[USER@]ADDRESS",
+            AllowMultipleArgumentsPerToken = true,
+        };
+        var version = Text(
+            "--kubernetes",
+            "vX.Y.Z",
+            $"Version of Kubernetes. [default: that of the kubelet; for hosts without one, {SupportedReleases.TestedKubernetes}]"
+        );
         var address = Text("--virtual-ip", "IP", "Free address in the nodes' network, at which clients reach the API.");
         var endpoint = Text("--endpoint", "HOST:PORT", "Load balancer or name at which clients reach the API.");
         var key = Text("--recovery-key", "FILE", "Where the new key for backups is created. [default: recovery.key beside the file]");
@@ -34,12 +45,16 @@ internal static class ConfigInitCommand
             "init",
             "Write a configuration for a new cluster.",
             """
-            The command writes a short, commented file with kube-proxy, DNS and scheduled backups. Unless you give a recipient, it
-            also creates the recovery key that opens the backups: move that file away from the cluster. Without --virtual-ip or
-            --endpoint, clients use the first node's address. The command overwrites no file, and needs no cluster.
-            Exit codes: 0 done, 2 the options give no valid configuration, 3 a file exists.
+            The command writes a short, commented file with a pod network, kube-proxy, DNS and scheduled backups. Unless you give a
+            recipient, it also creates the recovery key that opens the backups: keep that file away from the cluster.
+
+            The first three --hosts get the control plane if they can share a virtual address, or if you give --virtual-ip or
+            --endpoint. Otherwise only the first does, and clients use its address. The other hosts are workers; without any,
+            the control plane runs workloads. The command changes no host, and overwrites no file.
+            Exit codes: 0 done, 2 the options give no valid configuration, 3 a file exists, 4 a host does not answer.
 
             Examples:
+              cpctl config init --hosts admin@10.0.0.1 admin@10.0.0.2 admin@10.0.0.3
               cpctl config init --virtual-ip 10.0.0.10
               cpctl config init prod.yaml --kubernetes v1.36.2 --endpoint api.example.org:6443 --recipient age1…
               echo 'spec: {imageRepository: registry.example.org}' | cpctl config init --patch -
@@ -47,6 +62,7 @@ internal static class ConfigInitCommand
         )
         {
             file,
+            hosts,
             version,
             address,
             endpoint,
@@ -55,6 +71,12 @@ internal static class ConfigInitCommand
             patch,
             dryRun,
         };
+        var ssh = new SshOptionSet(command);
+        command.Validators.Add(result =>
+        {
+            foreach (var option in ssh.All.Where(one => result.GetResult(one) is { Implicit: false } && result.GetResult(hosts) is null))
+                result.AddError($"{option.Name} works only with --hosts.");
+        });
         command.SetAction(
             (parsed, cancellationToken) =>
                 new ConfigInitHandler(services).RunAsync(
@@ -67,7 +89,9 @@ internal static class ConfigInitCommand
                         },
                         parsed.GetValue(key),
                         parsed.GetValue(patch),
-                        parsed.GetValue(dryRun)
+                        parsed.GetValue(dryRun),
+                        parsed.GetValue(hosts) ?? [],
+                        ssh.Of(parsed)
                     ),
                     cancellationToken
                 )

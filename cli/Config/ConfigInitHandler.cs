@@ -1,11 +1,14 @@
 using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Cli.Backup;
+using Cpctl.Cli.Progress;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
 using Cpctl.Recovery.Age;
+using Cpctl.Workstation.Ssh;
+using Cpctl.Workstation.Starter;
 
 namespace Cpctl.Cli.Config;
 
@@ -27,13 +30,16 @@ internal sealed class ConfigInitHandler(CliServices services)
         var (file, isPrinted) = (request.File, request.File == StandardOutput);
         var identity = AgeIdentity.Create();
         var recipient = identity.Recipient.ToString();
-        var text = (await CompleteAsync(request, recipient, cancellationToken)).Render();
+        var (settings, note) = await CompleteAsync(request, recipient, cancellationToken);
+        var text = settings.Render();
 
         // Save the new backup key only if the configuration uses it: the options or the patch may set other keys or disable backups.
         var key = text.Contains(recipient, StringComparison.Ordinal)
             ? request.KeyFile ?? Path.Combine(Path.GetDirectoryName(file) ?? "", "recovery.key")
             : null;
         Check(request, key);
+        if (note is not null)
+            await services.Console.Error.WriteLineAsync(note);
         if (request.IsDryRun)
         {
             await services.Console.Out.WriteAsync(text.Replace(recipient, Placeholder, StringComparison.Ordinal));
@@ -58,7 +64,7 @@ internal sealed class ConfigInitHandler(CliServices services)
         }
 
         if (!isPrinted)
-            await services.Console.Out.WriteLineAsync($"{file} is written. Read it, then run: cpctl bootstrap -f {file}");
+            await services.Console.Out.WriteLineAsync($"{file} is written. Read it, then run: {settings.NextCommand} {file}");
         if (key is not null)
         {
             await services.Console.Error.WriteLineAsync(
@@ -93,19 +99,34 @@ internal sealed class ConfigInitHandler(CliServices services)
         }
     }
 
-    private async Task<StarterConfig> CompleteAsync(ConfigInitRequest request, string recipient, CancellationToken cancellationToken)
+    private async Task<(StarterConfig Settings, string? Note)> CompleteAsync(
+        ConfigInitRequest request,
+        string recipient,
+        CancellationToken cancellationToken
+    )
     {
-        var given = request.Settings;
         var patch = request.PatchFile is null ? null : await ConfigFile.ReadPatchAsync(request.PatchFile, cancellationToken);
+        var given = request.Settings with
+        {
+            Version = request.Settings.Version ?? patch?.Fields["version"]?.ToString(),
+            Patch = patch,
+            Recipients = request.Settings.Recipients.Count > 0 ? request.Settings.Recipients : [recipient],
+        };
+        if (request.Hosts.Count > 0)
+        {
+            var lines = new HostProgressDisplay(services.Console, services.Time);
+            var survey = new StarterSurvey(request.Ssh, services.Time, lines);
+            return await lines.ShowAsync(survey.ProposeAsync(given, request.Hosts, cancellationToken), cancellationToken);
+        }
+
         var version = given.Version
-            ?? patch?.Fields["version"]?.ToString()
             ?? await KubeletVersion.ReadAsync(services.Host, cancellationToken)
             ?? throw Bad(
                 "the version of Kubernetes is not known",
                 "this machine has no kubelet that tells it",
-                "Give it with --kubernetes vX.Y.Z."
+                "Give it with --kubernetes vX.Y.Z, or name the cluster's machines with --hosts."
             );
-        return given with { Version = version, Patch = patch, Recipients = given.Recipients.Count > 0 ? given.Recipients : [recipient] };
+        return (given with { Version = version }, null);
     }
 
     private static bool IsSameFile(string one, string other) => Path.GetFullPath(one) == Path.GetFullPath(other);
@@ -114,4 +135,12 @@ internal sealed class ConfigInitHandler(CliServices services)
 }
 
 /// <summary>The command line of <c>cpctl config init</c>.</summary>
-internal sealed record ConfigInitRequest(string File, StarterConfig Settings, string? KeyFile, string? PatchFile, bool IsDryRun);
+internal sealed record ConfigInitRequest(
+    string File,
+    StarterConfig Settings,
+    string? KeyFile,
+    string? PatchFile,
+    bool IsDryRun,
+    IReadOnlyList<string> Hosts,
+    SshOptions Ssh
+);

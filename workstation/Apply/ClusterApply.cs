@@ -98,6 +98,8 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
             );
         }
 
+        if (hosts.All(host => host.IsControlPlane) && file.Spec.Kubelet?.Configuration?["registerWithTaints"] is null)
+            run.Notes.Add("No node takes workloads: add a worker, or remove the control plane's taint with `kubectl taint`.");
         first.Changes.Add("bootstrap");
         foreach (var other in run.Fleet.Working.Where(host => IsDryRun && host != first))
             other.Changes.Add("join");

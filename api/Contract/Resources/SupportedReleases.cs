@@ -10,6 +10,9 @@ public static class SupportedReleases
     public const int OldestKubernetesMinor = 20;
     public const int NewestKubernetesMinor = 37;
 
+    /// <summary>The release that the tests run, and that a new file names for hosts without a kubelet.</summary>
+    public const string TestedKubernetes = "v1.34.3";
+
     /// <summary>The oldest supported minor version of etcd 3.x. Releases before 3.4 have no learners.</summary>
     public const int OldestEtcdMinor = 4;
     public const int NewestEtcdMinor = 7;

@@ -30,6 +30,7 @@ public sealed class ConfigInitTests : IDisposable
         var identity = Assert.Single(AgeIdentity.ParseFile(await File.ReadAllTextAsync(Key, Cancel)));
         Assert.Equal((0, "v1.34.3", true), (run.ExitCode, spec.Version, spec.KubeProxy.Enabled));
         Assert.NotNull(spec.Dns);
+        Assert.NotNull(spec.PodNetwork);
         Assert.NotNull(spec.Backup?.Schedule);
         Assert.Equal([identity.Recipient.ToString()], spec.Backup.Recipients);
         Assert.Equal(FileModes.Secret, File.GetUnixFileMode(Key));
@@ -106,6 +107,8 @@ public sealed class ConfigInitTests : IDisposable
     [InlineData("--virtual-ip", "10.96.0.1", "spec.virtualIP")]
     [InlineData("--recipient", "age1short", "spec.backup.recipients")]
     [InlineData("--recovery-key", "", "a file name each")]
+    [InlineData("--hosts", "one,two", "one,two is not a host")]
+    [InlineData("--ssh-config", "file", "works only with --hosts")]
     public async Task Init_BadOption_NamesItAndWritesNothing(string option, string value, string expected)
     {
         var run = await RunAsync(Config, option, value);

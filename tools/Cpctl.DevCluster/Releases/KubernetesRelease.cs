@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.DevCluster.Images;
 using Cpctl.DevCluster.Processes;
 
@@ -10,7 +11,7 @@ namespace Cpctl.DevCluster.Releases;
 public sealed partial record KubernetesRelease(string Folder, string Version)
 {
     /// <summary>The newest release that can be had as a package.</summary>
-    public const string DefaultVersion = "v1.34.3";
+    public const string DefaultVersion = SupportedReleases.TestedKubernetes;
 
     /// <summary>
     /// The oldest supported minor version that every source has in working order. conda-forge built 1.20 with Go 1.16, with which the API
