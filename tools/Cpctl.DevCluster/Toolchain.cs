@@ -2,6 +2,7 @@ using Cpctl.DevCluster.Engine;
 using Cpctl.DevCluster.Images;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.DevCluster.Packages;
+using Cpctl.DevCluster.Processes;
 using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.DevCluster;
@@ -43,6 +44,17 @@ public sealed record Toolchain(
             Kubernetes = kubernetes,
             Images = await new ImageFactory(progress, cancellationToken).ReleaseImagesAsync(kubernetes, Etcd),
         };
+
+    /// <summary>Returns a copy of this toolchain with the cpctl of an earlier commit, which is given by its hash.</summary>
+    public async Task<Toolchain> WithCommitAsync(string commit, Progress progress, CancellationToken cancellationToken)
+    {
+        var show = new Command("git", "-C", DevPaths.Repository, "show", $"{commit}:Directory.Build.props");
+        var version = CpctlBinary.VersionIn((await show.RunAsync(cancellationToken)).EnsureSuccess().Output);
+
+        // Eight digits name the released commits too, whose builds are cached already.
+        var cpctl = await ReleasedCommit.PublishAsync(commit[..8], progress, cancellationToken);
+        return await WithCpctlAsync(cpctl with { Version = version }, new ImageFactory(progress, cancellationToken), cancellationToken);
+    }
 
     /// <summary>Returns a copy of this toolchain whose nodes run another operating system.</summary>
     public async Task<Toolchain> OnAsync(NodeSystem system, Progress progress, CancellationToken cancellationToken) =>
@@ -114,12 +126,14 @@ public sealed record Toolchain(
         if (publishing is null)
             return bare;
         await factory.ProgramRootAsync();
-        var cpctl = await publishing;
-        return bare with
+        return await bare.WithCpctlAsync(await publishing, factory, cancellationToken);
+    }
+
+    private async Task<Toolchain> WithCpctlAsync(CpctlBinary cpctl, ImageFactory factory, CancellationToken cancellationToken) =>
+        this with
         {
             Cpctl = cpctl,
             CpctlImage = await factory.CpctlImageAsync(cpctl),
             CpctlPackage = await DevelopmentPackage.OfAsync(cpctl, cancellationToken),
         };
-    }
 }

@@ -38,6 +38,11 @@ internal static class BenchCommand
             AllowMultipleArgumentsPerToken = true,
         };
         var compare = new Option<FileInfo?>("--compare") { Description = "The results.json of an earlier run: shows what got slower." };
+        var against = new Option<string?>("--against")
+        {
+            Description = "Measure the build of this commit in turns with this one: shows whether the code got slower, or the machine.",
+            HelpName = "COMMIT",
+        };
         var command = new Command("all", "Every goal of speed and size beside its rival, on one page in artifacts/bench.")
         {
             version,
@@ -47,6 +52,7 @@ internal static class BenchCommand
             writes,
             requests,
             compare,
+            against,
         };
         command.SetAction(
             (parsed, cancellationToken) =>
@@ -56,7 +62,10 @@ internal static class BenchCommand
                     parsed.GetValue(only) ?? [],
                     parsed.GetValue(compare)?.FullName,
                     new Progress(Console.Out)
-                ).RunAsync(cancellationToken)
+                )
+                {
+                    Against = parsed.GetValue(against),
+                }.RunAsync(cancellationToken)
         );
         return command;
     }

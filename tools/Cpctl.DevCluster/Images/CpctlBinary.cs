@@ -39,6 +39,9 @@ public sealed record CpctlBinary(string Path, string Version, string Hash)
         return new CpctlBinary(path, ProductVersion(), await Fingerprint.OfContentAsync(path, cancellationToken));
     }
 
+    /// <summary>Returns the product's version from the text of Directory.Build.props.</summary>
+    internal static string VersionIn(string properties) => XDocument.Parse(properties).Descendants("Version").First().Value;
+
     private static async Task<string> PublishedAsync(Progress progress, CancellationToken cancellationToken)
     {
         var hash = await Fingerprint.OfSourcesAsync(DevPaths.Repository, Sources(), cancellationToken);
@@ -70,5 +73,5 @@ public sealed record CpctlBinary(string Path, string Version, string Hash)
     }
 
     private static string ProductVersion() =>
-        XDocument.Load(System.IO.Path.Combine(DevPaths.Repository, "Directory.Build.props")).Descendants("Version").First().Value;
+        VersionIn(File.ReadAllText(System.IO.Path.Combine(DevPaths.Repository, "Directory.Build.props")));
 }

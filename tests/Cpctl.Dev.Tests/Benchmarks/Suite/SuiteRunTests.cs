@@ -33,6 +33,34 @@ public sealed class SuiteRunTests
         }
     }
 
+    [Fact]
+    public async Task RunInTurnsAsync_TwoBuilds_AlternateUntilAGroupFailsAndKeepEveryRound()
+    {
+        IBenchmarkGroup[] groups = [new Group("first"), new Group("second", new TimeoutException("no answer"))];
+        var conditions = new RunConditions(DateTimeOffset.UnixEpoch, "v1.20.2", "3.5.30", "now", 2, 0, Rounds: 3, 500);
+        var now = new SuiteRun(conditions, groups, groups, Progress.Silent);
+        var before = new SuiteRun(conditions with { Cpctl = "before" }, groups, groups, Progress.Silent);
+        var steps = new List<string>();
+
+        await now.RunInTurnsAsync(before, TakeTurnAsync, WriteAsync);
+
+        Assert.Equal("before now now before before now written before now written", string.Join(' ', steps));
+        Assert.Equal([6, 6, 0, 0], before.Results.Figures.Select(figure => figure.Rounds.Count));
+        Assert.Contains("| a | 2.00 s | 2.00 s | the same 0 % |  |", ResultsPage.Summary(now.Results, before.Results, isInTurns: true));
+
+        Task TakeTurnAsync(SuiteRun run, IBenchmarkGroup group)
+        {
+            steps.Add(run.Results.Conditions.Cpctl);
+            return run.MeasureAsync(group, new SharedCluster(null!, Progress.Silent), TestContext.Current.CancellationToken);
+        }
+
+        Task WriteAsync()
+        {
+            steps.Add("written");
+            return Task.CompletedTask;
+        }
+    }
+
     /// <param name="failure">Comes in the second round, between its two rows.</param>
     private sealed class Group(string name, Exception? failure = null) : IBenchmarkGroup
     {

@@ -54,7 +54,7 @@ internal sealed class EndpointBenchmark(string? version, IReadOnlyCollection<str
             );
             var conflicts = 0;
             foreach (var fault in Faults.SelectMany(fault => Enumerable.Repeat(fault, names.Count(name => name == fault.Name))))
-                conflicts += await MeasureAsync(cluster, fault, access.User, ledger, cancellationToken);
+                conflicts += (await MeasureAsync(cluster, fault, access.User, ledger, cancellationToken)).Conflicts;
 
             var lost = LoadVerification.Missing(
                 "writes",
@@ -70,8 +70,12 @@ internal sealed class EndpointBenchmark(string? version, IReadOnlyCollection<str
         }
     }
 
-    /// <returns>The number of ARP probes for cpctl's address that two nodes answered.</returns>
-    private static async Task<int> MeasureAsync(
+    /// <summary>Causes one fault, and prints its row of the table.</summary>
+    /// <returns>
+    /// The longest gaps on new connections to cpctl's and to keepalived's address, in seconds, and the number of ARP probes for cpctl's
+    /// address that two nodes answered.
+    /// </returns>
+    public static async Task<(double Ours, double Theirs, int Conflicts)> MeasureAsync(
         FailoverCluster cluster,
         NodeFault fault,
         LoadUser user,
@@ -84,9 +88,7 @@ internal sealed class EndpointBenchmark(string? version, IReadOnlyCollection<str
         await using var theirs = new AddressMonitor(cluster.Settings.SecondVirtualAddress);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         string[] hosts = [cluster.Settings.VirtualAddress, cluster.Settings.SecondVirtualAddress, cluster.Settings.RelayAddress];
-        var cells = Task.WhenAll(
-            hosts.Select(async host => string.Join(" / ", await Task.WhenAll(ProbeAsync(host, false), ProbeAsync(host, true))))
-        );
+        var probing = Task.WhenAll(hosts.Select(host => Task.WhenAll(ProbeAsync(host, false), ProbeAsync(host, true))));
 
         await Task.Delay(Rest, TimeProvider.System, cancellationToken);
         await Task.WhenAll(
@@ -95,17 +97,19 @@ internal sealed class EndpointBenchmark(string? version, IReadOnlyCollection<str
         );
         await fault.EndAsync(cluster.Target, cluster.Others);
         stop.CancelAfter(Rest);
-        Console.WriteLine($"| {fault.Name} | {string.Join(" | ", await cells)} | {ours.Conflicts}, {theirs.Conflicts} |");
-        return ours.Conflicts;
+        var routes = await probing;
+        var cells = routes.Select(route => string.Join(" / ", route.Select(probe => $"{probe.Seconds:0.0} s, {probe.Failed}")));
+        Console.WriteLine($"| {fault.Name} | {string.Join(" | ", cells)} | {ours.Conflicts}, {theirs.Conflicts} |");
+        return (routes[0][0].Seconds, routes[1][0].Seconds, ours.Conflicts);
 
-        async Task<string> ProbeAsync(string host, bool keepsConnection)
+        async Task<(double Seconds, int Failed)> ProbeAsync(string host, bool keepsConnection)
         {
             var clock = new LoadClock(TimeProvider.System);
             using var http = user.Connect(keepsConnection, RequestTimeout);
             var prober = new ApiProber(new ApiRoute("failover", () => host, keepsConnection), http, ledger, clock);
             await prober.RunAsync(RequestsPerSecond, stop.Token);
             var attempts = prober.Log.Attempts().ToLookup(attempt => attempt.Failure is null, attempt => attempt.Ended);
-            return $"{Gap.Longest(attempts[true], Rest / 2, clock.Now).Length.TotalSeconds:0.0} s, {attempts[false].Count()}";
+            return (Gap.Longest(attempts[true], Rest / 2, clock.Now).Length.TotalSeconds, attempts[false].Count());
         }
     }
 }

@@ -6,14 +6,15 @@ namespace Cpctl.Dev.Benchmarks.Results;
 /// <summary>The results of a run as Markdown.</summary>
 internal static class ResultsPage
 {
-    public static string Text(SuiteResults results, SuiteResults? earlier) =>
+    /// <param name="isInTurns">Whether the earlier results are those of another build in the same run.</param>
+    public static string Text(SuiteResults results, SuiteResults? earlier, bool isInTurns = false) =>
         string.Join(
             '\n',
-            [.. Summary(results, earlier), .. results.Timelines.SelectMany(work => Work(work, results.Conditions.Cores)), ""]
+            [.. Summary(results, earlier, isInTurns), .. results.Timelines.SelectMany(work => Work(work, results.Conditions.Cores)), ""]
         );
 
     /// <summary>The part of the page that needs no pictures.</summary>
-    public static IEnumerable<string> Summary(SuiteResults results, SuiteResults? earlier) =>
+    public static IEnumerable<string> Summary(SuiteResults results, SuiteResults? earlier, bool isInTurns = false) =>
         [
             "# Benchmarks",
             "",
@@ -24,7 +25,7 @@ internal static class ResultsPage
             .. Table(["work", "cpctl", "rival", "result", "goal", "met"], results.Figures.Select(Cells)),
             "",
             $"Time to measure: {string.Join(", ", results.GroupSeconds.Select(group => $"{group.Key} {group.Value:0} s"))}.",
-            .. earlier is null ? [] : Comparison(earlier, results),
+            .. earlier is null ? [] : Comparison(earlier, results, isInTurns),
         ];
 
     private static string[] Cells(Figure figure)
@@ -67,34 +68,39 @@ internal static class ResultsPage
             _ => row.Text(value),
         };
 
-    private static IEnumerable<string> Comparison(SuiteResults earlier, SuiteResults results)
+    private static IEnumerable<string> Comparison(SuiteResults earlier, SuiteResults results, bool isInTurns)
     {
         var pairs = FigureChange.Pairs(earlier.Figures, results.Figures);
         var changes = pairs.Where(pair => pair.IsBeyondNoise()).OrderByDescending(change => change.IsWorse).ToArray();
         var worse = changes.Count(change => change.IsWorse);
+        var shown = isInTurns ? pairs : changes;
         return
         [
             "",
-            "## Beside the earlier run",
+            isInTurns ? "## Beside the earlier build, measured in turns" : "## Beside the earlier run",
             "",
             $"{earlier.Conditions}.",
             "",
             $"Rows that both runs measured: {pairs.Count}. Worse: {worse}. Better: {changes.Length - worse}.",
             $"A change counts if it is more than {FigureChange.Noise * 100:0} % and beyond every earlier round.",
             "If the rival changed alike, the machine did.",
-            .. changes.Length == 0 ? [] : Table(["work", "before", "now", "change", "rival's change"], changes.Select(Cells)),
+            .. shown.Count == 0 ? [] : Table(["work", "before", "now", "change", "rival's change"], shown.Select(Cells)),
         ];
     }
 
     private static string[] Cells(FigureChange change)
     {
         var (before, now, row) = (change.Before, change.Now, change.Now.Row);
+        var verdict =
+            !change.IsBeyondNoise() ? "the same"
+            : change.IsWorse ? "**worse**"
+            : "better";
         return
         [
             row.Work,
             row.Text(before.Ours!.Value),
             row.Text(now.Ours!.Value),
-            $"{(change.IsWorse ? "**worse**" : "better")} {Percent(before.Ours, now.Ours)}".TrimEnd(),
+            $"{verdict} {Percent(before.Ours, now.Ours)}".TrimEnd(),
             Percent(before.Rival, now.Rival),
         ];
 

@@ -1,5 +1,6 @@
 using Cpctl.Dev.Benchmarks.Backups;
 using Cpctl.Dev.Benchmarks.Continuous;
+using Cpctl.Dev.Benchmarks.Endpoints;
 using Cpctl.Dev.Benchmarks.Installs;
 using Cpctl.Dev.Benchmarks.Reconciles;
 using Cpctl.Dev.Benchmarks.Restores;
@@ -21,6 +22,7 @@ internal static class BenchmarkGroups
             OneNodeChangeGroup.Setting(options),
             new JoinGroup(options),
             new ApplyGroup(options),
+            new FailoverGroup(options),
             InstallGroup.ThreeNodes(options),
             new IdleGroup(options),
             new RolloutGroup(options),

@@ -2,6 +2,7 @@ using System.Globalization;
 using Cpctl.Dev.Benchmarks.Installs;
 using Cpctl.Dev.Benchmarks.Results;
 using Cpctl.DevCluster;
+using Cpctl.DevCluster.Packages;
 using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.Dev.Benchmarks.Suite;
@@ -16,15 +17,21 @@ internal sealed class SuiteBenchmark(
     Progress progress
 )
 {
+    /// <summary>A commit whose build is measured in turns with this one; null for none.</summary>
+    public string? Against { get; init; }
+
     /// <returns>1 when a group failed. A missed goal is a figure, not a failure.</returns>
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
         // Validate all input before the first node starts.
+        if (earlierFile is not null && Against is not null)
+            throw new InvalidOperationException("--compare and --against both name what to compare with: give only one.");
+        var commit = Against is null ? null : await SourceCommit.ReadAsync(DevPaths.Repository, Against, cancellationToken);
         var earlier = earlierFile is null
             ? null
             : SuiteResults.Parse(await File.ReadAllTextAsync(earlierFile, cancellationToken), earlierFile);
         await KubernetesRelease.FindAsync(version, progress, cancellationToken);
-        var groups = BenchmarkGroups.All(options);
+        var groups = BenchmarkGroups.All(commit is null ? options : options with { Rounds = 1 });
         var chosen = BenchmarkGroups.Chosen(groups, only);
         if (chosen.Any(group => group is InstallGroup))
             await KubeadmBaseline.CheckAsync(version, progress, cancellationToken);
@@ -33,11 +40,35 @@ internal sealed class SuiteBenchmark(
         var conditions = await ConditionsAsync(toolchain, cancellationToken);
         var folder = Path.Combine(DevPaths.Artifacts, "bench", $"{conditions.Began:yyyyMMdd-HHmmss}-{conditions.Kubernetes}");
         var run = new SuiteRun(conditions, groups, chosen, progress);
-        await using (var shared = new SharedCluster(toolchain, progress))
+        SuiteRun? other = null;
+        if (commit is null)
+        {
+            await using var shared = new SharedCluster(toolchain, progress);
             await run.RunAsync(shared, results => WriteAsync(folder, results, earlier, cancellationToken), cancellationToken);
+        }
+        else
+        {
+            var older = await toolchain.WithCommitAsync(commit.Id, progress, cancellationToken);
+            other = new SuiteRun(conditions with { Cpctl = older.CpctlImage!.Name }, groups, chosen, progress);
+            await run.RunInTurnsAsync(
+                other,
+                async (turn, group) =>
+                {
+                    await using var shared = new SharedCluster(turn == run ? toolchain : older, progress);
+                    await turn.MeasureAsync(group, shared, cancellationToken);
+                },
+                async () =>
+                {
+                    await WriteAsync(Path.Combine(folder, "against"), other.Results, earlier: null, cancellationToken);
+                    await WriteAsync(folder, run.Results, other.Results, cancellationToken);
+                }
+            );
+        }
+
         var asked = run.Results.Figures.Where(figure => chosen.Any(group => group.Name == figure.Group));
-        Console.WriteLine($"\n{string.Join('\n', ResultsPage.Summary(run.Results with { Figures = [.. asked] }, earlier))}\n\n{folder}");
-        return run.HasFailed ? 1 : 0;
+        var summary = ResultsPage.Summary(run.Results with { Figures = [.. asked] }, other?.Results ?? earlier, other is not null);
+        Console.WriteLine($"\n{string.Join('\n', summary)}\n\n{folder}");
+        return run.HasFailed || other is { HasFailed: true } ? 1 : 0;
     }
 
     private async Task<RunConditions> ConditionsAsync(Toolchain toolchain, CancellationToken cancellationToken) =>
@@ -59,7 +90,7 @@ internal sealed class SuiteBenchmark(
         (string File, string Text)[] files =
         [
             ("results.json", results.ToJson()),
-            ("results.md", ResultsPage.Text(results, earlier)),
+            ("results.md", ResultsPage.Text(results, earlier, Against is not null)),
             .. results.Timelines.SelectMany(work => work.Pictures()),
         ];
         foreach (var (file, text) in files)

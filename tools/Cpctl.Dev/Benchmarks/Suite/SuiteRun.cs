@@ -31,21 +31,49 @@ internal sealed class SuiteRun(
     {
         foreach (var group in chosen)
         {
-            var (measured, watch) = (new Measurements(), Stopwatch.StartNew());
-            string? failure = null;
-            try
-            {
-                await progress.StepAsync($"group {group.Name}", () => group.MeasureAsync(shared, measured, cancellationToken));
-            }
-            catch (Exception e) when (!cancellationToken.IsCancellationRequested)
-            {
-                progress.Say($"group {group.Name} failed: {e}");
-                failure = Shortened(e.Message);
-                shared.Forget();
-            }
-            _ended[group] = (measured, failure, watch.Elapsed.TotalSeconds);
+            await MeasureAsync(group, shared, cancellationToken);
             await write(Results);
         }
+    }
+
+    /// <summary>
+    /// Measures each round with another build and with this one. The order alternates, so that a machine that slows down affects both.
+    /// A build gets no further turn in a group that has failed with it.
+    /// </summary>
+    /// <param name="takeTurn">Calls <see cref="MeasureAsync"/> of a run. The group must measure one round.</param>
+    public async Task RunInTurnsAsync(SuiteRun other, Func<SuiteRun, IBenchmarkGroup, Task> takeTurn, Func<Task> write)
+    {
+        foreach (var group in chosen)
+        {
+            for (var round = 0; round < conditions.Rounds; round++)
+            {
+                SuiteRun[] order = round % 2 == 0 ? [other, this] : [this, other];
+                foreach (var run in order.Where(one => one._ended.GetValueOrDefault(group).Failure is null))
+                    await takeTurn(run, group);
+            }
+            await write();
+        }
+    }
+
+    /// <summary>Measures a group, and adds the samples to those that it has already.</summary>
+    public async Task MeasureAsync(IBenchmarkGroup group, SharedCluster shared, CancellationToken cancellationToken)
+    {
+        _ended.TryAdd(group, (new Measurements(), null, 0));
+        var (measured, failure, seconds) = _ended[group];
+        var watch = Stopwatch.StartNew();
+        try
+        {
+            await progress.StepAsync($"group {group.Name} with {conditions.Cpctl}", () =>
+                group.MeasureAsync(shared, measured, cancellationToken)
+            );
+        }
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+        {
+            progress.Say($"group {group.Name} failed: {e}");
+            failure = Shortened(e.Message);
+            shared.Forget();
+        }
+        _ended[group] = (measured, failure, seconds + watch.Elapsed.TotalSeconds);
     }
 
     /// <summary>Cuts the middle out of a long message. Its start names the failed command, and its end gives the cause.</summary>
