@@ -35,7 +35,7 @@ public sealed class DayTwoTests(FreshNodes fresh)
                 ["10.0.0.3"] = cp3.Address,
                 ["10.0.0.4"] = w1.Address,
                 ["10.0.0.5"] = cp4.Address,
-                ["10.0.0.10"] = fresh.VirtualAddress,
+                ["10.0.0.254"] = $"{cp1.Address[..cp1.Address.LastIndexOf('.')]}.254",
                 ["v1.34.3"] = kubernetes.Version,
                 ["v1.34.4"] = release.Version,
                 ["nginx"] = ImageNames.Pause,

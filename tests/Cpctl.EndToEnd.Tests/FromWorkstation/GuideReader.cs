@@ -8,8 +8,8 @@ using Cpctl.DevCluster.Workstations;
 namespace Cpctl.EndToEnd.Tests.FromWorkstation;
 
 /// <summary>
-/// Follows pages of the manual on a workstation. A <c>yaml</c> block is cluster.yaml, a <c>diff</c> block edits it, and each line of an
-/// <c>sh</c> block is a command. Other blocks, such as output, are ignored.
+/// Follows pages of the manual on a workstation. Each line of an <c>sh</c> block is a command. A <c>yaml</c> block is an excerpt of
+/// the cluster.yaml that <c>cpctl config init</c> wrote, and a <c>diff</c> block edits that file. Other blocks are ignored.
 /// </summary>
 /// <param name="standIns">The test's replacement for each address, version and image of the pages.</param>
 internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyDictionary<string, string> standIns)
@@ -54,9 +54,13 @@ internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyD
                 foreach (var line in Lines(text))
                     printed.Add(await RunAsync(line));
             }
-            else if (kind is "yaml" or "diff")
+            else if (kind == "yaml")
             {
-                _file = kind == "yaml" ? text : Patched(_file, text);
+                Assert.All(Lines(text), line => Assert.Contains(line, Lines(_file)));
+            }
+            else if (kind == "diff")
+            {
+                _file = Patched(_file, text);
                 await WriteFileAsync();
             }
         }
@@ -92,17 +96,15 @@ internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyD
     private string StandIn(Match word) =>
         word.Groups["address"].Success ? standIns[word.Value] : standIns.GetValueOrDefault(word.Value, word.Value);
 
-    /// <summary>
-    /// Writes the page's settings and hosts over the settings that nodes in containers need. It leaves out the page's image archive and
-    /// network plugin, because those nodes have both images and a pod network.
-    /// </summary>
+    /// <summary>Merges the file's settings and hosts over the settings that nodes in containers need.</summary>
     private Task WriteFileAsync()
     {
         var documents = Yaml.ReadAll(_file);
         return workstation.WriteAsync([], (spec, hosts) =>
         {
             spec["rollout"] = new JsonObject { ["minReadySeconds"] = 1 };
-            foreach (var (name, value) in documents[0]["spec"]!.AsObject())
+            spec.Remove("controlPlaneEndpoint");
+            foreach (var (name, value) in SpecPatch.Merge(spec, documents[0]["spec"]!.AsObject()))
                 spec[name] = value?.DeepClone();
             hosts["hosts"] = documents[1]["spec"]!["hosts"]!.DeepClone();
         });
@@ -125,7 +127,14 @@ internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyD
 
         if (line.StartsWith("export ", StringComparison.Ordinal))
             _exports += $"{line}\n";
-        return result.Says(exitCode).Output + result.Error;
+        result.Says(exitCode);
+        if (line.StartsWith("cpctl config init", StringComparison.Ordinal))
+        {
+            _file = await File.ReadAllTextAsync(workstation.FilePath, Cancel);
+            await WriteFileAsync();
+        }
+
+        return result.Output + result.Error;
     }
 
     private Task<CommandResult> ShellAsync(string line)
