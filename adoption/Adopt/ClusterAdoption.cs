@@ -270,7 +270,7 @@ public sealed class ClusterAdoption(
         catch (CpctlException e)
         {
             var back = await tasks.RunAsync(TaskFor(node, NodeTaskKind.Abort), report, cancellationToken);
-            return $"{e.Message}\nA firewall must let ports 6444 and 6445 in, as it does 6443.\n"
+            return $"{e.Message}\nA firewall must let port 6443 in.\n"
                 + (back.Problem ?? "The node runs kubeadm's files again.");
         }
     }

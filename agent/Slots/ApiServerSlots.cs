@@ -52,7 +52,7 @@ public sealed class ApiServerSlots : IApiServerSlots
                 if (await ReadSlotAsync(cancellationToken) == slot)
                     return false;
 
-                await ApplyAsync(slot, leadsService: true, cancellationToken);
+                await SwitchAsync(slot, cancellationToken);
                 return true;
             },
             cancellationToken
@@ -71,7 +71,7 @@ public sealed class ApiServerSlots : IApiServerSlots
                 if (await ReadSlotAsync(cancellationToken) is not null)
                     return false;
 
-                await ApplyAsync(slot, leadsService: true, cancellationToken);
+                await SwitchAsync(slot, cancellationToken);
                 return true;
             },
             cancellationToken
@@ -93,7 +93,7 @@ public sealed class ApiServerSlots : IApiServerSlots
                 if (await ReadSlotAsync(cancellationToken) is not { } slot)
                     return false;
 
-                await ApplyAsync(slot, leadsService, cancellationToken);
+                await ApplyAsync(slot, await RewrittenAsync(cancellationToken), leadsService, cancellationToken);
                 return true;
             },
             cancellationToken
@@ -103,14 +103,21 @@ public sealed class ApiServerSlots : IApiServerSlots
     /// Exempts loopback from the redirect, so that a second API server can start on port 6443 itself. Does nothing without a redirect.
     /// </summary>
     /// <exception cref="NftablesException">nft could not be run or refused.</exception>
-    public Task SpareLoopbackAsync(CancellationToken cancellationToken) =>
-        ChangeRedirectAsync(NftScript.SpareLoopback(ComponentPorts.ApiServer), cancellationToken);
+    public async Task SpareLoopbackAsync(CancellationToken cancellationToken)
+    {
+        if (await ReadSlotAsync(cancellationToken) is not null)
+            await _nft.ApplyAsync(NftScript.SpareLoopback(ComponentPorts.ApiServer), cancellationToken);
+    }
 
     /// <summary>
     /// Removes the redirect, so that new connections reach whatever listens on port 6443. Established ones stay on the old server.
     /// </summary>
     /// <exception cref="NftablesException">nft could not be run or refused.</exception>
-    public Task EndRedirectAsync(CancellationToken cancellationToken) => ChangeRedirectAsync(NftScript.EndRedirect, cancellationToken);
+    public async Task EndRedirectAsync(CancellationToken cancellationToken)
+    {
+        if (await ReadSlotAsync(cancellationToken) is not null)
+            await ApplyAsync(slot: null, await RewrittenAsync(cancellationToken), leadsService: false, cancellationToken);
+    }
 
     public async Task RemoveAsync(CancellationToken cancellationToken)
     {
@@ -132,12 +139,26 @@ public sealed class ApiServerSlots : IApiServerSlots
         }
     }
 
-    private async Task ChangeRedirectAsync(string script, CancellationToken cancellationToken)
+    /// <summary>
+    /// Leads new connections to the slot by <see cref="PortRewrite"/>. Only a switch starts that for a slot, because it would break the
+    /// open connections that an earlier release has translated to the slot. A kernel that refuses the rules, as newer ones do in a user
+    /// namespace, gets NAT.
+    /// </summary>
+    private async Task SwitchAsync(int slot, CancellationToken cancellationToken)
     {
-        if (await ReadSlotAsync(cancellationToken) is not null)
-            await _nft.ApplyAsync(script, cancellationToken);
-        _last = null;
+        int[] rewritten = [.. (await RewrittenAsync(cancellationToken)).Append(slot).Distinct()];
+        try
+        {
+            await ApplyAsync(slot, rewritten, leadsService: true, cancellationToken);
+        }
+        catch (NftablesException e) when (rewritten.Length == 1 && e.Message.Contains("Could not process rule", StringComparison.Ordinal))
+        {
+            await ApplyAsync(slot, [], leadsService: true, cancellationToken);
+        }
     }
+
+    private async Task<IReadOnlyList<int>> RewrittenAsync(CancellationToken cancellationToken) =>
+        PortRewrite.ReadSlots(await _nft.ListAsync(NftScript.Table, cancellationToken));
 
     private async Task<int?> ReadSlotAsync(CancellationToken cancellationToken)
     {
@@ -151,13 +172,11 @@ public sealed class ApiServerSlots : IApiServerSlots
     /// Writes the nftables rules that redirect port 6443, and clears the cached target port. The next read then asks the kernel, which
     /// matters because an API server may be stopped based on the answer.
     /// </summary>
-    private async Task ApplyAsync(int slot, bool leadsService, CancellationToken cancellationToken)
+    private async Task ApplyAsync(int? slot, IReadOnlyList<int> rewritten, bool leadsService, CancellationToken cancellationToken)
     {
         var service = _service();
-        await _nft.ApplyAsync(
-            NftScript.Redirect(ComponentPorts.ApiServer, slot, leadsService || service is null ? service : service with { Service = null }),
-            cancellationToken
-        );
+        var route = leadsService || service is null ? service : service with { Service = null };
+        await _nft.ApplyAsync(NftScript.Redirect(ComponentPorts.ApiServer, slot, route, rewritten), cancellationToken);
         _last = null;
     }
 

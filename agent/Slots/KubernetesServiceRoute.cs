@@ -9,8 +9,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Agent.Slots;
 
 /// <summary>
-/// Sends this node's connections to the Service default/kubernetes to its own API server. kube-proxy would send some to this node's port
-/// 6443, where nothing listens: the kernel rewrites a connection's destination only once, so the redirect to a slot would not apply.
+/// Sends this node's connections to the Service default/kubernetes to its own API server. Where NAT leads to the slot, kube-proxy would
+/// send some to this node's port 6443, where nothing listens, because the kernel translates a connection's destination only once.
 /// </summary>
 /// <param name="Node">The node's address.</param>
 /// <param name="Service">The service's address, of the same family; null to leave the service to kube-proxy.</param>
@@ -52,13 +52,16 @@ internal sealed record KubernetesServiceRoute(IPAddress Node, IPAddress? Service
         }
     }
 
+    /// <summary>The DNAT rule, if any, that sends the Service's connections to a port of this node.</summary>
+    public IEnumerable<string> ServiceRules(int port) => Service is null ? [] : [Rule(Service, ServicePort, Node, port)];
+
     /// <summary>
     /// The DNAT rules for each address family. The node's own address gets one too, because "redirect" drops packets from an interface
     /// without an address, which some network plugins give to pods.
     /// </summary>
     public IEnumerable<string> Rules(int slot) =>
         [
-            .. Service is null ? [] : new[] { Rule(Service, ServicePort, Node, slot) },
+            .. ServiceRules(slot),
             Rule(Node, ComponentPorts.ApiServer, Node, slot),
             .. Second is null ? [] : new[] { Rule(Second, ComponentPorts.ApiServer, Second, slot) },
             .. from address in Virtual

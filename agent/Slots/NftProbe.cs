@@ -32,4 +32,8 @@ public static class NftProbe
                     script.Replace($"table inet {NftScript.Table}", $"table inet cpctl-probe{index}", StringComparison.Ordinal)
             )
         );
+
+    /// <summary>The rules of <see cref="PortRewrite"/>, for a dry run. A node whose kernel refuses them works with NAT instead.</summary>
+    public static string RewriteScript =>
+        $"table inet cpctl-probe {{\n{PortRewrite.Chains(ApiServerSlots.First, [ApiServerSlots.First])}}}\n";
 }

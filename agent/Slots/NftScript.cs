@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Agent.Slots;
@@ -12,32 +13,35 @@ internal static partial class NftScript
 {
     internal const string Table = "cpctl";
 
+    private static string ApiServerPorts => $"{ComponentPorts.ApiServer}-{ApiServerSlots.Second}";
+
     /// <summary>
     /// The nft script that redirects the API port to the port on which the API server listens (slot). It replaces the whole table in one
     /// transaction; declaring it first lets the deletion succeed when it does not exist. "prerouting" handles incoming connections,
     /// "output" the node's own, and "fib" excludes connections to port 6443 of other hosts, such as the load balancer. Both chains run
-    /// before kube-proxy's rules (-100).
+    /// before kube-proxy's rules (-100), and exist even without rules, because established connections are translated only in them.
     /// </summary>
-    internal static string Redirect(int port, int slot, KubernetesServiceRoute? service = null) =>
-        $$"""
-            table inet {{Table}}
-            delete table inet {{Table}}
-            table inet {{Table}} {
-                chain prerouting {
-                    type nat hook prerouting priority -110; policy accept;{{string.Concat(
-                service?.Rules(slot).Select(rule => $"\n        {rule}") ?? []
-            )}}
-                    tcp dport {{port}} fib daddr type local redirect to :{{slot}}
-                }
-                chain output {
-                    type nat hook output priority -110; policy accept;{{string.Concat(
-                service?.Rules(slot).Select(rule => $"\n        {rule}") ?? []
-            )}}
-                    tcp dport {{port}} fib daddr type local redirect to :{{slot}}
-                }
-            }
+    /// <param name="slot">The slot for new connections; null leaves them to whatever listens on the port itself.</param>
+    /// <param name="rewritten">The slots that are reached by <see cref="PortRewrite"/>. Another slot is reached by NAT.</param>
+    internal static string Redirect(int port, int? slot, KubernetesServiceRoute? service = null, IReadOnlyList<int>? rewritten = null)
+    {
+        rewritten ??= [];
+        var isRewritten = slot is { } current && rewritten.Contains(current);
+        var redirect = $"tcp dport {port} fib daddr type local redirect to :{slot}";
+        string[] translated =
+            slot is null ? []
+            : isRewritten ? [.. service?.ServiceRules(port) ?? []]
+            : [.. service?.Rules(slot.Value) ?? [], redirect];
+        string[] loopback = isRewritten ? [$"ip daddr 127.0.0.0/8 {redirect}", $"ip6 daddr ::1 {redirect}"] : [];
+        return $"table inet {Table}\ndelete table inet {Table}\ntable inet {Table} {{\n"
+            + Chain("prerouting", "nat hook prerouting priority -110", translated)
+            + Chain("output", "nat hook output priority -110", [.. translated, .. loopback])
+            + PortRewrite.Chains(isRewritten ? slot : null, rewritten)
+            + "}\n";
+    }
 
-            """;
+    internal static string Chain(string name, string type, IEnumerable<string> rules) =>
+        $"    chain {name} {{\n        type {type}; policy accept;\n{string.Concat(rules.Select(rule => $"        {rule}\n"))}    }}\n";
 
     /// <summary>
     /// The nft script that exempts the loopback addresses from the redirect. An API server that listens on the port itself connects to
@@ -51,11 +55,6 @@ internal static partial class NftScript
             """;
 
     /// <summary>
-    /// The nft script that ends the redirect. The chains stay, because established connections are translated only in them.
-    /// </summary>
-    internal static string EndRedirect => $"flush table inet {Table}\n";
-
-    /// <summary>
     /// The nft script that drops the TCP resets with which the kernel refuses remote connections to an API server port without a listener;
     /// their sequence number is 0 (RFC 9293, 3.10.7.1). Lasts until the table is rewritten.
     /// </summary>
@@ -64,15 +63,15 @@ internal static partial class NftScript
             table inet {{Table}} {
                 chain refusals {
                     type filter hook output priority 0; policy accept;
-                    oifname != "lo" tcp sport {{ApiServerSlots.First}}-{{ApiServerSlots.Second}} tcp flags & rst == rst tcp sequence 0 drop
+                    oifname != "lo" tcp sport {{ApiServerPorts}} tcp flags & rst == rst tcp sequence 0 drop
                 }
             }
 
             """;
 
     /// <summary>
-    /// Parses an nft listing for the API server port (slot) to which <paramref name="port"/> is redirected. Null unless the prerouting and
-    /// output chains both redirect to the same port.
+    /// Parses an nft listing for the API server port (slot) to which <paramref name="port"/> is redirected. Null unless two rules agree on
+    /// it: those of prerouting and output, or with <see cref="PortRewrite"/> those of the two loopback addresses.
     /// </summary>
     internal static int? ReadSlot(string listing, int port)
     {

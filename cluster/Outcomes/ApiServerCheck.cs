@@ -44,6 +44,6 @@ internal static class ApiServerCheck
             ApiEndpointProbe.Untrusted or ApiEndpointProbe.NameMissing =>
                 "check that no proxy or other machine answers at this address, and check the certificates with `cpctl certs list`",
             _ when problem?.StartsWith("/readyz", StringComparison.Ordinal) == true => $"the log of kube-apiserver on {node} shows why",
-            _ => $"if {node} is up, check the route and open TCP ports 6443, 6444 and 6445 in its firewall: 6443 leads to the others",
+            _ => $"if {node} is up, check the route and open TCP port 6443 in its firewall",
         };
 }

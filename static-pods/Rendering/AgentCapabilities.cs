@@ -38,6 +38,12 @@ public static class AgentCapabilities
     /// </summary>
     public const string PlainLoaderName = "plain-loader-name";
 
+    /// <summary>
+    /// The capability of an agent to lead port 6443 to the API server without NAT. The agent can begin that only with a new API server, so
+    /// the capability changes that server's manifest.
+    /// </summary>
+    public const string PortRewrite = "port-rewrite";
+
     /// <summary>The capability of an agent to start a pod only if the kubelet can admit it without evicting another.</summary>
     public const string RoomCheck = "room-check";
 
@@ -51,6 +57,7 @@ public static class AgentCapabilities
         LocalEndpoint,
         NodeKubelets,
         PlainLoaderName,
+        PortRewrite,
         RoomCheck,
     ];
 

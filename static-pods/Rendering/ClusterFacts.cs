@@ -14,6 +14,8 @@ public sealed record ClusterFacts(Guid ClusterId, string ControlPlaneEndpoint, s
 
     internal bool HasComponentCredentials => Can(AgentCapabilities.ComponentCredentials);
 
+    internal bool HasPortRewrite => Can(AgentCapabilities.PortRewrite);
+
     /// <summary>Whether kubelets reach the API servers through the agent's loopback proxy on their own node.</summary>
     internal bool HasLocalEndpoint => Can(AgentCapabilities.LocalEndpoint);
 

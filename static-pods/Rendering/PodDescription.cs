@@ -23,6 +23,9 @@ internal sealed record PodDescription
     /// <summary>A hash that changes when the pod must restart to load new keys or CAs; null until a key is rotated.</summary>
     public string? Trust { get; init; }
 
+    /// <summary>One of the <see cref="AgentCapabilities"/> that takes effect only when the pod is replaced.</summary>
+    public string? AgentFeature { get; init; }
+
     public required string Image { get; init; }
 
     public required IReadOnlyList<string> Command { get; init; }

@@ -45,6 +45,9 @@ internal static class PodManifest
         if (pod.Revision is { } revision)
             metadata["labels"]![PodLabels.Revision] = revision;
 
+        if (pod.AgentFeature is { } feature)
+            metadata["labels"]!["cpctl.dev/agent-feature"] = feature;
+
         if (pod.Trust is { } trust)
             metadata["annotations"] = new JsonObject { [RevisionKeys.Annotation] = trust };
 

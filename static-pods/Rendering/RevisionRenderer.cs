@@ -33,7 +33,8 @@ public static class RevisionRenderer
                     ComponentKeyHashes.ApiServer(facts.Keys, hasTokenSigner),
                     facts.HasCredentials(spec.ApiServer.ExtraArgs),
                     facts.Keys?.KmsEndpoints ?? [],
-                    GracefulShutdown.HookSeconds(spec, facts)
+                    GracefulShutdown.HookSeconds(spec, facts),
+                    facts.HasPortRewrite
                 )
             ),
             .. ApiServerConfigFiles.Of(spec).Select(file => Config(ComponentNames.ApiServer, file.Name, file.Text)),

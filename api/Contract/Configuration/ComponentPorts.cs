@@ -61,20 +61,8 @@ public static class ComponentPorts
     public static IReadOnlyList<ComponentPort> All { get; } =
     [
         new(ApiServer, "the API server", "every address", "kubelets, agents, pods, `kubectl`, the load balancer", PortExposure.Everybody),
-        new(
-            ApiServerFirstSlot,
-            "the API server's first slot",
-            "every address",
-            "whoever connects to 6443, and the node's agent",
-            PortExposure.Everybody
-        ),
-        new(
-            ApiServerSecondSlot,
-            "the API server's second slot",
-            "every address",
-            "whoever connects to 6443, and the node's agent",
-            PortExposure.Everybody
-        ),
+        new(ApiServerFirstSlot, "the API server's first slot", "every address", "probes, the node's agent", PortExposure.Node),
+        new(ApiServerSecondSlot, "the API server's second slot", "every address", "probes, the node's agent", PortExposure.Node),
         new(
             EtcdClients,
             "etcd's clients",

@@ -9,6 +9,11 @@ internal static class NftCheck
 {
     private const string Install = "Install the package nftables.";
 
+    private static readonly Finding OnlyNat = Finding.Warning(
+        "the kernel does not let nftables rewrite ports, as in an unprivileged container, so port 6443 is redirected by NAT",
+        "Allow 6444 and 6445 wherever a firewall or network policy allows 6443. Limit 6443 outside this machine, because firewalld can't."
+    );
+
     public static PreflightCheck Definition { get; } =
         new("nft", Severity.Error, "`nft` is installed, and the kernel accepts cpctl's rules (`nft --check`)", RunAsync)
         {
@@ -22,8 +27,10 @@ internal static class NftCheck
             return [Finding.Error("nft is not installed: port 6443 can't be redirected to the API server", Install)];
 
         // With --check, nft sends the rules to the kernel and aborts the transaction. Only root may do that.
-        if (!machine.Host.IsRoot || await machine.Host.ErrorAsync(nft, ["--check", NftProbe.Script], token) is not { } error)
+        if (!machine.Host.IsRoot)
             return [];
+        if (await machine.Host.ErrorAsync(nft, ["--check", NftProbe.Script], token) is not { } error)
+            return await machine.Host.ErrorAsync(nft, ["--check", NftProbe.RewriteScript], token) is null ? [] : [OnlyNat];
         var modules = new InstalledKernelModules(subject.Paths);
         var missing = modules.Missing(NftProbe.Modules);
         return

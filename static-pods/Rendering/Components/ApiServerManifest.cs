@@ -26,13 +26,15 @@ internal static class ApiServerManifest
         string? trust,
         bool hasCredentials,
         IReadOnlyList<string> kmsEndpoints,
-        int? hookSeconds
+        int? hookSeconds,
+        bool hasPortRewrite
     ) =>
         PodManifest.Render(
             new PodDescription
             {
                 Name = StaticPod.ApiServer.PodName(NodePlaceholders.ComponentRevision),
                 Trust = trust,
+                AgentFeature = hasPortRewrite ? AgentCapabilities.PortRewrite : null,
                 Namespace = StaticPod.ApiServer.Namespace,
                 Component = ComponentNames.ApiServer,
                 Revision = NodePlaceholders.ComponentRevision,

@@ -9,6 +9,9 @@ internal sealed class NetworkNamespace : IDisposable
 
     private NetworkNamespace(Process holder) => _holder = holder;
 
+    /// <summary>The id by which `ip link` names the namespace.</summary>
+    public int ProcessId => _holder.Id;
+
     /// <summary>What to put before a command so that it runs inside.</summary>
     public IReadOnlyList<string> Enter => ["nsenter", $"--net=/proc/{_holder.Id}/ns/net", "--"];
 

@@ -55,6 +55,7 @@ public sealed class NftTests : IDisposable
         [
             (NftScript.Table, Redirect, "redirect to :6444"),
             (NftScript.Table, Redirect, "redirect to :6444"),
+            (NftScript.Table, NftScript.Redirect(6443, 6445, service: null, [6444, 6445]), "tcp sport 6445 tcp sport set 6443"),
             (NftScript.Table, NftScript.DropRefusals, "tcp sequence 0 drop"),
             (EtcdFailoverScript.Table, EtcdFailoverScript.OpenTemporary, "redirect to :12379"),
             (EtcdFailoverScript.Table, EtcdFailoverScript.CloseTemporary, "reject with tcp reset"),
@@ -82,7 +83,8 @@ public sealed class NftTests : IDisposable
 
     /// <summary>The host's nft writes this table at bootstrap, and from a saved ruleset. The image's nft must be able to list it.</summary>
     [Fact]
-    public void TableOfTheRedirect_HasNoSets() => Assert.DoesNotMatch(@"@|\bset\b|\{.*\}", Redirect + NftScript.DropRefusals);
+    public void TableOfTheRedirect_HasNoSets() =>
+        Assert.DoesNotMatch(@"(?m)@(?!th,)|^\s*set\b|\{.*\}", Redirect + NftProbe.RewriteScript + NftScript.DropRefusals);
 
     /// <summary>nft 0.9.8 crashes when a script lists a table that it has deleted by its handle.</summary>
     [Fact]

@@ -36,8 +36,8 @@ public sealed class ClusterHealthRuleTests
     }
 
     [Theory]
-    [InlineData("no answer within 5 s", "open TCP ports 6443, 6444 and 6445")]
-    [InlineData("Connection refused", "open TCP ports 6443, 6444 and 6445")]
+    [InlineData("no answer within 5 s", "open TCP port 6443 in its firewall")]
+    [InlineData("Connection refused", "open TCP port 6443 in its firewall")]
     [InlineData(ApiEndpointProbe.Untrusted, "check the certificates")]
     [InlineData("/readyz answers with 500", "the log of kube-apiserver on cp1")]
     public async Task Observe_OthersDoNotReachAServer_NamesNodeCauseAndRemedyUntilTheyDo(string problem, string remedy)

@@ -14,15 +14,13 @@ internal static class NodeAccidents
     private const string Sandbox = """sandbox=$(containerd config dump 2>/dev/null | sed -nE 's/^ *sandbox(_image)? = .(.+).$/\2/p')""";
     private const string DropIn = "/run/systemd/system/cpctl-machine.service.d";
 
-    /// <summary>
-    /// A script that installs a firewall with only the ports of kubeadm's guides. It lacks 6444 and 6445, to which cpctl redirects 6443.
-    /// </summary>
+    /// <summary>A script that installs a firewall with the ports of kubeadm's guides, except 6443.</summary>
     private const string Firewall = """
         nft -f - <<'END'
         table inet accident {
           chain input {
             type filter hook input priority 0; policy accept;
-            iifname "eth0" tcp flags & (syn | ack) == syn tcp dport != { 22, 2379, 2380, 6443, 10250, 10256, 10257, 10259 } drop
+            iifname "eth0" tcp flags & (syn | ack) == syn tcp dport != { 22, 2379, 2380, 10250, 10256, 10257, 10259 } drop
           }
         }
         END

@@ -18,7 +18,7 @@ public sealed class OutsideViewTests(SharedCluster cluster)
             """
             nft add table inet closed
             nft add chain inet closed input '{ type filter hook input priority 0; }'
-            nft add rule inet closed input iifname eth0 'tcp flags & (syn | ack) == syn' tcp dport 6444-6445 drop
+            nft add rule inet closed input iifname eth0 'tcp flags & (syn | ack) == syn' tcp dport 6443 drop
             """
         );
         try
@@ -26,7 +26,7 @@ public sealed class OutsideViewTests(SharedCluster cluster)
             await Eventually.HoldsAsync("status names the closed server", Limit, async () =>
                 (await closed.CpctlAsync("status")).Output is var text
                 && text.Contains($"the API server of {leader} ", StringComparison.Ordinal)
-                && text.Contains("6443, 6444 and 6445", StringComparison.Ordinal)
+                && text.Contains("open TCP port 6443", StringComparison.Ordinal)
                     ? null
                     : text
             );
