@@ -20,6 +20,8 @@ public static class InstallPreflight
             IsResumed = request.IsResumed,
             IsRestore = request.Record.Restored is not null,
             Spec = spec,
+            PodSubnet = spec.Networking.PodSubnet,
+            HasVxlan = spec.PodNetwork is not null,
             KubernetesVersion = spec.Version.Length == 0 ? null : spec.Version,
             Images = [.. Images.All(spec, facts).Where(image => image.Length > 0)],
             KubeletFailsOnSwap = spec.Kubelet?.Configuration?["failSwapOn"]?.GetValue<bool>() ?? true,

@@ -42,6 +42,8 @@ public sealed class PreflightInputResolver(IHost host, ICri cri, NodePaths paths
         return JoinPreflight.Subject(NodeNaming.From(arguments.NodeName, arguments.NodeIp, host), arguments.IsWorker, paths) with
         {
             Endpoint = arguments.Endpoint,
+            PodSubnet = arguments.PodSubnet,
+            HasVxlan = arguments.HasPodNetwork,
             Ignored = arguments.Ignored,
         };
     }

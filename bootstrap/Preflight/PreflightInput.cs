@@ -32,6 +32,12 @@ public sealed record PreflightInput
     /// <summary>The spec of the cluster to install; null in a join, where it is not known yet.</summary>
     public ControlPlaneSpec? Spec { get; init; }
 
+    /// <summary>The pods' ranges, separated by commas, that a firewall must allow; null if they are not known.</summary>
+    public string? PodSubnet { get; init; }
+
+    /// <summary>Whether a firewall must allow the VXLAN of spec.podNetwork.</summary>
+    public bool HasVxlan { get; init; }
+
     /// <summary>Images the node is going to need, as far as known.</summary>
     public IReadOnlyList<string> Images { get; init; } = [];
 

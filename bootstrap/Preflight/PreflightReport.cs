@@ -23,7 +23,7 @@ public sealed record PreflightReport(IReadOnlyList<Finding> Findings)
     public IReadOnlyList<string> Fixable =>
         [
             .. PreflightCatalog
-                .All.Where(check => check.Fix is not null && Findings.Any(finding => finding.Check == check.Name))
+                .All.Where(check => check.Fix is not null && Findings.Any(finding => finding.Check == check.Name && !finding.IsManual))
                 .Select(check => check.Name),
         ];
 

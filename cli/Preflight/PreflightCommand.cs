@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
@@ -24,6 +25,12 @@ internal static class PreflightCommand
             Arity = ArgumentArity.ZeroOrOne,
         };
         var worker = new Option<bool>("--worker") { Description = "With --join: check for a worker." };
+        var pods = new Option<string?>("--pod-subnet")
+        {
+            Description = "With --join: the cluster's `spec.networking.podSubnet`, which a firewall must allow.",
+            HelpName = "CIDR",
+        };
+        var podNetwork = new Option<bool>("--pod-network") { Description = "With --join: the cluster has `spec.podNetwork`." };
         var (name, ip, socket, ignore) = (
             CommonOptions.NodeName(),
             CommonOptions.NodeIp(),
@@ -41,9 +48,8 @@ internal static class PreflightCommand
             `cpctl bootstrap`, `cpctl join` and `cpctl restore` run the same checks before they change anything. Errors stop
             them, warnings do not. Every finding begins with the name of its check, which --ignore accepts.
 
-            --fix loads kernel modules, sets sysctls, turns swap off, keeps NetworkManager from the interfaces of pods, and archives
-            the network configuration of an earlier cluster, now and for every boot. It never changes a firewall: the finding
-            contains the command.
+            --fix loads kernel modules, sets sysctls, turns swap off, opens firewalld or ufw, keeps NetworkManager from the interfaces
+            of pods, and archives the network configuration of an earlier cluster, now and for every boot.
 
             Exit codes: 0 ready, 1 not ready, 2 invalid configuration or usage, 3 something on this machine would be overwritten.
 
@@ -58,6 +64,8 @@ internal static class PreflightCommand
             config,
             join,
             worker,
+            pods,
+            podNetwork,
             name,
             ip,
             image,
@@ -76,6 +84,10 @@ internal static class PreflightCommand
                 parsed.AddError("--image does not work with --join: the cluster has its image.");
             if (!isJoin && parsed.GetValue(worker))
                 parsed.AddError("--worker works only with --join.");
+            if (!isJoin && (parsed.GetValue(pods) is not null || parsed.GetValue(podNetwork)))
+                parsed.AddError("--pod-subnet and --pod-network work only with --join: otherwise the configuration has them.");
+            if (parsed.GetValue(pods)?.Split(',').Any(range => !IpRange.TryParse(range.Trim(), out _)) == true)
+                parsed.AddError("--pod-subnet must be a range such as 10.244.0.0/16, or two separated by a comma.");
             if (!parsed.GetValue(fix) && parsed.GetValue(dryRun))
                 parsed.AddError("--dry-run works only with --fix: without it, nothing is changed.");
         });
@@ -93,6 +105,8 @@ internal static class PreflightCommand
                         IsJoin = parsed.GetResult(join) is not null,
                         Endpoint = parsed.GetValue(join),
                         IsWorker = parsed.GetValue(worker),
+                        PodSubnet = parsed.GetValue(pods),
+                        HasPodNetwork = parsed.GetValue(podNetwork),
                     },
                     parsed.GetValue(fix),
                     parsed.GetValue(dryRun),

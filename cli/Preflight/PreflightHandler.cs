@@ -35,7 +35,7 @@ internal sealed class PreflightHandler(CliServices services)
             }
             else if (dryRun)
             {
-                PrintFixes("would ", fixes.Preview(subject));
+                PrintFixes("would ", await fixes.PreviewAsync(subject, cancellationToken));
             }
             else
             {

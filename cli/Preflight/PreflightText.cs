@@ -39,7 +39,7 @@ internal static class PreflightText
                             ["message"] = finding.What,
                             ["remedy"] = finding.Remedy,
                             ["ignored"] = finding.IsIgnored,
-                            ["fixable"] = report.Fixable.Contains(finding.Check),
+                            ["fixable"] = !finding.IsManual && report.Fixable.Contains(finding.Check),
                         }
                 ),
             ]),

@@ -147,6 +147,10 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
             arguments.Add("--ignore=cgroup-driver");
         if (configuration is null && file.Spec.Kubelet?.Configuration?["failSwapOn"]?.ToString() == "false")
             arguments.Add("--ignore=swap");
+        if (configuration is null)
+            arguments.Add($"--pod-subnet={file.Spec.Networking.PodSubnet}");
+        if (configuration is null && file.Spec.PodNetwork is not null)
+            arguments.Add("--pod-network");
         if (isDryRun)
             arguments.Add("--dry-run");
         var result = await host.RunAsync(RemoteScript.Cpctl(arguments).With(configuration ?? ""), cancellationToken);
@@ -154,10 +158,18 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
             throw result.Failure("preflight");
         if (result.Error.Split('\n').Any(line => line.StartsWith(isDryRun ? "would fix " : "fix ", StringComparison.Ordinal)))
             host.Changes.Add("fixes");
+
+        // A change of the firewall is shown in full, because it opens ports.
+        if (result.Error.Split("fix firewall: ") is [_, _, ..] opened)
+        {
+            var commands = string.Join('\n', opened[1..].Select(rest => rest.Split('\n')[0]));
+            warn(host, $"firewall: cpctl {(isDryRun ? "would open" : "has opened")} it for the cluster, in these steps:\n{commands}");
+        }
+
         var findings = StrictJson.Parse(result.Output)!["items"]!.AsArray().Where(item => !(isDryRun && (bool)item!["fixable"]!)).ToList();
         var errors = findings.FindAll(item => (string?)item!["level"] == "error" && !(bool)item["ignored"]!);
         foreach (var warning in findings.Except(errors))
-            warn(host, $"{warning!["check"]}: {warning["message"]}");
+            warn(host, $"{warning!["check"]}: {warning["message"]}\ndo: {warning["remedy"]}");
         if (errors.Count > 0)
         {
             throw new CpctlException(

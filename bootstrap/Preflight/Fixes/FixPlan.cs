@@ -1,4 +1,5 @@
 using Cpctl.Bootstrap.Preflight.Checks;
+using Cpctl.Bootstrap.Preflight.Firewalls;
 using Cpctl.NodeLocal.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Fixes;
@@ -10,11 +11,12 @@ internal static class FixPlan
 {
     /// <param name="subject">The planned node. Findings of its ignored checks are not fixed.</param>
     /// <param name="host">The machine to inspect.</param>
-    public static IReadOnlyList<FixStep> Of(PreflightInput subject, IHost host) =>
+    public static async Task<IReadOnlyList<FixStep>> OfAsync(PreflightInput subject, IHost host, CancellationToken cancellationToken) =>
         [
             .. Modules(subject)
                 .Concat(Sysctls(subject))
                 .Concat(Swap(subject, host.HasSwap))
+                .Concat(FirewallSteps(await FirewallChange.FindAsync(subject, host, cancellationToken)))
                 .Concat(NetworkManager(subject, host))
                 .Concat(Network(subject))
                 .Where(step => !subject.Ignored.Contains(step.Check, StringComparer.Ordinal)),
@@ -70,6 +72,16 @@ internal static class FixPlan
         yield return new FixStep.Write(check, $"copy {FstabSwap.Path} to {FstabSwap.CopyPath}", FstabSwap.CopyPath, text);
         yield return new FixStep.Write(check, $"comment out swap in {FstabSwap.Path}", FstabSwap.Path, FstabSwap.WithoutSwap(text));
     }
+
+    /// <summary>A command that several changes share, which is the reload, runs only at its last place.</summary>
+    private static IEnumerable<FixStep> FirewallSteps(IEnumerable<FirewallChange> changes) =>
+        changes
+            .Where(change => !change.Finding.IsManual)
+            .SelectMany(change => change.Commands)
+            .Select(words => new FixStep.Run(FirewallCheck.Definition.Name, $"run {FirewallChange.Text(words)}", words[0], words[1..]))
+            .Reverse()
+            .DistinctBy(step => step.Text, StringComparer.Ordinal)
+            .Reverse();
 
     private static IEnumerable<FixStep> NetworkManager(PreflightInput subject, IHost host)
     {

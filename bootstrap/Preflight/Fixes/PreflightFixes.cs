@@ -9,14 +9,14 @@ namespace Cpctl.Bootstrap.Preflight.Fixes;
 public sealed class PreflightFixes(IHost host, TimeProvider time)
 {
     /// <returns>What would be changed.</returns>
-    public IReadOnlyList<string> Preview(PreflightInput subject) =>
-        [.. FixPlan.Of(subject, host).Select(step => $"{step.Check}: {step.Text}")];
+    public async Task<IReadOnlyList<string>> PreviewAsync(PreflightInput subject, CancellationToken cancellationToken) =>
+        [.. (await FixPlan.OfAsync(subject, host, cancellationToken)).Select(step => $"{step.Check}: {step.Text}")];
 
     /// <returns>What was changed, and what could not be.</returns>
     public async Task<IReadOnlyList<string>> RunAsync(PreflightInput subject, CancellationToken cancellationToken)
     {
         var done = new List<string>();
-        foreach (var step in FixPlan.Of(subject, host))
+        foreach (var step in await FixPlan.OfAsync(subject, host, cancellationToken))
         {
             var error = await TryAsync(step, subject.Paths, cancellationToken);
             done.Add(error is null ? $"{step.Check}: {step.Text}" : $"{step.Check}: could not {step.Text}: {error}");

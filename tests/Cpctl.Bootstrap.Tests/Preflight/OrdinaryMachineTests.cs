@@ -40,12 +40,7 @@ public sealed class OrdinaryMachineTests : IDisposable
     [InlineData("etc/cni/net.d/10-flannel.conflist", "{}", "network-leftovers", "Remove it")]
     [InlineData("etc/systemd/system/k3s.service", "[Unit]", "other-kubernetes", "k3s-uninstall.sh")]
     [InlineData("proc/mounts", "/dev/sda1 / ext4 rw 0 0\n/dev/sda2 /var ext4 rw,nosuid,noexec 0 0\n", "mount-options", "remount,exec /var")]
-    [InlineData(
-        "etc/ufw/ufw.conf",
-        "# ufw\nENABLED=yes\n",
-        "firewall",
-        "ufw allow proto tcp to any port 2379,2380,6443,6444,6445,10250,10292"
-    )]
+    [InlineData("etc/ufw/ufw.conf", "# ufw\nENABLED=yes\n", "firewall", "to any port 2379,2380,6443,10250,10292")]
     public async Task Run_MachineAsItComes_IsFoundWithItsRemedy(string file, string text, string check, string remedy)
     {
         TemporaryNode.Write(_node.Paths.At(file), text);
@@ -194,35 +189,6 @@ public sealed class OrdinaryMachineTests : IDisposable
         Assert.Empty(await RunAsync());
         TemporaryNode.Write(_node.Paths.At("sys/fs/selinux/enforce"), "1");
         Assert.Equal("selinux", Assert.Single(await RunAsync()).Check);
-    }
-
-    [Theory]
-    [InlineData(
-        "public",
-        "public",
-        "6443/tcp 2379-2380/tcp 10250/tcp",
-        "ssh",
-        "--add-port=6444/tcp --add-port=6445/tcp --add-port=10292/tcp &&"
-    )]
-    [InlineData("public", "public", "6444-6445/tcp 10292/tcp", "ssh kube-control-plane", null)]
-    [InlineData("public", "internal", "", "", null)]
-    [InlineData("public", "", "", "ssh", "--add-port=10250/tcp")]
-    [InlineData("trusted", "trusted", "", "", null)]
-    public async Task Run_Firewalld_NamesTheClosedPortsAndTheCommand(
-        string zone,
-        string active,
-        string ports,
-        string services,
-        string? command
-    )
-    {
-        _host.Programs.Add("firewall-cmd");
-        (_host.Answers["--state"], _host.Answers["--get-default-zone"], _host.Answers["--get-active-zones"]) = ("running", zone, active);
-        (_host.Answers["--list-ports"], _host.Answers["--list-services"]) = (ports, services);
-        var findings = await RunAsync();
-        Assert.Equal(command is null ? 0 : 1, findings.Count);
-        if (command is not null)
-            Assert.Contains(command, findings[0].Remedy, StringComparison.Ordinal);
     }
 
     [Theory]

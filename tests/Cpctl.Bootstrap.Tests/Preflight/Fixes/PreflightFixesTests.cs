@@ -24,7 +24,7 @@ public sealed class PreflightFixesTests : IDisposable
         TemporaryNode.Write(_node.Paths.At("etc/fstab"), Fstab);
         TemporaryNode.Write(_node.Paths.At("etc/cni/net.d/10-calico.conflist"), "{}");
 
-        var preview = Fixes.Preview(Subject());
+        var preview = await Fixes.PreviewAsync(Subject(), Token);
         Assert.Equal("0\n", await File.ReadAllTextAsync(forward, Token));
         Assert.Equal(preview, await Fixes.RunAsync(Subject(), Token));
 
@@ -60,17 +60,17 @@ public sealed class PreflightFixesTests : IDisposable
         Assert.Equal(2, (await Fixes.RunAsync(Subject(), Token)).Count);
         var written = await File.ReadAllTextAsync(_node.Paths.At("etc/NetworkManager/conf.d/cpctl.conf"), Token);
         Assert.StartsWith("[keyfile]\nunmanaged-devices+=interface-name:", written, StringComparison.Ordinal);
-        Assert.Empty(Fixes.Preview(Subject()));
+        Assert.Empty(await Fixes.PreviewAsync(Subject(), Token));
     }
 
     [Theory]
     [InlineData(true, "swap")]
     [InlineData(false, "nothing")]
-    public void Preview_SwapThatIsWanted_IsLeftAlone(bool failsOnSwap, string ignored)
+    public async Task Preview_SwapThatIsWanted_IsLeftAlone(bool failsOnSwap, string ignored)
     {
         _host.HasSwap = true;
         TemporaryNode.Write(_node.Paths.At("etc/fstab"), Fstab);
-        Assert.Empty(Fixes.Preview(Subject() with { KubeletFailsOnSwap = failsOnSwap, Ignored = [ignored] }));
+        Assert.Empty(await Fixes.PreviewAsync(Subject() with { KubeletFailsOnSwap = failsOnSwap, Ignored = [ignored] }, Token));
     }
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;

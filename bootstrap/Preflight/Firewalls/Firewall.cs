@@ -1,0 +1,39 @@
+using System.Globalization;
+using System.Net;
+using Cpctl.Api.Contract.Configuration;
+
+namespace Cpctl.Bootstrap.Preflight.Firewalls;
+
+/// <summary>What an active firewall allows, and the commands that make it allow more. A command begins with its program.</summary>
+/// <param name="Rules">The rules for traffic to the machine itself.</param>
+/// <param name="AllowPorts">The command that allows these ports of one protocol from a range; from everywhere if that is null.</param>
+/// <param name="AllowPods">The commands that a range of pods still needs, to reach the machine and to be forwarded to and from.</param>
+internal sealed record Firewall(
+    string Name,
+    IReadOnlyList<FirewallRule> Rules,
+    Func<string, IReadOnlyList<int>, string?, string[]> AllowPorts,
+    Func<IpRange, IEnumerable<string[]>> AllowPods
+)
+{
+    /// <summary>The commands that put changes into effect.</summary>
+    public IReadOnlyList<string[]> Reload { get; init; } = [];
+}
+
+/// <param name="Protocol">"tcp", "udp" or <see cref="Any"/>.</param>
+/// <param name="Ports">A port, a range like 2379-2380, or <see cref="Any"/>.</param>
+/// <param name="Source">An address, a range or the name of a set of addresses; null for every source.</param>
+internal sealed record FirewallRule(string Protocol, string Ports, string? Source)
+{
+    public const string Any = "any";
+
+    /// <summary>Whether the rule gives access to every port, as a rule for a trusted network does.</summary>
+    public bool IsForAllPorts => Ports == Any;
+
+    /// <summary>Whether the rule decides the port. A rule that names the port does, whatever its source: it limits the port.</summary>
+    public bool Covers(string protocol, int port, IPAddress node) =>
+        (Protocol == Any || Protocol == protocol) && (IsForAllPorts ? IsFrom(node) : End(0) <= port && port <= End(^1));
+
+    public bool IsFrom(IPAddress address) => Source is null || (IpRange.TryParse(Source, out var range) && range.Contains(address));
+
+    private int? End(Index end) => int.TryParse(Ports.Split('-')[end], CultureInfo.InvariantCulture, out var port) ? port : null;
+}
