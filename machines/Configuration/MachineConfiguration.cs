@@ -23,6 +23,9 @@ public sealed record MachineConfiguration
     /// <summary>The version of the kubelet package, such as 1.20.2; null if cpctl does not manage it.</summary>
     public string? KubeletPackage { get; set; }
 
+    /// <summary>The name of the kubelet to install if <c>cpctl apply</c> has staged it on the machine; null for none.</summary>
+    public string? StagedKubelet { get; set; }
+
     /// <summary>Content of the files from Secrets, by path. Filled only on the node.</summary>
     public Dictionary<string, byte[]> Secrets { get; set; } = new(StringComparer.Ordinal);
 
@@ -32,9 +35,10 @@ public sealed record MachineConfiguration
     /// Further inputs to the id. Secrets contribute their resource versions, because a hash of their content would let anyone who reads the
     /// id test guesses.
     /// </param>
-    public static MachineConfiguration Of(NodePoolSpec pool, string? kubeletPackage, IEnumerable<string?> versions)
+    /// <param name="staged">The name of a staged kubelet; null for none.</param>
+    public static MachineConfiguration Of(NodePoolSpec pool, string? kubeletPackage, IEnumerable<string?> versions, string? staged = null)
     {
-        if (pool.Machine is null && kubeletPackage is null)
+        if (pool.Machine is null && kubeletPackage is null && staged is null)
             return new();
 
         // Leave the maintenance windows out: only the operator reads them, so changing them must not reconfigure any machine.
@@ -44,6 +48,7 @@ public sealed record MachineConfiguration
             Spec = machine with { Updates = machine.Updates is { } updates ? updates with { Windows = [] } : null },
             CorrectsDrift = pool.Drift == NodePoolSpec.CorrectDrift,
             KubeletPackage = kubeletPackage,
+            StagedKubelet = staged,
         };
         return configuration with { Id = PoolKubelet.IdOf(string.Join('\n', versions.Prepend(configuration.Write())))! };
     }

@@ -42,12 +42,25 @@ public static class KubeletSources
     public static ReleaseVersion? Package(KubeletSpec? pool, ControlPlaneSpec cluster) =>
         Of(pool, cluster) is { Type: KubeletSourceSpec.PackageType } ? Version(cluster) : null;
 
+    /// <summary>
+    /// The name of the <see cref="StagedKubelet"/> that some of the pool's nodes have; null if they have none, the pool has a source, or
+    /// spec.version has returned to an older release.
+    /// </summary>
+    public static string? Staged(KubeletSpec? pool, ControlPlane cluster, IEnumerable<ControlPlaneNode> nodes) =>
+        Of(pool, cluster.Spec) is null
+        && StagedKubelet.NameOn(cluster.Metadata) is { } name
+        && !EffectiveSpec.IsLater(name, cluster.Spec.Version)
+        && nodes.Any(node => StagedKubelet.NameOn(node.Metadata) == name)
+            ? name
+            : null;
+
     /// <summary>Why the pool's kubelets must not change yet, as a clause; null when they may.</summary>
     /// <param name="pool">NodePool.spec.kubelet; null for nodes without a pool.</param>
     /// <param name="cluster">The ControlPlane's spec.</param>
     /// <param name="servers">The version that every API server runs; null while it is unknown.</param>
-    public static string? Delay(KubeletSpec? pool, ControlPlaneSpec cluster, string? servers) =>
-        Of(pool, cluster) is { Type: not KubeletSourceSpec.NoneType } && servers != cluster.Version
+    /// <param name="isStaged">Whether nodes are about to get a staged kubelet.</param>
+    public static string? Delay(KubeletSpec? pool, ControlPlaneSpec cluster, string? servers, bool isStaged = false) =>
+        (isStaged || Of(pool, cluster) is { Type: not KubeletSourceSpec.NoneType }) && servers != cluster.Version
             ? $"kubelets change when every API server runs {cluster.Version}"
             : null;
 }

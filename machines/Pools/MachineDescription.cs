@@ -28,6 +28,7 @@ internal static class MachineDescription
             ("containerd config", spec.Containerd?.Config is null ? null : "text"),
             ("updates", spec.Updates?.Automatic),
             ("package kubelet", configuration.KubeletPackage),
+            ("staged kubelet", configuration.StagedKubelet),
         ];
         var from = node.Pool is { } pool ? $"NodePool {pool}" : "ControlPlane";
         return

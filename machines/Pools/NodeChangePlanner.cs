@@ -114,8 +114,9 @@ internal static class NodeChangePlanner
         var package = ReleaseVersion.TryParse(pool.Machine.Configuration.KubeletPackage);
         foreach (var node in pool.Nodes)
         {
+            var staged = StagedKubelet.NameOn(node.Metadata) is var name && name == pool.Machine.Configuration.StagedKubelet ? name : null;
             if (IsTurnOf(node, pool.MachineStep))
-                yield return (new NodeChange.GiveMachine(node, pool.Machine), package);
+                yield return (new NodeChange.GiveMachine(node, pool.Machine), package ?? ReleaseVersion.TryParse(staged));
             else if (pool.Machine.NeedsSealing(node))
                 yield return (new NodeChange.GiveMachine(node, pool.Machine), null);
             else if (IsTurnOf(node, pool.Step) && (!pool.AreMachinesChanging || PoolKubelet.IsPending(node)))

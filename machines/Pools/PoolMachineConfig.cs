@@ -14,12 +14,13 @@ public sealed record PoolMachineConfig(MachineConfiguration Configuration, Dicti
     /// <summary>Changing this annotation's value makes machines retry the same configuration.</summary>
     public const string Retry = "cpctl.dev/retry";
 
-    public static PoolMachineConfig Of(NodePool pool, ControlPlane cluster, IReadOnlyDictionary<string, Secret> secrets)
+    public static PoolMachineConfig Of(NodePool pool, ControlPlane cluster, IReadOnlyDictionary<string, Secret> secrets, string? staged = null)
     {
         var retry = (pool == PoolRollouts.Unpooled ? cluster.Metadata : pool.Metadata).Annotations?.GetValueOrDefault(Retry);
         var versions = MachineSecrets.NamedBy(pool).Select(name => secrets.GetValueOrDefault(name)?.Metadata.ResourceVersion);
+        var package = KubeletSources.Package(pool.Spec.Kubelet, cluster.Spec)?.ToString();
         return new(
-            MachineConfiguration.Of(pool.Spec, KubeletSources.Package(pool.Spec.Kubelet, cluster.Spec)?.ToString(), versions.Append(retry)),
+            MachineConfiguration.Of(pool.Spec, package, versions.Append(retry), staged),
             MachineSecrets.Files(pool.Spec.Machine ?? new(), secrets)
         );
     }

@@ -65,6 +65,7 @@ public sealed record PoolRollouts(
             && (
                 (PoolKubelet.Given(node) ?? node.Status?.PoolKubeletId) is not null
                 || MachineConfigProgress.Given(node) != AssignedMachineConfig.NoneId
+                || KubeletSources.Staged(null, cluster, [node]) is not null
             )
         );
 
@@ -86,7 +87,8 @@ public sealed record PoolRollouts(
             secrets
         );
         var kubelet = PoolKubelet.Write(KubeletSources.Resolve(pool.Spec.Kubelet, cluster.Spec));
-        var machine = PoolMachineConfig.Of(pool, cluster, secrets);
+        var staged = KubeletSources.Staged(pool.Spec.Kubelet, cluster, nodes);
+        var machine = PoolMachineConfig.Of(pool, cluster, secrets, staged);
         var (image, package) = (PoolKubelet.Read(kubelet)?.Program?.Image, machine.Configuration.KubeletPackage);
         var members = Members(nodes, kubeNodes, now);
         BatchRolloutNode[] machines = [.. nodes.Zip(members, PoolMachineConfig.Member)];
@@ -102,7 +104,8 @@ public sealed record PoolRollouts(
 
         var changesImage = nodes.Any(node => PoolKubelet.Read(node.Spec.PoolKubelet)?.Program?.Image != image);
         var changesPackage = nodes.Any(node =>
-            (node.Spec.PoolMachine is { } given ? MachineConfiguration.Read(given)?.KubeletPackage : null) != package
+            (node.Spec.PoolMachine is { } assigned ? MachineConfiguration.Read(assigned) : null) is var given
+            && (given?.KubeletPackage != package || given?.StagedKubelet != staged)
         );
         var name = BatchRolloutSummary.PoolPrefix + (pool.Metadata.Name ?? "-");
         var (kubeletTrial, machineTrial) = (
@@ -153,14 +156,16 @@ public sealed record PoolRollouts(
         static bool IsApplyingRevision(ControlPlaneNode node) =>
             node.Status?.CurrentRevision is { } runs && runs != node.Spec.TargetRevision;
 
-        // A kubelet image is rolled out with the kubelet settings, a kubelet package with the machine configuration. The choice of the
-        // binary depends on the cluster's spec, so that spec must be valid.
+        // A kubelet image is rolled out with the kubelet settings, a package or a staged kubelet with the machine configuration. The choice
+        // of the binary depends on the cluster's spec, so that spec must be valid.
         BatchRolloutStep Next(CanaryTracker trial, string source, bool changesProgram)
         {
             BatchRolloutNode[] of = [.. trial.Members];
             var isSource = KubeletSources.Of(pool.Spec.Kubelet, cluster.Spec)?.Type == source;
             var hold = trial.Stop ?? (changesProgram ? BatchRolloutHold.OfSpec(cluster) : BatchRolloutHold.OfPause(cluster));
-            if (isSource && KubeletSources.Delay(pool.Spec.Kubelet, cluster.Spec, cluster.Status?.Version) is { } delay)
+            var isStaged = staged is not null && changesProgram && source == KubeletSourceSpec.PackageType;
+            var delay = KubeletSources.Delay(pool.Spec.Kubelet, cluster.Spec, cluster.Status?.Version, isStaged);
+            if ((isSource || isStaged) && delay is not null)
                 hold ??= new BatchRolloutStep.Wait(delay);
 
             return problems.Count > 0 ? new BatchRolloutStep.Wait("its nodes keep what they have")

@@ -12,6 +12,7 @@ internal sealed class MachineReconciler
     private readonly UnitReconciler _units;
     private readonly KernelParameters _kernel;
     private readonly KubeletPackage _package;
+    private readonly StagedKubeletInstaller _staged;
     private readonly ContainerdSettingsCheck _containerd;
     private readonly Comparison[] _inOrder;
 
@@ -21,6 +22,7 @@ internal sealed class MachineReconciler
         _files = new FileReconciler(paths, ledger, programs);
         _units = new UnitReconciler(ledger, new Systemd(programs));
         _package = new KubeletPackage(paths, ledger, programs);
+        _staged = new StagedKubeletInstaller(paths, ledger);
         _containerd = new ContainerdSettingsCheck(paths, programs);
         _kernel = new KernelParameters(paths, ledger, programs);
         // Keep this order: units stop before their files are removed, files configure packages and modules, and modules add sysctls.
@@ -31,6 +33,7 @@ internal sealed class MachineReconciler
             _kernel.ModulesAsync,
             _kernel.SysctlsAsync,
             _package.CompareAsync,
+            _staged.CompareAsync,
             _units.RestartsAsync,
             _units.CompareAsync,
             _containerd.CompareAsync,
@@ -41,6 +44,13 @@ internal sealed class MachineReconciler
 
     /// <summary>Whether a file that takes effect at boot has changed since the machine booted.</summary>
     public bool NeedsReboot => _files.NeedsReboot;
+
+    /// <summary>Makes the installed kubelet the one to which a failed configuration returns.</summary>
+    public void KeepKubelet()
+    {
+        _ledger.Update(entries => entries.KubeletBefore = null);
+        _staged.ForgetPrevious();
+    }
 
     /// <summary>Lists the differences. A comparison that fails counts as a difference.</summary>
     public Task<IReadOnlyList<string>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
@@ -57,7 +67,7 @@ internal sealed class MachineReconciler
     /// <summary>Reverts as much as possible, so that one failure does not keep the kubelet or the network from recovering.</summary>
     public Task<string?> RevertAsync(MachineConfiguration good, CancellationToken cancellationToken) =>
         ChangeAsync(
-            [.. _inOrder, _package.BeforeAsync, _package.CompareAsync, _units.RestartsAsync],
+            [.. _inOrder, _package.BeforeAsync, _package.CompareAsync, _staged.BeforeAsync, _units.RestartsAsync],
             good,
             stopsAtProblem: false,
             cancellationToken

@@ -151,7 +151,7 @@ public sealed class MachineService
         if (!_state.IsSettled())
             return begun;
 
-        _ledger.Update(entries => entries.KubeletBefore = null);
+        _settings.KeepKubelet();
 
         // Detect the retry of a failed OS update. That update may have broken a unit, which only the retry's packages can repair.
         var isRetry = _state.UpdateFailure is not null && (configuration with { Id = _state.Good.Id }).Write() == _state.Good.Write();

@@ -136,7 +136,8 @@ public static class UpgradeFindings
                 Severity.Notice,
                 nodes,
                 $"the kubelet stays at v{kubelet}: cpctl does not upgrade the kubelet package",
-                $"Upgrade it to v1.{server.Minor} after the control plane, or set spec.kubelet.source to have cpctl do it."
+                $"Upgrade it to v1.{server.Minor} after the control plane, or set spec.kubelet.source to have cpctl do it. "
+                    + "`cpctl apply` upgrades the kubelets that it has installed."
             );
         }
     }

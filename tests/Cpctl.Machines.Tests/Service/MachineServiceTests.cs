@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Machines.Configuration;
 using Cpctl.Machines.Service;
 using Cpctl.NodeLocal;
@@ -22,6 +23,8 @@ public sealed class MachineServiceTests : IDisposable
 
     private const string WithReboot = "files: [{path: /etc/motd, content: pool, reboot: true}]";
 
+    private const string Staged = "v1.20.2-20300101T000000Z";
+
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
     private readonly TestMachine _machine = new();
@@ -43,6 +46,40 @@ public sealed class MachineServiceTests : IDisposable
         Assert.Equal(before, _machine.Everything);
         Assert.Equal([Systemd.Containerd], _machine.Restarts);
         Assert.Equal(Password, _machine.Read("/var/lib/cpctl/machine/replaced/etc/shipper/token"));
+    }
+
+    [Fact]
+    public async Task StagedKubelet_FailsAndIsRetried_IsUndoneAndThenOutlastsALaterFailure()
+    {
+        _machine.Write(StagedKubelet.Installed, "old");
+        _machine.Write(StagedKubelet.PathOf(Staged), "new");
+
+        Assert.Equal(Verifying, await _machine.GiveAsync(MachineConfiguration.Of(new(), null, [], Staged)));
+        Assert.Equal("new", _machine.Read(StagedKubelet.Installed));
+        Assert.Equal(Failed, await _machine.WaitAsync(TestMachine.VerifyTimeout));
+        Assert.Equal("old", _machine.Read(StagedKubelet.Installed));
+        Assert.Equal([Systemd.Kubelet, Systemd.Kubelet], _machine.Restarts);
+
+        await _machine.GiveAsync(MachineConfiguration.Of(new(), null, ["retry"], Staged));
+        Assert.Equal(Applied, await _machine.ConfirmAsync());
+        await _machine.WaitAsync(Minute);
+        await _machine.GiveAsync(ConfigurationOf("files: [{path: /etc/motd, content: pool}]"));
+
+        Assert.Equal(Failed, await _machine.WaitAsync(TestMachine.VerifyTimeout));
+        Assert.Equal("new", _machine.Read(StagedKubelet.Installed));
+    }
+
+    [Fact]
+    public async Task StagedKubelet_OnlyThatOfAnotherRunIsThere_NothingChanges()
+    {
+        _machine.Write(StagedKubelet.Installed, "old");
+        _machine.Write(StagedKubelet.PathOf("v1.20.2-20300102T000000Z"), "new");
+
+        Assert.Equal(Applied, await _machine.GiveAsync(MachineConfiguration.Of(new(), null, [], Staged)));
+        await _machine.WaitAsync(Minute);
+
+        Assert.Equal("old", _machine.Read(StagedKubelet.Installed));
+        Assert.Empty(_machine.Restarts);
     }
 
     [Fact]

@@ -1,0 +1,46 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Machines.Configuration;
+using Cpctl.NodeLocal;
+
+namespace Cpctl.Machines.Service;
+
+/// <summary>Installs a <see cref="StagedKubelet"/>, and keeps the previous one for a fallback. Without the file, nothing changes.</summary>
+internal sealed class StagedKubeletInstaller(NodePaths paths, MachineChangeLedger ledger)
+{
+    /// <summary>The suffix that turns the staged file's path into that of the kubelet which it has replaced.</summary>
+    private const string Before = ".before";
+
+    private string Installed => paths.At(StagedKubelet.Installed);
+
+    private string? Previous =>
+        File.Exists(Installed)
+            ? Directory.GetFiles(Path.GetDirectoryName(Installed)!, Path.GetFileName(StagedKubelet.PathOf("*" + Before))).FirstOrDefault()
+            : null;
+
+    public Task<IReadOnlyList<MachineChange>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<MachineChange>>(
+            wanted.StagedKubelet is { } name && paths.At(StagedKubelet.PathOf(name)) is var staged && File.Exists(staged)
+                ? [new($"kubelet {name} is not installed", () => ReplaceAsync(staged, Previous is null ? staged + Before : null))]
+                : []
+        );
+
+    /// <summary>Returns the change that puts the previous kubelet back. The failed one is staged again, so that a retry finds it.</summary>
+    public Task<IReadOnlyList<MachineChange>> BeforeAsync(MachineConfiguration _, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<MachineChange>>(
+            Previous is { } previous ? [new("the kubelet was replaced", () => ReplaceAsync(previous, previous[..^Before.Length]))] : []
+        );
+
+    /// <summary>Deletes the previous kubelet, so that the failure of a later change does not return to it.</summary>
+    public void ForgetPrevious()
+    {
+        if (Previous is { } previous)
+            File.Delete(previous);
+    }
+
+    private Task ReplaceAsync(string kubelet, string? keepAs)
+    {
+        ledger.Update(entries => entries.Restarts.Add(Systemd.Kubelet));
+        File.Replace(kubelet, Installed, keepAs);
+        return Task.CompletedTask;
+    }
+}
