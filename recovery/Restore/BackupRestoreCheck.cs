@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
+using Cpctl.Bootstrap.Members;
 using Cpctl.NodeLocal.Phases;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
@@ -18,7 +19,7 @@ public static class BackupRestoreCheck
     /// <param name="pin">The CA that must have made the backup; null for any.</param>
     /// <param name="cluster">The cluster whose backup it must be; null for any.</param>
     /// <exception cref="CpctlException">A restore would refuse the backup.</exception>
-    public static async Task<LastWrite> OpenAsync(
+    public static async Task<InventoryBackup> OpenAsync(
         BackupOpenServices? access,
         BackupSource source,
         AuthorityPin? pin,
@@ -33,7 +34,7 @@ public static class BackupRestoreCheck
             throw objection;
         var own = bundle.Report.Manifest.Cluster.Id;
         return cluster is null || cluster == own || bundle.IsOfKubeadm
-            ? LastWriteOf(bundle)
+            ? new InventoryBackup(source.Location, source.At, LastWriteOf(bundle)) { Version = VersionOf(bundle, cancellationToken) }
             : throw new CpctlException(
                 ExitCode.Refused,
                 $"{source.Location} is a backup of another cluster",
@@ -74,6 +75,18 @@ public static class BackupRestoreCheck
         var decision = RecoveryPlanner.Judge(new RecoveryInventory([new InventoryHost("this machine") { MayRestore = true }], found));
         foreach (var rejection in decision.Rejected.Where(one => one.IsNewer))
             dialog.Warn(TerminalLine.Of($"not restored: {RecoveryOptionText.Of(rejection, decision.Chosen)}"));
+    }
+
+    private static string? VersionOf(OpenedBundle bundle, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return ControlPlaneInSnapshot.Read(bundle.Snapshot, cancellationToken).ControlPlane.Spec.Version;
+        }
+        catch (InvalidDataException)
+        {
+            return null; // The snapshot of a kubeadm cluster has no ControlPlane.
+        }
     }
 
     private static LastWrite LastWriteOf(OpenedBundle bundle) =>

@@ -67,6 +67,9 @@ public sealed record InventoryBackup(string Location, string? At, LastWrite? Las
     /// <summary>The host whose directory has the backup; null if any host can get it.</summary>
     public string? Host { get; init; }
 
+    /// <summary>The Kubernetes version that a restore starts; null if the backup was not opened, or is of a kubeadm cluster.</summary>
+    public string? Version { get; init; }
+
     /// <summary>Whether the user asked for this backup by name.</summary>
     public bool IsAsked { get; init; }
 

@@ -26,7 +26,7 @@ public static class BackupRequestHandler
         {
             var pin = AuthorityPin.ParseOrNull(opening.Pin);
             var source = new BackupSource(location, at, opening.Identities);
-            found = [new(location, at, await BackupRestoreCheck.OpenAsync(access, source, pin, cluster, cancellationToken))];
+            found = [await BackupRestoreCheck.OpenAsync(access, source, pin, cluster, cancellationToken)];
         }
 
         return JsonSerializer.Serialize(found, RequestJson.Default.IReadOnlyListInventoryBackup);

@@ -127,7 +127,7 @@ internal sealed class BackupSearch
     {
         var pin = AuthorityPin.ParseOrNull(Pin);
         var source = new BackupSource(path, null, _given.Identity is { } key ? [key] : []);
-        return new(path, null, await BackupRestoreCheck.OpenAsync(access: null, source, pin, cluster, cancellationToken));
+        return await BackupRestoreCheck.OpenAsync(access: null, source, pin, cluster, cancellationToken);
     }
 
     /// <summary>Returns the newest valid bundle that <c>cpctl apply</c> has downloaded, and any newer ones that were rejected.</summary>

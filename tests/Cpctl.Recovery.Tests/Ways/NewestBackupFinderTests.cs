@@ -21,7 +21,7 @@ public sealed class NewestBackupFinderTests
         var found = Assert.Single(await SurveyAsync(chain, at));
 
         var source = new BackupSource(found.Location, found.At, [chain.KeyFile]);
-        Assert.Equal(await BackupRestoreCheck.OpenAsync(StoredChain.Access, source, null, null, Cancellation), found.LastWrite);
+        Assert.Equal((await BackupRestoreCheck.OpenAsync(StoredChain.Access, source, null, null, Cancellation)).LastWrite, found.LastWrite);
         Assert.Equal(StoredChain.TimeOf(at is null ? 14 : 12), found.LastWrite!.Time);
     }
 
