@@ -87,7 +87,7 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
     }
 
     /// <exception cref="CpctlException">Bad input (2): the file can't be read, or is no archive of images that have names.</exception>
-    internal static IReadOnlyList<(string Name, string? Digest)> ImagesIn(string file)
+    public static IReadOnlyList<(string Name, string? Digest)> ImagesIn(string file)
     {
         try
         {

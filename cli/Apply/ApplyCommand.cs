@@ -19,6 +19,8 @@ internal static class ApplyCommand
             Required = true,
         };
         var prune = new Option<bool>("--prune") { Description = "Remove the nodes that the file does not list." };
+        var noWait = new Option<bool>("--no-wait") { Description = "Do not follow the rollout of settings and versions." };
+        var limit = DurationOption.Create("--timeout", "Stop following the rollout after this time. [default: 1h]");
         var dryRun = CommonOptions.DryRun("Ask the hosts and the cluster, and show what would be done. Changes nothing.");
         var command = new DetailedCommand(
             "apply",
@@ -26,8 +28,9 @@ internal static class ApplyCommand
             """
             The command installs containerd, the kubelet and cpctl on the file's hosts, checks them all, creates the cluster on the
             first, joins the others side by side and verifies the result. Beside the file it leaves a kubeconfig, the newest
-            backup, and for a file without spec.backup a recovery key. A later run applies changed settings, joins new hosts and
-            replaces wiped ones. A host that fails does not stop the others; run the same command again to continue.
+            backup, and for a file without spec.backup a recovery key. A later run brings versions, kubelets, images, settings,
+            roles and the endpoint in line with the file, joins new hosts, replaces wiped ones, and follows the rollout to its end.
+            A host that fails does not stop the others; run the same command again to continue.
 
             A host needs systemd, sshd, and root or sudo without a password. The hosts are a second document in the file:
               apiVersion: cpctl.dev/v1beta1
@@ -45,6 +48,8 @@ internal static class ApplyCommand
         {
             file,
             prune,
+            noWait,
+            limit,
             dryRun,
         };
         var ssh = new SshOptionSet(command);
@@ -57,6 +62,7 @@ internal static class ApplyCommand
                 {
                     IsDryRun = parsed.GetValue(dryRun),
                     Prunes = parsed.GetValue(prune),
+                    RolloutLimit = parsed.GetValue(noWait) ? null : parsed.GetValue(limit) ?? TimeSpan.FromHours(1),
                 };
                 return ApplyReportText.Write(
                     services.Console,

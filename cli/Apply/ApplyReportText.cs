@@ -27,7 +27,12 @@ internal static class ApplyReportText
         if (!hasChanged && report.Errors.Count == 0)
             console.Out.WriteLine("Nothing was changed.");
         foreach (var error in report.Errors)
-            ErrorText.Write(console.Error, error);
+        {
+            // A command on a host speaks only of itself when it says that nothing was changed.
+            var remedy = hasChanged ? error.Remedy.Replace(" Nothing was changed.", "", StringComparison.Ordinal) : error.Remedy;
+            ErrorText.Write(console.Error, new CpctlException(error.Code, error.What, error.Why, remedy));
+        }
+
         return (int)(
             report.Errors.Select(error => error.Code).Distinct().ToList() switch
             {

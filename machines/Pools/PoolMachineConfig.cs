@@ -14,7 +14,12 @@ public sealed record PoolMachineConfig(MachineConfiguration Configuration, Dicti
     /// <summary>Changing this annotation's value makes machines retry the same configuration.</summary>
     public const string Retry = "cpctl.dev/retry";
 
-    public static PoolMachineConfig Of(NodePool pool, ControlPlane cluster, IReadOnlyDictionary<string, Secret> secrets, string? staged = null)
+    public static PoolMachineConfig Of(
+        NodePool pool,
+        ControlPlane cluster,
+        IReadOnlyDictionary<string, Secret> secrets,
+        string? staged = null
+    )
     {
         var retry = (pool == PoolRollouts.Unpooled ? cluster.Metadata : pool.Metadata).Annotations?.GetValueOrDefault(Retry);
         var versions = MachineSecrets.NamedBy(pool).Select(name => secrets.GetValueOrDefault(name)?.Metadata.ResourceVersion);

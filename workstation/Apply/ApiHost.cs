@@ -2,6 +2,7 @@ using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient.Resilience;
+using Cpctl.StaticPods.Rollouts;
 using Cpctl.Workstation.Hosts;
 using Cpctl.Workstation.OnNode;
 using Cpctl.Workstation.Ssh;
@@ -14,9 +15,13 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
     /// <summary>How long to retry a refused node removal: etcd's status may not yet show a recovery or an earlier removal.</summary>
     private static readonly TimeSpan RemovalLimit = TimeSpan.FromMinutes(1);
 
+    /// <summary>How long to retry an endpoint that does not answer: a new virtual address comes with the next revision.</summary>
+    private static readonly TimeSpan EndpointLimit = TimeSpan.FromMinutes(3);
+
     private static readonly TimeSpan VerifyPause = TimeSpan.FromSeconds(5);
 
-    public RemoteHost Host { get; } = host;
+    /// <summary>The host. Another one takes its place before it is demoted.</summary>
+    public RemoteHost Host { get; set; } = host;
 
     /// <summary>Returns the first of the nodes on which the API answers.</summary>
     /// <exception cref="CpctlException">Unreachable (4): the API answers on none of them.</exception>
@@ -104,24 +109,38 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
     /// Removes a node with <c>cpctl node remove</c>, which waits until the operator allows the disruption. The caller drains it first.
     /// </summary>
     public Task RemoveAsync(Member member, CancellationToken cancellationToken) =>
-        new Polling(time, TimeSpan.FromSeconds(1)).UntilAsync(
-            $"the permission to remove {member.Name}",
+        RetryRefusedAsync(
+            $"removing node {member.Name}",
+            RemoteScript.Cpctl("node", "remove", member.Name, "--skip-drain"),
             RemovalLimit,
-            async token =>
-            {
-                Host.Report($"removing node {member.Name}");
-                var result = await Host.RunAsync(RemoteScript.Cpctl("node", "remove", member.Name, "--skip-drain"), token);
-                return (ExitCode)result.ExitCode switch
-                {
-                    ExitCode.Done => null,
-                    ExitCode.Refused => result.Failure($"removing {member.Name}").Why,
-                    _ => throw result.Failure($"removing {member.Name}"),
-                };
-            },
-            _ => { },
             "Repair the unhealthy members first; `cpctl status` lists them.",
             cancellationToken
         );
+
+    public Task MoveEndpointAsync(string endpoint, CancellationToken cancellationToken) =>
+        RetryRefusedAsync(
+            $"moving the endpoint to {endpoint}",
+            RemoteScript.Cpctl("endpoint", "move", endpoint),
+            EndpointLimit,
+            "Set up the new endpoint or correct the file, and run the same command again. The old endpoint stays in use.",
+            cancellationToken
+        );
+
+    /// <summary>Runs <c>cpctl node promote</c> or <c>demote</c>, which waits until the node has its new role.</summary>
+    public async Task ChangeRoleAsync(RemoteHost node, string verb, CancellationToken cancellationToken)
+    {
+        node.Report(verb);
+        (await Host.RunAsync(RemoteScript.Cpctl("node", verb, node.Name!), cancellationToken)).OrThrow($"cpctl node {verb}");
+    }
+
+    /// <summary>Returns the report of <c>cpctl rollout status</c>. It is pending while the API does not answer.</summary>
+    public async Task<RolloutReport> RolloutAsync(CancellationToken cancellationToken)
+    {
+        var result = await Host.RunAsync(RemoteScript.Cpctl("rollout", "status", "--output=json"), cancellationToken);
+        return result.Output.Length == 0
+            ? new RolloutReport(null, RolloutPhase.Pending, result.Failure("cpctl rollout status").What, Paused: false, [])
+            : JsonSerializer.Deserialize(result.Output, RequestJson.Default.RolloutReport)!;
+    }
 
     public Task WaitForNodesAsync(IEnumerable<string?> nodes, CancellationToken cancellationToken) =>
         FollowAsync("waiting for nodes", RemoteScript.Cpctl("for-workstation", "ready").With(string.Join(' ', nodes)), cancellationToken);
@@ -166,6 +185,27 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
         if (result.ExitCode != 0)
             throw result.Failure(work);
     }
+
+    /// <summary>Repeats a command of cpctl for as long as it is refused.</summary>
+    private Task RetryRefusedAsync(string work, RemoteScript script, TimeSpan limit, string remedy, CancellationToken cancellationToken) =>
+        new Polling(time, TimeSpan.FromSeconds(1)).UntilAsync(
+            $"the permission for {work}",
+            limit,
+            async token =>
+            {
+                Host.Report(work);
+                var result = await Host.RunAsync(script, token);
+                return (ExitCode)result.ExitCode switch
+                {
+                    ExitCode.Done => null,
+                    ExitCode.Refused => result.Failure(work).Why,
+                    _ => throw result.Failure(work),
+                };
+            },
+            _ => { },
+            remedy,
+            cancellationToken
+        );
 
     private static bool IsUnknown(RemoteScriptResult result) =>
         result.ExitCode is 127 || result.Error.Contains("for-workstation", StringComparison.Ordinal);

@@ -18,7 +18,6 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     private readonly ClusterFile _file;
     private readonly TimeProvider _time;
     private readonly bool _isDryRun;
-    private readonly List<string> _changes = [];
     private readonly List<(string Host, string Text)> _warnings = [];
     private readonly HashSet<RemoteHost> _prepared = [];
 
@@ -36,7 +35,13 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
     public HostSetup Setup { get; }
 
+    /// <summary>What the command changed in the cluster, or in a dry run would change.</summary>
+    public List<string> Changes { get; } = [];
+
     public List<string> Notes { get; } = [];
+
+    /// <summary>Whether the endpoint and the nodes' roles follow the cluster file. A recovery and a reset leave them.</summary>
+    public bool FollowsFile { get; init; }
 
     /// <summary>The public key hash of the cluster's CA, as given by the user; null if none was given.</summary>
     public string? GivenPin { get; init; }
@@ -62,15 +67,17 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     public async Task OpenAsync(CancellationToken cancellationToken)
     {
         await Fleet.OpenAsync(locks: !_isDryRun, cancellationToken);
-        if (HostCompatibility.Objection(Fleet.Hosts, _file.Spec) is { } objection)
+
+        // Another endpoint may mean another cluster, unless the nodes have the CA of the kubeconfig beside the file.
+        var movesEndpoint =
+            FollowsFile && ControlPlaneNodes.SelectMany(host => host.Facts!.Authorities).Select(AuthorityPin.Of).Intersect(KnownPins).Any();
+        if (HostCompatibility.Objection(Fleet.Hosts, _file.Spec, movesEndpoint) is { } objection)
             throw objection;
         HostCATrustRules.VerifyPromotions(Fleet.Hosts, KnownPins);
         foreach (var host in Fleet.Working)
         {
             if (HostCompatibility.Unfit(host) is { } unfit)
                 host.Fail(unfit);
-            else if (host.Role != host.Entry.Role)
-                Warn(host, $"the node is a {RoleOf(host)} node, unlike in the file, and stays one");
         }
 
         await Fleet.EachAsync(ControlPlaneNodes, host => Setup.InstallCpctlAsync(host, cancellationToken), cancellationToken);
@@ -95,25 +102,21 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
             [
                 .. from host in Fleet.Hosts
                 where host.IsNode
-                select new Placement(host.Name!, host.Role == host.Entry.Role ? host.Entry.Pool : null, host.Entry.Zone),
+                select new Placement(
+                    host.Name!,
+                    host.Role == host.Entry.Role ? host.Entry.Pool : null,
+                    host.Entry.Zone,
+                    isDryRun ? null : host.StagedKubelet
+                ),
             ],
             isDryRun
         );
 
-    /// <param name="found">The API host's answer to a dry run of the request.</param>
-    /// <param name="objects">The objects to apply; null to leave the cluster's settings as they are.</param>
+    /// <param name="found">The cluster's state.</param>
     /// <param name="mayRemove">Whether a member that the file does not list may be removed.</param>
-    public async Task RunAsync(
-        ApiHost apiHost,
-        ClusterResponse found,
-        string? objects,
-        Func<Member, bool> mayRemove,
-        CancellationToken cancellationToken
-    )
+    public async Task RunAsync(ApiHost apiHost, ClusterResponse found, Func<Member, bool> mayRemove, CancellationToken cancellationToken)
     {
-        Setup.Version = RequireAccepted(found).Version;
-        if (found.Refusals.Count > 0)
-            Notes.Add($"No setting or pool is applied while the cluster refuses changes: {string.Join(' ', found.Refusals)}");
+        Setup.Version = found.Version ?? Setup.Version;
         var plan = MembershipChanges.Of(Fleet.Hosts, found.Members, mayRemove);
         foreach (var (host, why) in plan.Blocked)
             host.Fail(why);
@@ -123,12 +126,12 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
             cancellationToken
         );
         await PrepareAsync(plan.Joins.Select(join => join.Host), configuration: null, cancellationToken);
-        var answer = _isDryRun ? found : RequireAccepted(await apiHost.AskAsync(Request(objects, isDryRun: false), cancellationToken));
-        _changes.AddRange(answer.Changes);
         if (!_isDryRun)
             await StoreKubeconfigAsync(apiHost, cancellationToken);
 
-        var removed = await ChangeMembersAsync(apiHost, plan, cancellationToken);
+        // With spares, the operator chooses the roles, and the file may describe the time before a promotion.
+        var changesRoles = FollowsFile && !found.HasSpares && _file.Spec.ControlPlane is null;
+        var removed = await ChangeMembersAsync(apiHost, plan, changesRoles, cancellationToken);
         var staying = plan.Unlisted.Except(removed).ToLookup(member => member.WasListed);
         foreach (var member in staying[true])
         {
@@ -141,12 +144,8 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
         if (_isDryRun)
             return;
-        if (plan.Joins.Count + removed.Count > 0)
-        {
-            answer = await apiHost.AskAsync(Request(objects: null, isDryRun: false), cancellationToken);
-            _changes.AddRange(answer.Changes);
-        }
-
+        var answer = await apiHost.AskAsync(Request(objects: null, isDryRun: false), cancellationToken);
+        Changes.AddRange(answer.Changes);
         await VerifyAsync(apiHost, answer, hasPruned: Drains && removed.Count > 0, cancellationToken);
     }
 
@@ -185,7 +184,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
                     host.Failure is not null
                 )),
             ],
-            _changes,
+            Changes,
             [
                 .. _warnings
                     .GroupBy(warning => warning.Text, warning => warning.Host, StringComparer.Ordinal)
@@ -202,6 +201,12 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         );
     }
 
+    public void Warn(RemoteHost host, string text)
+    {
+        lock (_warnings)
+            _warnings.Add((host.Label, text));
+    }
+
     public void Dispose()
     {
         Fleet.Dispose();
@@ -210,22 +215,6 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
     private static string RoleOf(RemoteHost host) => host.IsControlPlane ? NodeRoles.ControlPlane : NodeRoles.Worker;
 
-    private static ClusterResponse RequireAccepted(ClusterResponse answer) =>
-        !answer.IsRefused
-            ? answer
-            : throw new CpctlException(
-                ExitCode.Refused,
-                "the cluster would not accept the file's settings",
-                string.Join('\n', answer.Refusals),
-                "Correct the file, and run the same command again. No setting was changed."
-            );
-
-    private void Warn(RemoteHost host, string text)
-    {
-        lock (_warnings)
-            _warnings.Add((host.Label, text));
-    }
-
     private async Task StoreKubeconfigAsync(ApiHost apiHost, CancellationToken cancellationToken)
     {
         var (received, trusted) = (await apiHost.KubeconfigAsync(cancellationToken), HostCATrustRules.Authorities(Fleet.Hosts, KnownPins));
@@ -233,7 +222,12 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     }
 
     /// <returns>The nodes that were removed because the cluster file does not list them.</returns>
-    private async Task<List<Member>> ChangeMembersAsync(ApiHost apiHost, MembershipChanges plan, CancellationToken cancellationToken)
+    private async Task<List<Member>> ChangeMembersAsync(
+        ApiHost apiHost,
+        MembershipChanges plan,
+        bool changesRoles,
+        CancellationToken cancellationToken
+    )
     {
         var joins = plan.Joins.Where(join => join.Host.Failure is null).ToList();
         foreach (var member in plan.RemovedFirst)
@@ -246,7 +240,15 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
             cancellationToken
         );
 
-        // Remove healthy nodes only if no host has failed, so that all their replacements have joined.
+        // Demote and remove healthy nodes only if no host has failed, so that all their replacements are there.
+        foreach (var host in MembershipChanges.InOtherRole(Fleet.Working))
+        {
+            if (changesRoles && (!host.IsControlPlane || Fleet.Hosts.All(other => other.Failure is null)))
+                await Fleet.EachAsync([host], _ => ChangeRoleAsync(apiHost, host, cancellationToken), cancellationToken);
+            else
+                Warn(host, $"the node is a {RoleOf(host)} node, unlike in the file, and stays one");
+        }
+
         var last = Fleet.Hosts.All(host => host.Failure is null) ? plan.RemovedLast : [];
         foreach (var member in last)
         {
@@ -255,6 +257,20 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         }
 
         return [.. plan.RemovedFirst, .. last];
+    }
+
+    private async Task ChangeRoleAsync(ApiHost apiHost, RemoteHost host, CancellationToken cancellationToken)
+    {
+        var verb = host.IsControlPlane ? "demote" : "promote";
+        if (!_isDryRun)
+        {
+            apiHost.Host = apiHost.Host == host ? ControlPlaneNodes.First() : apiHost.Host;
+            await apiHost.ChangeRoleAsync(host, verb, cancellationToken);
+            await host.SurveyAsync(_time, cancellationToken);
+            host.Rest($"node {host.Name}");
+        }
+
+        host.Changes.Add(verb);
     }
 
     private async Task PruneAsync(ApiHost apiHost, Member member, CancellationToken cancellationToken)
@@ -268,7 +284,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     {
         if (!_isDryRun)
             await apiHost.RemoveAsync(member, cancellationToken);
-        _changes.Add($"node {member.Name} ({member.Ip}): removed");
+        Changes.Add($"node {member.Name} ({member.Ip}): removed");
         apiHost.Host.Rest($"node {apiHost.Host.Name}");
     }
 

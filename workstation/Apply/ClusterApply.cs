@@ -25,9 +25,12 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
     /// <summary>Whether to remove nodes that are no longer in the cluster file.</summary>
     public bool Prunes { get; init; }
 
+    /// <summary>How long to follow the rollout; null not to wait for it.</summary>
+    public TimeSpan? RolloutLimit { get; init; }
+
     public async Task<RunReport> RunAsync(CancellationToken cancellationToken)
     {
-        using var run = new ApplyAndRecoverSteps(file, ssh, IsDryRun, time, progress) { Drains = Prunes };
+        using var run = new ApplyAndRecoverSteps(file, ssh, IsDryRun, time, progress) { Drains = Prunes, FollowsFile = true };
         return await run.ReportAsync(async () =>
         {
             await run.OpenAsync(cancellationToken);
@@ -40,9 +43,13 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
 
             var request = run.Request(file.Objects, isDryRun: true);
             var (apiHost, found) = await ApiHost.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
-            await run.RunAsync(apiHost, found, file.Objects, member => Prunes && member.WasListed, cancellationToken);
-            if (!IsDryRun)
-                await FetchBackupAsync(run, apiHost, cancellationToken);
+            var spec = new SpecConvergence(file, run, apiHost, IsDryRun, RolloutLimit, time);
+            found = await spec.ApplyAsync(found, cancellationToken);
+            await run.RunAsync(apiHost, found, member => Prunes && member.WasListed, cancellationToken);
+            if (IsDryRun)
+                return;
+            await spec.FinishAsync(cancellationToken);
+            await FetchBackupAsync(run, apiHost, cancellationToken);
         });
     }
 

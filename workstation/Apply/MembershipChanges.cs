@@ -46,6 +46,10 @@ internal sealed record MembershipChanges(
         };
     }
 
+    /// <summary>The nodes whose role differs from the file's. Promotions come first, so that a successor is there in time.</summary>
+    public static List<RemoteHost> InOtherRole(IEnumerable<RemoteHost> hosts) =>
+        [.. hosts.Where(host => host.IsNode && host.Role != host.Entry.Role).OrderBy(host => host.IsControlPlane)];
+
     /// <summary>
     /// Whether a host is the given node. A fresh machine is not matched by name alone: a running node may have the same host name.
     /// </summary>

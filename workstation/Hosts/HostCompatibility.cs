@@ -14,8 +14,9 @@ internal static class HostCompatibility
     /// <summary>
     /// Finds conflicts between hosts, or with the cluster file. Any of them may be a mistyped address, so they stop the command.
     /// </summary>
+    /// <param name="movesEndpoint">Whether the nodes are known to be the file's cluster, whose endpoint then follows the file.</param>
     /// <returns>Null if there is none.</returns>
-    public static CpctlException? Objection(IReadOnlyList<RemoteHost> hosts, ControlPlaneSpec spec)
+    public static CpctlException? Objection(IReadOnlyList<RemoteHost> hosts, ControlPlaneSpec spec, bool movesEndpoint = false)
     {
         var known = hosts.Where(host => host.Facts is not null).ToList();
         string[] conflicts =
@@ -23,7 +24,7 @@ internal static class HostCompatibility
             .. Shared(known, host => host.Name, "the name", "set `name` in the file, or change the host names"),
             .. Shared(known, host => host.Ip, "the address", "set `nodeIP` in the file"),
             .. Shared(known, host => host.Facts!["machine"], "the machine id", "on a clone, empty /etc/machine-id and reboot"),
-            .. OtherClusters(known, Endpoint(hosts, spec)),
+            .. OtherClusters(known, movesEndpoint ? null : Endpoint(hosts, spec)),
             .. known.Select(Mismatch).OfType<string>(),
         ];
         return conflicts.Length == 0
@@ -70,7 +71,7 @@ internal static class HostCompatibility
         select $"{Labels(same)} have {what} {same.Key}: {remedy}";
 
     /// <summary>The API endpoint that the cluster file implies; null if it depends on an unreachable host.</summary>
-    private static string? Endpoint(IReadOnlyList<RemoteHost> hosts, ControlPlaneSpec spec) =>
+    public static string? Endpoint(IReadOnlyList<RemoteHost> hosts, ControlPlaneSpec spec) =>
         spec.ControlPlaneEndpoint
         ?? (
             (spec.VirtualAddresses is [var shared, ..] ? shared : hosts.First(host => host.Entry.Role == NodeRole.ControlPlane).Ip)

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal;
 using Cpctl.Pki.Credentials;
 using Cpctl.Workstation.Files;
@@ -27,6 +28,9 @@ internal sealed record HostFacts(IReadOnlyDictionary<string, string> Values, Nod
     /// <summary>The cluster CAs that the host trusts.</summary>
     public IReadOnlyList<X509Certificate2> Authorities =>
         RemoteCredentialCheck.Authorities(RemoteCredentialCheck.Decode(this["authorities"]));
+
+    /// <summary>The version of the kubelet at the path where cpctl installs one; null if the host uses another, or has none.</summary>
+    public string? OwnKubelet => ReleaseVersion.InKubeletOutput(this["own-kubelet"]);
 
     public string Architecture =>
         this["architecture"] switch

@@ -17,15 +17,20 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
 
     private const string Images = "images";
 
-    /// <summary>The cluster's Kubernetes version, which a new kubelet must not exceed; null to use the cluster file's.</summary>
-    public string? Version { get; set; }
+    /// <summary>The cluster's Kubernetes version, which a new kubelet must not exceed; the file's until it is known.</summary>
+    public string Version { get; set; } = file.Spec.Version;
 
     public IEnumerable<string> Ignored => (file.Hosts.Ignore ?? []).Select(check => $"--ignore={check}");
 
-    private IEnumerable<(string Local, string Remote)> Archives =>
+    public IEnumerable<(string Local, string Remote)> Archives =>
         uploads.CpctlImage.Union((file.Hosts.Images ?? []).Select(file.Beside)).Select((path, at) => (path, $"{Inbox}/images-{at}.tar"));
 
-    private string? KubeletArchive => file.Hosts.Kubelet is null ? ArchiveWith(name => name == AirGapHostPackages.Kubelet) : null;
+    /// <summary>The path on the host of the image archive from which it gets its kubelet; null for none.</summary>
+    public string? KubeletArchive => file.Hosts.Kubelet is null ? ArchiveWith(name => name == AirGapHostPackages.Kubelet) : null;
+
+    /// <returns>The version of a kubelet on the host; null if it prints none.</returns>
+    public static async Task<string?> KubeletVersionAsync(RemoteHost host, string path, CancellationToken cancellationToken) =>
+        ReleaseVersion.InKubeletOutput((await host.RunAsync(new RemoteScript("\"$1\" --version", path), cancellationToken)).Output);
 
     /// <summary>Installs the workstation's cpctl on the host. On a node, this replaces only the CLI, not the agent.</summary>
     public async Task InstallCpctlAsync(RemoteHost host, CancellationToken cancellationToken)
@@ -40,26 +45,52 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
     public async Task PrepareAsync(RemoteHost host, string? configuration, CancellationToken cancellationToken)
     {
         await InstallCpctlAsync(host, cancellationToken);
-        foreach (var (local, remote) in Archives)
-            await ChangeAsync(host, Images, uploads.Copy(local, remote, "600"), cancellationToken);
+        await UploadAsync(host, Archives, cancellationToken);
         await InstallRuntimeAsync(host, cancellationToken);
         await InstallKubeletAsync(host, cancellationToken);
 
         // Skip preflight in a dry run that left things uninstalled, and for an unfinished bootstrap or join, which runs its own checks.
         var canCheck = host.Facts!.IsBare && !(isDryRun && host.Changes.Count > 0);
-        foreach (var (_, remote) in Archives)
-        {
-            await ChangeAsync(
-                host,
-                Images,
-                new RemoteScript("""trap 'rm -f "$1"' EXIT; cpctl images load "$1" """, remote),
-                cancellationToken
-            );
-        }
-
+        await LoadAsync(host, Archives, cancellationToken);
         if (canCheck)
             await PreflightAsync(host, configuration, cancellationToken);
         host.Rest(canCheck ? "ready" : "not checked yet");
+    }
+
+    public async Task UploadAsync(RemoteHost host, IEnumerable<(string Local, string Remote)> archives, CancellationToken cancellationToken)
+    {
+        foreach (var (local, remote) in archives)
+            await ChangeAsync(host, Images, uploads.Copy(local, remote, "600"), cancellationToken);
+    }
+
+    /// <summary>Loads uploaded archives, and deletes them.</summary>
+    public async Task LoadAsync(RemoteHost host, IEnumerable<(string Local, string Remote)> archives, CancellationToken cancellationToken)
+    {
+        const string load = """trap 'rm -f "$1"' EXIT; cpctl images load "$1" """;
+        foreach (var (_, remote) in archives)
+            await ChangeAsync(host, Images, new RemoteScript(load, remote), cancellationToken);
+    }
+
+    /// <summary>Returns the script that writes the file's kubelet to a path. The host must have <see cref="KubeletArchive"/>.</summary>
+    /// <param name="version">The version to download if the file names no kubelet.</param>
+    public RemoteScript KubeletScript(HostFacts facts, string version, string target)
+    {
+        const string unpack =
+            """tar -xOf "$1" host/kubelet >"$2.partial" && chmod 755 "$2.partial" && sync "$2.partial" && mv "$2.partial" "$2" """;
+        if (KubeletUrl(facts, version) is { } url)
+            return HostScripts.Named("receive", target, "755", "", url);
+        if (KubeletArchive is { } archive)
+            return new RemoteScript(unpack, archive, target);
+        var program = file.Beside(file.Hosts.Kubelet!);
+        var copy = uploads.Copy(program, target, "755");
+        return Uploads.RunsOn(program, facts.Architecture)
+            ? copy
+            : throw new CpctlException(
+                ExitCode.BadInput,
+                $"{program} does not run on the host",
+                $"it is no program for Linux on {facts.Architecture}",
+                "Name another kubelet in the file's Hosts, or none."
+            );
     }
 
     /// <summary>Returns the path on the host of the first image archive that contains a wanted file; null if none does.</summary>
@@ -75,7 +106,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
         [
             .. lacksContainerd ? ["containerd", "containernetworking-plugins", "ca-certificates"] : Array.Empty<string>(),
             .. facts.Has("has-nft") ? Array.Empty<string>() : ["nftables"],
-            .. KubeletUrl(facts) is null || facts.Has("has-curl") ? Array.Empty<string>() : ["curl"],
+            .. !NeedsKubelet(facts) || KubeletUrl(facts, Version) is null || facts.Has("has-curl") ? Array.Empty<string>() : ["curl"],
         ];
         if (packages.Length > 0 && ArchiveWith(name => name != AirGapHostPackages.Kubelet) is { } archive)
             packages = ["--archive", archive];
@@ -95,40 +126,33 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
     /// Whether a kubelet must be installed. If the cluster upgrades kubelets as packages, preflight asks for the package instead.
     /// </summary>
     private bool NeedsKubelet(HostFacts facts) =>
-        !facts.Has("has-kubelet") && file.Spec.Kubelet?.Source?.Type != KubeletSourceSpec.PackageType;
+        (!facts.Has("has-kubelet") || IsTooNew(facts.OwnKubelet)) && file.Spec.Kubelet?.Source?.Type != KubeletSourceSpec.PackageType;
 
-    private string? KubeletUrl(HostFacts facts) =>
-        !NeedsKubelet(facts) || KubeletArchive is not null ? null
-        : file.Hosts.Kubelet is null ? $"https://dl.k8s.io/release/{Version ?? file.Spec.Version}/bin/linux/{facts.Architecture}/kubelet"
+    private bool IsTooNew(string? kubelet) =>
+        ReleaseVersion.TryParse(kubelet) is { } own
+        && ReleaseVersion.TryParse(Version) is { } servers
+        && own.IsNewerMinorThan(servers)
+        && !Ignored.Contains("--ignore=kubelet", StringComparer.Ordinal);
+
+    private string? KubeletUrl(HostFacts facts, string version) =>
+        KubeletArchive is not null ? null
+        : file.Hosts.Kubelet is null ? $"https://dl.k8s.io/release/{version}/bin/linux/{facts.Architecture}/kubelet"
         : file.KubeletUrl;
 
     private async Task InstallKubeletAsync(RemoteHost host, CancellationToken cancellationToken)
     {
-        const string target = "/usr/local/bin/kubelet";
-        if (KubeletUrl(host.Facts!) is { } url)
+        if (!NeedsKubelet(host.Facts!))
+            return;
+        await ChangeAsync(host, "kubelet", KubeletScript(host.Facts!, Version, StagedKubelet.Installed), cancellationToken);
+        var installed = isDryRun ? null : await KubeletVersionAsync(host, StagedKubelet.Installed, cancellationToken);
+        if (IsTooNew(installed))
         {
-            await ChangeAsync(host, "kubelet", HostScripts.Named("receive", target, "755", "", url), cancellationToken);
-        }
-        else if (NeedsKubelet(host.Facts!) && KubeletArchive is { } archive)
-        {
-            const string unpack =
-                """tar -xOf "$1" host/kubelet >"$2.partial" && chmod 755 "$2.partial" && sync "$2.partial" && mv "$2.partial" "$2" """;
-            await ChangeAsync(host, "kubelet", new RemoteScript(unpack, archive, target), cancellationToken);
-        }
-        else if (NeedsKubelet(host.Facts!) && file.Beside(file.Hosts.Kubelet!) is var program)
-        {
-            var copy = uploads.Copy(program, target, "755");
-            if (!Uploads.RunsOn(program, host.Facts!.Architecture))
-            {
-                throw new CpctlException(
-                    ExitCode.BadInput,
-                    $"{program} does not run on the host",
-                    $"it is no program for Linux on {host.Facts.Architecture}",
-                    "Name another kubelet in the file's Hosts, or none."
-                );
-            }
-
-            await ChangeAsync(host, "kubelet", copy, cancellationToken);
+            throw new CpctlException(
+                ExitCode.Refused,
+                $"the file's kubelet is {installed}, but the cluster or its backup has {Version}",
+                "a kubelet must not be newer than the API servers",
+                $"Set `kubelet` in the file's Hosts to a kubelet {Version}, and run the same command again."
+            );
         }
     }
 

@@ -26,6 +26,9 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
     /// <summary>The warnings that cpctl commands printed on the host, except preflight's, which are reported earlier.</summary>
     public List<string> PhaseWarnings { get; } = [];
 
+    /// <summary>The name of the kubelet that this command has staged on the host; null for none.</summary>
+    public string? StagedKubelet { get; set; }
+
     /// <summary>The node's name; null if the host has not answered and the file gives none.</summary>
     public string? Name => Facts?.Node?.Name ?? Entry.Name ?? Facts?["hostname"]?.ToLowerInvariant();
 

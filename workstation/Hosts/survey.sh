@@ -17,6 +17,8 @@ say address "$(printf %s "$route" | sed -n 's/.* src \([^ ]*\).*/\1/p')"
 for program in containerd kubelet nft curl; do
   ! has $program || say "has-$program" yes
 done
+own=/usr/local/bin/kubelet
+[ "$(command -v kubelet)" != $own ] || [ -L $own ] || say own-kubelet "$($own --version 2>/dev/null || true)"
 ! has cpctl || say cpctl "$(sha256sum <"$(command -v cpctl)" | cut -c1-64)"
 [ ! -e /run/crio/crio.sock ] || say crio yes
 [ ! -e /run/containerd/containerd.sock ] || say containerd-runs yes

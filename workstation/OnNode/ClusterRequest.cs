@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Cpctl.Recovery.Ways;
+using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Workstation.OnNode;
 
@@ -11,7 +12,8 @@ namespace Cpctl.Workstation.OnNode;
 internal sealed record ClusterRequest(string? Objects, IReadOnlyList<Placement> Placements, bool IsDryRun, bool MarksVerified = false);
 
 /// <summary>The pool and zone to assign to a node. Null keeps the current value.</summary>
-internal sealed record Placement(string Name, string? Pool, string? Zone);
+/// <param name="Kubelet">The name of the kubelet that is staged on its host.</param>
+internal sealed record Placement(string Name, string? Pool, string? Zone, string? Kubelet);
 
 /// <summary>The answer to a workstation's request: the cluster's state, and what the request changed.</summary>
 /// <param name="Changes">What the request changed, or in a dry run would change.</param>
@@ -33,6 +35,15 @@ internal sealed record ClusterResponse(
     /// <summary>The Kubernetes version that all API servers run; null until they report it.</summary>
     public string? Version { get; init; }
 
+    /// <summary>The endpoint that the cluster uses, as host:port.</summary>
+    public string? Endpoint { get; init; }
+
+    /// <summary>The virtual address that is the endpoint's host; null if the endpoint is another address.</summary>
+    public string? VirtualEndpoint { get; init; }
+
+    /// <summary>Whether the operator chooses the nodes' roles, by spec.controlPlane.</summary>
+    public bool HasSpares { get; init; }
+
     /// <summary>The newest backup; null if the cluster does not back up to a directory.</summary>
     public NewestBackup? Backup { get; init; }
 }
@@ -48,11 +59,18 @@ internal sealed record Member(string Name, string Ip, bool IsControlPlane, bool 
     public bool WasListed { get; init; }
 
     public bool IsReady { get; init; }
+
+    /// <summary>The version of the running kubelet; null if the Node is missing.</summary>
+    public string? Kubelet { get; init; }
+
+    /// <summary>Whether spec.kubelet.source of the cluster or of the node's pool decides its kubelet.</summary>
+    public bool HasKubeletSource { get; init; }
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(ClusterRequest))]
 [JsonSerializable(typeof(ClusterResponse))]
+[JsonSerializable(typeof(RolloutReport))]
 [JsonSerializable(typeof(SurvivingMember))]
 [JsonSerializable(typeof(BackupRequest))]
 [JsonSerializable(typeof(IReadOnlyList<InventoryBackup>))]

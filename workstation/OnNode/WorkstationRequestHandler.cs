@@ -6,6 +6,7 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Http;
+using Cpctl.Pki.Leaves;
 using Cpctl.Recovery.Ways;
 using Cpctl.StaticPods.NodeObjects;
 
@@ -59,6 +60,16 @@ public static class WorkstationRequestHandler
             }
         }
 
+        // Annotate the ControlPlane after the nodes, because it starts the rollout, which drains only annotated nodes.
+        if (!isRefused && request.Placements.FirstOrDefault(placement => placement.Kubelet is not null)?.Kubelet is { } staged)
+        {
+            var patch = Metadata("annotations", StagedKubelet.Annotation, staged);
+            await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
+        }
+
+        var pools = nodes.Any(node => node.Spec.Pool is not null)
+            ? await api.ListAllAsync(ResourceTypes.NodePools, null, null, cancellationToken)
+            : [];
         var uids = string.Join(' ', nodes.Select(node => node.Metadata.Uid).Order(StringComparer.Ordinal));
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(uids)))[..16];
         if (request.MarksVerified)
@@ -68,7 +79,7 @@ public static class WorkstationRequestHandler
         }
 
         return new ClusterResponse(
-            [.. nodes.Select(node => MemberOf(node, cluster, kubelets.GetValueOrDefault(node.Metadata.Name!)))],
+            [.. nodes.Select(node => MemberOf(node, cluster, pools, kubelets.GetValueOrDefault(node.Metadata.Name!)))],
             changes,
             refusals,
             cluster.Metadata.Annotations?.GetValueOrDefault(VerifiedAnnotation) == hash,
@@ -77,6 +88,11 @@ public static class WorkstationRequestHandler
         {
             IsRefused = isRefused,
             Version = cluster.Status?.Version,
+            Endpoint = cluster.Endpoint,
+            VirtualEndpoint = cluster.Spec.VirtualAddresses.FirstOrDefault(address =>
+                cluster.Endpoint is { } endpoint && address == EndpointSans.Host(endpoint)
+            ),
+            HasSpares = cluster.Spec.ControlPlane is not null,
             Backup = await NewestBackup.ReadAsync(api, cluster, cancellationToken),
         };
     }
@@ -93,6 +109,12 @@ public static class WorkstationRequestHandler
         if (!isDryRun && !WasListed(node))
         {
             var patch = Metadata("annotations", ListedAnnotation, "true");
+            await api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, wanted.Name, patch, cancellationToken);
+        }
+
+        if (wanted.Kubelet is { } staged && staged != StagedKubelet.NameOn(node.Metadata))
+        {
+            var patch = Metadata("annotations", StagedKubelet.Annotation, staged);
             await api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, wanted.Name, patch, cancellationToken);
         }
 
@@ -125,15 +147,18 @@ public static class WorkstationRequestHandler
     private static JsonObject Metadata(string map, string key, string value) =>
         new() { ["metadata"] = new JsonObject { [map] = new JsonObject { [key] = value } } };
 
-    private static Member MemberOf(ControlPlaneNode node, ControlPlane cluster, KubeNode? kubelet)
+    private static Member MemberOf(ControlPlaneNode node, ControlPlane cluster, IEnumerable<NodePool> pools, KubeNode? kubelet)
     {
         var etcd = cluster.Status?.Etcd?.Members.FirstOrDefault(member => member.Name == node.Metadata.Name);
         var isControlPlane = node.Spec.Role == NodeRoles.ControlPlane;
+        var pool = pools.FirstOrDefault(one => one.Metadata.Name == node.Spec.Pool);
         var isHealthy = isControlPlane ? etcd?.Healthy : kubelet?.IsReady();
         return new Member(node.Metadata.Name!, node.Spec.Ip, isControlPlane, etcd is { IsLearner: false }, isHealthy == true)
         {
             WasListed = WasListed(node),
             IsReady = kubelet?.IsReady() == true,
+            Kubelet = kubelet?.Status?.NodeInfo?.KubeletVersion,
+            HasKubeletSource = (pool?.Spec.Kubelet?.Source ?? cluster.Spec.Kubelet?.Source) is not null,
         };
     }
 

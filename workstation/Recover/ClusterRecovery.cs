@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient.Resilience;
 using Cpctl.NodeLocal;
 using Cpctl.Recovery.Ways;
@@ -106,7 +107,9 @@ public sealed class ClusterRecovery(
                 };
             }
 
-            await _run.RunAsync(found.ApiHost!, answer, objects: null, IsLost, cancellationToken);
+            await _run.RunAsync(found.ApiHost!, answer, IsLost, cancellationToken);
+            if (EffectiveSpec.IsLater(file.Spec.Version, _run.Setup.Version))
+                _run.Notes.Add($"The cluster runs {_run.Setup.Version}: `cpctl apply` upgrades it to the file's {file.Spec.Version}.");
         });
 
     public void Dispose() => _run.Dispose();
@@ -231,6 +234,7 @@ public sealed class ClusterRecovery(
         }
 
         var restore = new RemoteRestore(file, _search.RequireKey(), host, option.Backup, time);
+        _run.Setup.Version = option.Backup.Version ?? await VersionAsync(restore, host, cancellationToken) ?? file.Spec.Version;
         await PrepareAsync(_run.Fleet.Working.Except(stopped), host, cancellationToken);
         if (stopped.Count > 0)
         {
@@ -242,6 +246,22 @@ public sealed class ClusterRecovery(
         await restore.RunAsync(_run, cancellationToken);
         await host.SurveyAsync(time, cancellationToken);
         host.Changes.Add("restore");
+    }
+
+    /// <summary>Opens a backup on the host to read its version, if a host may need a kubelet of that version; otherwise null.</summary>
+    private async Task<string?> VersionAsync(RemoteRestore restore, RemoteHost host, CancellationToken cancellationToken)
+    {
+        if (_run.Fleet.Working.All(one => one.Facts!.Has("has-kubelet") && one.Facts.OwnKubelet is null))
+            return null;
+        try
+        {
+            await _run.Setup.InstallCpctlAsync(host, cancellationToken);
+            return (await restore.VerifyAsync(Cluster, cancellationToken)).Version;
+        }
+        catch (CpctlException)
+        {
+            return null; // The host may lack packages that it gets next, such as the CAs for a bucket. The restore reports a lasting error.
+        }
     }
 
     private async Task PrepareAsync(IEnumerable<RemoteHost> hosts, RemoteHost restoring, CancellationToken cancellationToken)

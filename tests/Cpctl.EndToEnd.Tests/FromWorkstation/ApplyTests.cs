@@ -72,7 +72,7 @@ public sealed class ApplyTests(FreshNodes fresh)
             Assert.Equal("", await cp1.BashAsync("ls /ran /home/admin/ran 2>/dev/null || true"));
 
             await WriteAsync([cp1], (spec, _) => spec["archives"] = new JsonObject { ["prune"] = false });
-            (await workstation.ApplyAsync()).Says(0, "archives", "Node w1", "--prune removes it");
+            (await workstation.ApplyAsync()).Says(0, "archives", "Node w1", "--prune removes it", "The rollout is complete.");
             Assert.False((bool)(await cp1.ControlPlaneAsync())["spec"]!["archives"]!["prune"]!);
             (await workstation.ApplyAsync("--prune", "--dry-run")).Says(0, $"node w1 ({w1.Address}): removed");
             Assert.Equal("cp1 w1", await cp1.NodeNamesAsync());
@@ -94,6 +94,39 @@ public sealed class ApplyTests(FreshNodes fresh)
                     },
                     Pool
                 );
+        });
+
+    [Fact]
+    [Trait("Category", "Full")]
+    public Task Apply_TheFileGetsAnotherEndpointAndOtherRoles_TheClusterFollows() =>
+        fresh.WithWorkstationAsync(async workstation =>
+        {
+            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancel);
+            var w1 = await workstation.AddAsync("w1", isBare: false, Cancel);
+            await workstation.WriteAsync([cp1]);
+            (await workstation.ApplyAsync()).Says(0);
+
+            await workstation.WriteAsync([cp1], (spec, _) =>
+            {
+                spec.Remove("virtualIP");
+                spec.Remove("controlPlaneEndpoint");
+            });
+            (await workstation.ApplyAsync()).Says(0, $"endpoint {cp1.Address}:6443");
+            Assert.Null((await cp1.ControlPlaneAsync())["spec"]!["virtualIP"]);
+            var kubeconfig = await File.ReadAllTextAsync(workstation.PathOf("cluster.kubeconfig"), Cancel);
+            Assert.Contains($"https://{cp1.Address}:6443", kubeconfig, StringComparison.Ordinal);
+
+            await workstation.WriteAsync([cp1, w1]);
+            (await workstation.ApplyAsync()).Says(0, $"endpoint {fresh.VirtualAddress}:6443", "The cluster passed `cpctl verify`.");
+
+            await workstation.WriteAsync([cp1, w1], (_, hosts) =>
+            {
+                hosts["hosts"]![0]!["role"] = "worker";
+                hosts["hosts"]![1]!["role"] = "control-plane";
+            });
+            (await workstation.ApplyAsync()).Says(0, "promote", "demote");
+            Assert.Equal("worker", (string?)(await w1.GetAsync("controlplanenodes", "cp1"))["spec"]!["role"]);
+            (await workstation.ApplyAsync()).Says(0, "Nothing was changed.");
         });
 
     [Fact]

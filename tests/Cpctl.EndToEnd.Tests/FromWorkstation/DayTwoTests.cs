@@ -69,15 +69,14 @@ public sealed class DayTwoTests(FreshNodes fresh)
 
     private static async Task UpgradeAsync(GuideReader reader, Node node, string version)
     {
-        await reader.FollowAsync(Page, "Upgrade Kubernetes");
+        var printed = await reader.FollowAsync(Page, "Upgrade Kubernetes");
 
+        // The patch release has no kubelet of its own, and these nodes have not got theirs from cpctl.
+        Assert.Contains($"These kubelets are not {version}", printed, StringComparison.Ordinal);
         Assert.Equal(version, (string?)(await node.ControlPlaneAsync())["status"]!["version"]);
         Assert.Contains("/before-upgrade-", await node.KubectlAsync("get etcdbackups -o name"), StringComparison.Ordinal);
-        await Eventually.HoldsAsync($"kube-proxy has {version}", Limit, async () =>
-        {
-            var image = await node.KubectlAsync("-n kube-system get daemonset kube-proxy -o jsonpath='{..image}'");
-            return image.Contains($":{version}", StringComparison.Ordinal) ? null : image;
-        });
+        var image = await node.KubectlAsync("-n kube-system get daemonset kube-proxy -o jsonpath='{..image}'");
+        Assert.Contains($":{version}", image, StringComparison.Ordinal);
     }
 
     private static async Task UndoADeletionAsync(GuideReader reader, Node node)

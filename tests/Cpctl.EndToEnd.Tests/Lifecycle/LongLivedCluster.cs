@@ -101,10 +101,10 @@ internal sealed class LongLivedCluster(FreshNodes fresh, SshWorkstation workstat
                 host!["role"] = index < ControlPlane.Length ? "control-plane" : "worker";
         });
 
-    public async Task ApplyAsync()
+    public async Task ApplyAsync(params string[] expected)
     {
         await WriteFileAsync();
-        (await workstation.ApplyAsync()).Says(0);
+        (await workstation.ApplyAsync()).Says(0, expected);
     }
 
     /// <summary>Moves the backups to a bucket, continuously, and gives the workstation what a recovery from there needs.</summary>

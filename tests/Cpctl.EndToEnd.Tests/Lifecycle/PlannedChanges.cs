@@ -15,7 +15,7 @@ internal static class PlannedChanges
     public static async Task UpgradeAsync(this LongLivedCluster cluster)
     {
         cluster.Image = cluster.Machines.Toolchain.CpctlImage!.Name;
-        await cluster.ApplyAsync();
+        await cluster.ApplyAsync("The rollout is complete.");
         await cluster.RunsAsync(cluster.Image);
 
         var bundle = await cluster.VerifiedBackupAsync("after-upgrade-");

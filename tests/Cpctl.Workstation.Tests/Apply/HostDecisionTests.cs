@@ -26,6 +26,58 @@ public sealed class HostDecisionTests
         Assert.Contains("other:6443", HostCompatibility.Objection([Bare(1), Node(2, "other:6443")], Spec)!.Why, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Fleet_TheEndpointMayMove_StopsOnlyForASecondCluster()
+    {
+        Assert.Null(HostCompatibility.Objection([Node(1, "other:6443")], Spec, movesEndpoint: true));
+        Assert.NotNull(HostCompatibility.Objection([Node(1), Node(2, cluster: Guid.AllBitsSet)], Spec, movesEndpoint: true));
+    }
+
+    [Theory]
+    [InlineData(1, "10.0.0.10", "10.0.0.11", true)]
+    [InlineData(1, "10.0.0.10", "10.0.0.10", false)]
+    [InlineData(1, null, "10.0.0.11", false)]
+    [InlineData(2, "10.0.0.10", "10.0.0.11", false)]
+    public void Endpoint_TheFileDropsItsVirtualAddress_OnlyASingleNodeLeavesIt(int nodes, string? used, string written, bool leaves)
+    {
+        var found = new ClusterResponse([.. Enumerable.Range(1, nodes).Select(number => Voter(number))], [], [], false, false)
+        {
+            VirtualEndpoint = used,
+        };
+
+        Assert.Equal(leaves, SpecConvergence.LeavesVirtualAddress(found, new() { VirtualIP = new() { Address = written } }));
+    }
+
+    [Theory]
+    [InlineData("v1.20.3", "v1.20.2", true, "v1.20.3")]
+    [InlineData("v1.20.1", "v1.20.2", false, "v1.20.1")]
+    [InlineData("v1.20.1", "v1.20.2", true, "v1.20.2")]
+    [InlineData("v1.20.1", null, true, "v1.20.1")]
+    public void Version_IsTheFiles_UnlessAnUpdateWentBeyondIt(string written, string? running, bool updates, string expected) =>
+        Assert.Equal(expected, SpecConvergence.VersionOf(new() { Version = written, Updates = updates ? new() : null }, running));
+
+    [Theory]
+    [InlineData("r/a:1", "sha256:1", false)]
+    [InlineData("r/a:1", null, false)]
+    [InlineData("r/a:1", "sha256:2", true)]
+    [InlineData("r/a:2", "sha256:1", true)]
+    public void Images_AnArchivesImage_IsLackingUnlessNameAndDigestAreListed(string name, string? digest, bool lacks)
+    {
+        const string listed = "REF   TYPE     DIGEST   SIZE\nr/a:1 manifest sha256:1 1.0 MiB\n";
+
+        Assert.Equal(lacks, UpgradeStaging.Lacks(listed, [(name, digest)]));
+    }
+
+    [Fact]
+    public void Roles_TwoNodesSwap_ThePromotionComesFirstAndAnUnprovenClaimChangesNothing()
+    {
+        var (demoted, promoted, unproven) = (Host(1, NodeRole.Worker), Node(2), Host(3, NodeRole.Worker));
+        (demoted.Facts, demoted.IsPromoted, unproven.Facts) = (Node(1).Facts, true, Node(3).Facts);
+        promoted.Facts = promoted.Facts! with { Node = promoted.Facts.Node! with { Role = NodeRole.Worker } };
+
+        Assert.Equal([promoted, demoted], MembershipChanges.InOtherRole([demoted, promoted, unproven, Node(4), Bare(5)]));
+    }
+
     [Theory]
     [InlineData("10.0.0.9:6443", NodeRole.Worker, "give the file's first control-plane host that address")]
     [InlineData("[fd00::9]:6443", NodeRole.Worker, "give the file's first control-plane host that address")]
