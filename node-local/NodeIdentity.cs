@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.NodeLocal;
 
 /// <summary>A node's name, role and addresses, and the cluster that it belongs to; kept in /var/lib/cpctl/node.json.</summary>
-/// <param name="Name">The Kubernetes node name, a DNS label.</param>
+/// <param name="Name">The Kubernetes node name.</param>
 /// <param name="Ip">The address other nodes reach it by.</param>
 /// <param name="Role">Control plane or worker.</param>
 /// <param name="ClusterId">The cluster's GUID, from its signers.</param>

@@ -9,11 +9,17 @@ public static partial class NodeName
     /// A lower-case DNS name of at most 63 characters (RFC 1123) whose last label is not a decimal or hexadecimal number: inet_aton and the
     /// URL standard read <c>10</c>, <c>0x1f</c> and <c>1.2.3.4</c> as IPv4 addresses.
     /// </summary>
-    public static bool IsValid(string name) => name.Length <= 63 && DnsName().IsMatch(name) && !EndsInNumber().IsMatch(name);
+    public static bool IsValid(string name) => IsDnsName(name) && !EndsInNumber().IsMatch(name);
 
-    /// <summary>Whether the name is a single DNS label. Numbers are accepted, because existing nodes may have such names.</summary>
-    public static bool IsLabel(string name) =>
-        name.Length <= 63 && !name.Contains('.', StringComparison.Ordinal) && DnsName().IsMatch(name);
+    /// <summary>Like <see cref="IsValid"/>, but accepts numbers, because existing nodes may have such names.</summary>
+    public static bool IsDnsName(string name) => name.Length <= 63 && DnsName().IsMatch(name);
+
+    /// <summary>A machine's default node name: its host name in lower case, or the first label of one that is not valid.</summary>
+    public static string Of(string hostName)
+    {
+        var name = hostName.ToLowerInvariant();
+        return IsValid(name) ? name : name.Split('.')[0];
+    }
 
     [GeneratedRegex(
         @"\A[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\z",

@@ -62,7 +62,7 @@ internal static class AdoptionRules
 
         static string Obstacle(KubeNode node) =>
             node.Metadata.Labels?.GetValueOrDefault("kubernetes.io/os") is not (null or "linux") ? "cpctl runs only on Linux"
-            : !NodeName.IsLabel(node.Metadata.Name!) ? "a worker's name must have no dots and at most 63 characters"
+            : !NodeName.IsDnsName(node.Metadata.Name!) ? "a worker's name must have at most 63 characters"
             : !(node.IsReady() || node.LacksNetworkPlugin()) || !Addresses(node).Any() ? "the Node is not Ready"
             : "";
     }

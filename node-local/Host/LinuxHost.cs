@@ -15,7 +15,8 @@ public sealed class LinuxHost : IHost
 
     public bool IsRoot => Environment.IsPrivilegedProcess;
 
-    public string HostName => Environment.MachineName;
+    // Environment.MachineName would cut the name at its first dot.
+    public string HostName => Dns.GetHostName();
 
     public bool HasSystemd => Directory.Exists("/run/systemd/system");
 

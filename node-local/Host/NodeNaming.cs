@@ -18,7 +18,7 @@ public sealed record NodeNaming(string Name, string Ip)
     public static NodeNaming From(string? name, string? ip, IHost host)
     {
         var given = ip?.Split(',', 2);
-        return new(name ?? host.HostName.ToLowerInvariant(), given?[0] ?? host.PrimaryAddress?.ToString() ?? "")
+        return new(name ?? NodeName.Of(host.HostName), given?[0] ?? host.PrimaryAddress?.ToString() ?? "")
         {
             SecondIp = given?.ElementAtOrDefault(1),
         };

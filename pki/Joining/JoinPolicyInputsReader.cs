@@ -21,7 +21,7 @@ internal sealed class JoinPolicyInputsReader(IKubernetesClient client, NodeAddre
     {
         var facts = new JoinPolicyInputs { Request = request, Now = time.GetUtcNow() };
         var (terms, _) = JoinRequestReader.Read(request.Spec.Request);
-        var name = terms?.Node ?? (KubeletRequestPolicy.NodeOf(request) is { } agent && NodeName.IsLabel(agent) ? agent : null);
+        var name = terms?.Node ?? (KubeletRequestPolicy.NodeOf(request) is { } agent && NodeName.IsDnsName(agent) ? agent : null);
         var own = await ReadAllAsync(ResourceTypes.ControlPlaneNodes, [name], cancellationToken);
 
         // Look up who has the address. A kubelet certificate request is checked against the address with which its worker joined.

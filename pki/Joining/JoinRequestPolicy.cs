@@ -136,8 +136,13 @@ internal static class JoinRequestPolicy
         if (!NodeName.IsValid(terms.Node))
             return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: many programs read it as an IPv4 address");
 
-        if (ReservedNames.Contains(terms.Node) || (terms.Role == NodeRole.Worker && facts.ApiServerNames.Contains(terms.Node)))
+        string[] matches = [terms.Node, $"*.{terms.Node.Split('.', 2).ElementAtOrDefault(1)}"];
+        if (ReservedNames.Contains(terms.Node) || (terms.Role == NodeRole.Worker && facts.ApiServerNames.Overlaps(matches)))
             return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: the API server uses it");
+
+        // The kubelet's serving certificate has the node's name, and would let the node pose as that Service.
+        if (HostNames.IsWithin(terms.Node, "svc") || HostNames.IsWithin(terms.Node, $"svc.{facts.Spec?.Networking.DnsDomain}"))
+            return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: Services have such names");
 
         if (facts.ControlPlaneNode is { Spec.Role: NodeRoles.ControlPlane })
         {

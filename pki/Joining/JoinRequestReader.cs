@@ -28,8 +28,8 @@ internal static class JoinRequestReader
             return (null, $"the subject must be CN={AgentPrefix}<node>, O={LeafCatalog.AgentsGroup} or {LeafCatalog.WorkersGroup}");
 
         var node = content.CommonName[AgentPrefix.Length..];
-        if (!NodeName.IsLabel(node))
-            return (null, "the node's name must be a DNS label: a-z, 0-9 and -, at most 63 characters");
+        if (!NodeName.IsDnsName(node))
+            return (null, "the node's name must be a DNS name: a-z, 0-9, dashes and dots, at most 63 characters");
 
         return content.DnsNames is [var name] && name == node && content.Addresses is [var address] && IsNodeAddress(address)
             ? WithSealing(content, node, address, role.Value)

@@ -18,7 +18,7 @@ internal static class KubeletRequestPolicy
     {
         var spec = facts.Request.Spec;
         var node = NodeOf(facts.Request) ?? "";
-        if (!NodeName.IsLabel(node) || spec.Groups?.Contains(LeafCatalog.WorkersGroup, StringComparer.Ordinal) != true)
+        if (!NodeName.IsDnsName(node) || spec.Groups?.Contains(LeafCatalog.WorkersGroup, StringComparer.Ordinal) != true)
             return Denied("NotEntitled", $"{spec.Username} is not the agent of a worker");
 
         var (content, problem) = CsrContent.Read(spec.Request);

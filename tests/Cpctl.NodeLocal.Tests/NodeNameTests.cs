@@ -22,4 +22,10 @@ public sealed class NodeNameTests
     [InlineData("-a", false)]
     [InlineData("", false)]
     public void IsValid_ByTable(string name, bool expected) => Assert.Equal(expected, NodeName.IsValid(name));
+
+    [Theory]
+    [InlineData("CP1", "cp1")]
+    [InlineData("Node1.dc1.example", "node1.dc1.example")]
+    [InlineData("node1.my_domain", "node1")]
+    public void Of_AHostName_IsKeptWholeIfItIsValid(string hostName, string expected) => Assert.Equal(expected, NodeName.Of(hostName));
 }

@@ -30,7 +30,7 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
     public string? StagedKubelet { get; set; }
 
     /// <summary>The node's name; null if the host has not answered and the file gives none.</summary>
-    public string? Name => Facts?.Node?.Name ?? Entry.Name ?? Facts?["hostname"]?.ToLowerInvariant();
+    public string? Name => Facts?.Node?.Name ?? Entry.Name ?? (Facts?["hostname"] is { } own ? NodeName.Of(own) : null);
 
     public string? Ip =>
         Facts?.Node?.Ip

@@ -53,7 +53,7 @@ internal sealed class JoinCase : IDisposable
             Addresses = Addresses,
             Evicted = Evicted,
             Spec = Spec,
-            ApiServerNames = new HashSet<string>(["10.96.0.1", "10.0.0.10", "lb"], StringComparer.Ordinal),
+            ApiServerNames = new HashSet<string>(["10.96.0.1", "10.0.0.10", "lb", "*.api.example"], StringComparer.Ordinal),
         };
 
     internal CertificateSigningRequest Request

@@ -120,7 +120,7 @@ public sealed class JoinRequestPolicyTests
         ),
         ["a name with dots"] = (
             c => c.Pem = Pem(c, "CN=cpctl:agent:a.b, O=cpctl:agents", ["a.b"], ["10.0.0.12"], [c.Sealing.PublicKey.Urn]),
-            "Malformed"
+            null
         ),
         ["a mail address"] = (
             c =>
@@ -165,7 +165,11 @@ public sealed class JoinRequestPolicyTests
             c => c.Pem = JoinRequest.Create("0x1f", "10.0.0.12", NodeRole.Worker, c.Key, null),
             "NameReserved"
         ),
-        ["an address as name"] = (c => c.Pem = JoinRequest.Create("1.2.3.4", "10.0.0.12", NodeRole.Worker, c.Key, null), "Malformed"),
+        ["an address as name"] = (c => c.Pem = JoinRequest.Create("1.2.3.4", "10.0.0.12", NodeRole.Worker, c.Key, null), "NameReserved"),
+        ["a name in the cluster's domain"] = (c => Name(c, "w1.cluster.local"), null),
+        ["a Service's name"] = (c => Name(c, "hook.shop.svc"), "NameReserved"),
+        ["a Service's full name"] = (c => Name(c, "hook.shop.svc.cluster.local"), "NameReserved"),
+        ["a name that the API server's wildcard covers"] = (c => Name(c, "eu.api.example"), "NameReserved"),
         ["a mapped address"] = (c => c.Pem = JoinRequest.Create("cp2", "::ffff:10.0.0.10", NodeRole.Worker, c.Key, null), "Malformed"),
         ["an address in NAT64"] = (c => c.Pem = JoinRequest.Create("cp2", "64:ff9b::10.0.0.10", NodeRole.Worker, c.Key, null), "Malformed"),
         ["an address of services"] = (c => c.Pem = JoinRequest.Create("cp2", "10.97.3.4", NodeRole.Worker, c.Key, null), "AddressTaken"),
@@ -377,6 +381,8 @@ public sealed class JoinRequestPolicyTests
         der[^5] ^= 1;
         return PemEncoding.WriteString("CERTIFICATE REQUEST", der);
     }
+
+    private static void Name(JoinCase c, string name) => c.Pem = JoinRequest.Create(name, "10.0.0.12", NodeRole.Worker, c.Key, null);
 
     private static void Adopt(JoinCase join, string node)
     {
