@@ -23,14 +23,16 @@ internal sealed class YamlReader
     /// <exception cref="YamlFormatException">The text is not YAML.</exception>
     public static IReadOnlyList<YamlDocumentNode> ReadAll(string text)
     {
-        var stream = new YamlStream();
+        var (stream, scanner) = (new YamlStream(), new Scanner(new StringReader(text)));
         try
         {
-            stream.Load(new StringReader(text));
+            stream.Load(new Parser(scanner));
         }
         catch (YamlException ex)
         {
-            throw new YamlFormatException(ex.InnerException?.Message ?? ex.Message, PositionOf(ex.Start), ex);
+            // YamlDotNet's errors about a tab have no position, or that of the value before the tab.
+            var mark = ex.Message.Contains(" tab ", StringComparison.Ordinal) ? scanner.CurrentPosition : ex.Start;
+            throw new YamlFormatException(ex.InnerException?.Message ?? ex.Message, PositionOf(mark), ex);
         }
         catch (Exception ex)
             when (ex

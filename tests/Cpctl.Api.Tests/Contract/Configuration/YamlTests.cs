@@ -27,6 +27,12 @@ public sealed class YamlTests
         Assert.Equal($"{{\"a\":{json}}}", Yaml.Read($"a: {written}")!.ToJsonString());
 
     [Theory]
+    [InlineData("a: 1\n---\nb:\n\tc: 1\n")]
+    [InlineData("a: 1\n---\nb: x\n\tc: 1\n")]
+    public void ReadAll_ATabInTheSecondDocument_IsReportedOnItsLine(string text) =>
+        Assert.Equal(4, Assert.Throws<YamlFormatException>(() => Yaml.ReadAll(text)).Position.Line);
+
+    [Theory]
     [InlineData("x: &a [*a]")]
     [InlineData("? [1, 2]\n: 3")]
     [InlineData("a: !!binary abcd")]
