@@ -5,7 +5,18 @@ namespace Cpctl.Workstation.Ssh;
 /// <summary>Explains why ssh ended, from what ssh and sudo printed. Pure.</summary>
 internal static class SshErrors
 {
+    public const string Booting = "the host is still booting";
+
     private const int QuotedLines = 3;
+
+    /// <summary>What sudo and sudo-rs print when they may not ask.</summary>
+    private static readonly string[] SudoPrompts =
+    [
+        "a password is required",
+        "a terminal is required",
+        "must have a tty",
+        "interactive authentication is required",
+    ];
 
     public static CpctlException NotConnected(string printed)
     {
@@ -22,7 +33,8 @@ internal static class SshErrors
                 "the host's key is not known",
                 "Connect once with ssh and check the key's fingerprint, or add --accept-new-host-keys."
             ),
-            _ when Has("a password is required") || Has("a terminal is required") || Has("must have a tty") => (
+            _ when Has("System is booting up") => (ExitCode.Unreachable, Booting, "Wait a minute, and run the same command again."),
+            _ when Array.Exists(SudoPrompts, Has) => (
                 ExitCode.Refused,
                 "sudo asks for a password or a terminal",
                 "Give the user the rule `USER ALL=(ALL) NOPASSWD: ALL` in /etc/sudoers.d, without requiretty, or connect as root."

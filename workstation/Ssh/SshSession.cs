@@ -44,7 +44,9 @@ internal sealed class SshSession : IDisposable
             );
         }
 
-        var session = new SshSession(Start(target, options));
+        // The remote command is a constant, so that no variable text passes through the user's login shell.
+        var route = await JumpHosts.ArgumentsAsync(target, options, cancellationToken);
+        var session = new SshSession(Start(options, [.. route, .. options.ArgumentsFor(target), "sh"]));
         try
         {
             using var limit = new CancellationTokenSource(LoginLimit, time);
@@ -101,12 +103,12 @@ internal sealed class SshSession : IDisposable
 
     private static string NewMarker() => $"cpctl-{RandomNumberGenerator.GetHexString(32)}";
 
-    private static Process Start(SshTarget target, SshOptions options)
+    internal static Process Start(SshOptions options, IEnumerable<string> arguments)
     {
         try
         {
             return Programs.Start(
-                new ProcessStartInfo(options.Program, options.ArgumentsFor(target))
+                new ProcessStartInfo(options.Program, arguments)
                 {
                     UseShellExecute = false,
                     RedirectStandardInput = true,
@@ -130,7 +132,10 @@ internal sealed class SshSession : IDisposable
 
         // Use a separate end-of-output marker for the login, because other users of the host can see it in sudo's arguments.
         var marker = NewMarker();
-        var shell = $"sh -c 'export PATH={RemotePath} LC_ALL=C; umask 022; cd /; echo {marker}; echo {marker} >&2; exec sh'";
+
+        // sudo drops SSH_CONNECTION, which tells at which of its addresses the host was reached.
+        var start = $"export PATH={RemotePath} LC_ALL=C SSH_CONNECTION=\"$1\"; umask 022; cd /; echo {marker}; echo {marker} >&2; exec sh";
+        var shell = $"sh -c '{start}' sh \"$SSH_CONNECTION\"";
         var printed = new StringBuilder();
         var errors = ReadAsync(_ssh.StandardError, marker, line => printed.Append(line).Append('\n'));
         await SendAsync($"if [ \"$(id -u)\" = 0 ]; then exec {shell}; else exec env LC_ALL=C sudo -n {shell}; fi\n");

@@ -31,9 +31,7 @@ public sealed record SshOptions(string? ConfigFile = null, bool AcceptsNewKeys =
 {
     internal string Program { get; init; } = "ssh";
 
-    /// <summary>
-    /// Builds ssh's arguments. The remote command is a constant, so that no variable text passes through the user's login shell.
-    /// </summary>
+    /// <summary>Builds ssh's arguments, up to the destination.</summary>
     internal IEnumerable<string> ArgumentsFor(SshTarget target) =>
         [
             .. ConfigFile is null ? Array.Empty<string>() : ["-F", ConfigFile],
@@ -49,6 +47,5 @@ public sealed record SshOptions(string? ConfigFile = null, bool AcceptsNewKeys =
             "-oRemoteCommand=none",
             "--",
             target.Address,
-            "sh",
         ];
 }

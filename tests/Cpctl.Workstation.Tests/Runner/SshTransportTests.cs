@@ -150,7 +150,7 @@ public sealed class SshTransportTests : IDisposable
         await TestScript.WriteAsync(_host.Paths.At("sudo"), "shift; exec \"$@\"");
         await TestScript.WriteAsync(
             ssh,
-            $"shift $(($# - 2)); echo $1 >>{root}/asked; [ $1 != down ] || exit 255; PATH={root}:$PATH exec sh"
+            $"[ $1 != -G ] || exit; shift $(($# - 2)); echo $1 >>{root}/asked; [ $1 != down ] || exit 255; PATH={root}:$PATH exec sh"
         );
         return new SshOptions { Program = ssh };
     }

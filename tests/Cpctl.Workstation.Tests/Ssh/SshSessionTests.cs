@@ -90,6 +90,29 @@ public sealed class SshSessionTests : IDisposable
     [InlineData("@host")]
     public void Target_TextThatSshCouldInterpret_IsRefused(string text) => Assert.NotNull(SshTarget.Parse(text).Problem);
 
+    [Theory]
+    [InlineData("sudo: a password is required", "sudo asks for a password or a terminal")]
+    [InlineData("sudo-rs: interactive authentication is required", "sudo asks for a password or a terminal")]
+    [InlineData("System is booting up. Unprivileged users are not permitted to log in yet.", SshErrors.Booting)]
+    public void NotConnected_ByWhatWasPrinted(string printed, string what) => Assert.Equal(what, SshErrors.NotConnected(printed).What);
+
+    /// <summary>The real ssh reads the configuration, and connects to nothing.</summary>
+    [Theory]
+    [InlineData("none", 0, "")]
+    [InlineData("admin@192.0.2.1:2222", 1, "'-l' 'admin' '-p' '2222'")]
+    [InlineData("[2001:db8::1]", 1, "'--' '2001:db8::1'")]
+    [InlineData("first,second", 2, "[%%h]:%%p")]
+    public async Task JumpHosts_OfTheConfiguration_EachGetOurOptions(string jumps, int hops, string part)
+    {
+        var options = new SshOptions(Path.Combine(_folder.FullName, "config"), AcceptsNewKeys: true);
+        await File.WriteAllTextAsync(options.ConfigFile!, $"Host inner\n  ProxyJump {jumps}\n", Cancel);
+
+        var route = string.Concat(await JumpHosts.ArgumentsAsync(new SshTarget("inner"), options, Cancel));
+
+        Assert.Equal(hops, route.Split("-oStrictHostKeyChecking=accept-new").Length - 1);
+        Assert.Contains(part, route, StringComparison.Ordinal);
+    }
+
     private async Task<SshSession> OpenAsync()
     {
         await TestScript.WriteAsync(Path.Combine(_folder.FullName, "sudo"), "shift; exec \"$@\"");
