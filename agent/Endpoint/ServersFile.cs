@@ -7,7 +7,7 @@ namespace Cpctl.Agent.Endpoint;
 /// The list of API servers on disk. The active agent writes it and every agent's local endpoint reads it, also after a boot without an API.
 /// If the file is damaged or missing, a reader keeps the last valid list.
 /// </summary>
-internal sealed class ServersFile(NodePaths paths)
+public sealed class ServersFile(NodePaths paths)
 {
     private IReadOnlyList<Uri> _good = [];
 

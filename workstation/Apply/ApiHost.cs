@@ -1,7 +1,9 @@
 using System.Text.Json;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient.Resilience;
+using Cpctl.NodeLocal.Host;
 using Cpctl.StaticPods.Rollouts;
 using Cpctl.Workstation.Hosts;
 using Cpctl.Workstation.OnNode;
@@ -90,8 +92,18 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
         var created = StrictJson.Parse((await Host.RunAsync(create, cancellationToken)).OrThrow($"creating a token on {Host.Label}"))!;
         var (token, line) = ((string)created["token"]!, ((string)created["command"]!).Split(' '));
         var (endpoint, pin) = (line[2].Trim('\''), line[Array.IndexOf(line, "--ca-cert-hash") + 1]);
-        var join = RemoteScript.Cpctl(["join", endpoint, "--token-file=-", $"--ca-cert-hash={pin}", .. role, .. joiner.Naming, .. options]);
-        await joiner.DoAsync("join", join.With(token), cancellationToken);
+        string[] arguments = ["--token-file=-", $"--ca-cert-hash={pin}", .. role, .. joiner.Naming, .. options];
+
+        // Prefer this node's own address: a cloud's load balancer may lead a new backend to itself, or to another that is not ready.
+        var direct = new NodeNaming("", Host.Ip!).Endpoint(ComponentPorts.ApiServer);
+        try
+        {
+            await joiner.DoAsync("join", RemoteScript.Cpctl(["join", direct, .. arguments]).With(token), cancellationToken);
+        }
+        catch (CpctlException e) when (e.Code == ExitCode.Unreachable && direct != endpoint)
+        {
+            await joiner.DoAsync("join", RemoteScript.Cpctl(["join", endpoint, .. arguments]).With(token), cancellationToken);
+        }
 
         // Delete only worker tokens: the operator deletes a control-plane token when it is used. If deleting fails, the token expires.
         if (!joiner.IsControlPlane)

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Cpctl.Agent.Endpoint;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Nodes;
@@ -65,6 +66,9 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
                 .Fill(revision, joining.Identity, AnySlot)
                 .Where(file => Components.Contains(file.Component))
                 .ToList();
+
+            // Let the agent begin with the server that admitted this node: the cluster's endpoint may not lead anywhere from here.
+            ServersFile.Write(joining.Paths, [joining.Input.Url]);
             RevisionFileWriter.Write(files, joining.Paths);
             journal.Append(Name, FilesStep, PhaseJournalState.Done);
         }
