@@ -5,7 +5,7 @@ using Cpctl.KubeClient.Proxies;
 namespace Cpctl.Bootstrap.Nodes;
 
 /// <summary>Computes the NO_PROXY entries that keep a cluster's internal traffic away from a proxy.</summary>
-internal static class NoProxyEntries
+public static class NoProxyEntries
 {
     public static IReadOnlyList<string> Proxies { get; } = ["HTTPS_PROXY", "https_proxy", "HTTP_PROXY", "http_proxy"];
 

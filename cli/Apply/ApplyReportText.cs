@@ -13,9 +13,13 @@ internal static class ApplyReportText
     {
         foreach (var warning in report.Warnings)
             console.Error.WriteLine($"warning: {new IndentedText(warning, 2)}");
-        var table = new TextTable("HOST", "NODE", "ROLE", isDryRun ? "WOULD CHANGE" : "CHANGED");
+        var table = new TextTable("HOST", "NODE", "ROLE", "ADDRESS", isDryRun ? "WOULD CHANGE" : "CHANGED");
         foreach (var host in report.Hosts)
-            table.Add(host.Host, host.Name, host.Role, string.Join(", ", host.HasFailed ? [.. host.Changes, "FAILED"] : host.Changes));
+        {
+            var changes = string.Join(", ", host.HasFailed ? [.. host.Changes, "FAILED"] : host.Changes);
+            table.Add(host.Host, host.Name, host.Role, host.Ip, changes);
+        }
+
         table.Write(console.Out);
         if (report.Changes.Count > 0)
             console.Out.WriteLine(isDryRun ? "Would change in the cluster:" : "Changed in the cluster:");

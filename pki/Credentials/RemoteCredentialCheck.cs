@@ -32,9 +32,16 @@ public static class RemoteCredentialCheck
     /// over, so the result runs no program, reads no file and uses no proxy.
     /// </summary>
     /// <param name="trusted">The public key hashes of the CAs to keep; null keeps all.</param>
+    /// <param name="otherServer">A URL in place of the node's; null keeps it.</param>
+    /// <param name="tlsServerName">The name to expect in that server's certificate; null for its host.</param>
     /// <returns>The kubeconfig, and the public key hash of its first CA.</returns>
     /// <exception cref="InvalidDataException">A field is missing or malformed, or no trusted CA has signed the certificate.</exception>
-    public static (string Text, AuthorityPin Pin) RebuildKubeconfig(string text, IReadOnlySet<AuthorityPin>? trusted)
+    public static (string Text, AuthorityPin Pin) RebuildKubeconfig(
+        string text,
+        IReadOnlySet<AuthorityPin>? trusted,
+        string? otherServer = null,
+        string? tlsServerName = null
+    )
     {
         var document = Document(text);
         var (cluster, user) = (First(document, "clusters"), First(document, "users"));
@@ -54,7 +61,8 @@ public static class RemoteCredentialCheck
         var rebuilt = new Kubeconfig
         {
             ClusterName = Field(cluster, "name") ?? "kubernetes",
-            Server = server,
+            Server = otherServer ?? server,
+            TlsServerName = tlsServerName,
             User = Field(user, "name") ?? "kubernetes-admin",
             AuthorityPem = Pem(authorities),
             CertificatePem = Pem(chain),

@@ -67,6 +67,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     public async Task OpenAsync(CancellationToken cancellationToken)
     {
         await Fleet.OpenAsync(locks: !_isDryRun, cancellationToken);
+        NodeAddressChoice.Make(Fleet.Hosts, _file.Spec);
 
         // Another endpoint may mean another cluster, unless the nodes have the CA of the kubeconfig beside the file.
         var movesEndpoint =
@@ -76,6 +77,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         HostCATrustRules.VerifyPromotions(Fleet.Hosts, KnownPins);
         foreach (var host in Fleet.Working)
         {
+            host.Variables = HostProxy.Variables(host, _file.Hosts.Proxy, _file.Spec);
             if (HostCompatibility.Unfit(host) is { } unfit)
                 host.Fail(unfit);
         }
@@ -83,14 +85,19 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         await Fleet.EachAsync(ControlPlaneNodes, host => Setup.InstallCpctlAsync(host, cancellationToken), cancellationToken);
     }
 
-    /// <summary>Installs and checks hosts concurrently, and returns when all are done.</summary>
+    /// <summary>Checks hosts concurrently, then installs those that pass, unless a new cluster would lack a first node.</summary>
     /// <param name="configuration">The configuration of a new cluster; null if there is a cluster, or will be one from a backup.</param>
-    public Task PrepareAsync(IEnumerable<RemoteHost> hosts, string? configuration, CancellationToken cancellationToken) =>
-        Fleet.EachAsync(
-            hosts.Where(_prepared.Add),
-            host => Setup.PrepareAsync(host, host.IsControlPlane ? configuration : null, cancellationToken),
-            cancellationToken
-        );
+    public async Task PrepareAsync(IEnumerable<RemoteHost> hosts, string? configuration, CancellationToken cancellationToken)
+    {
+        var fresh = hosts.Where(_prepared.Add).ToList();
+        await Fleet.EachAsync(fresh, host => Setup.CheckAsync(host, For(host), cancellationToken), cancellationToken);
+        var isUseful = configuration is null || Fleet.Working.Any(host => host.IsControlPlane);
+        var passed = fresh.Where(host => isUseful && host.Failure is null);
+        await Fleet.EachAsync(passed, host => Setup.PrepareAsync(host, For(host), cancellationToken), cancellationToken);
+        await Fleet.EachAsync(fresh, host => Setup.CleanUpAsync(host, cancellationToken), cancellationToken);
+
+        string? For(RemoteHost host) => host.IsControlPlane ? configuration : null;
+    }
 
     /// <summary>
     /// Builds the request that applies these objects and the cluster file's pools and zones. A node whose role differs from the file's
@@ -117,6 +124,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     public async Task RunAsync(ApiHost apiHost, ClusterResponse found, Func<Member, bool> mayRemove, CancellationToken cancellationToken)
     {
         Setup.Version = found.Version ?? Setup.Version;
+        MembershipChanges.RecognizeWiped(Fleet.Hosts, found.Members);
         var plan = MembershipChanges.Of(Fleet.Hosts, found.Members, mayRemove);
         foreach (var (host, why) in plan.Blocked)
             host.Fail(why);
@@ -126,8 +134,6 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
             cancellationToken
         );
         await PrepareAsync(plan.Joins.Select(join => join.Host), configuration: null, cancellationToken);
-        if (!_isDryRun)
-            await StoreKubeconfigAsync(apiHost, cancellationToken);
 
         // With spares, the operator chooses the roles, and the file may describe the time before a promotion.
         var changesRoles = FollowsFile && !found.HasSpares && _file.Spec.ControlPlane is null;
@@ -144,6 +150,9 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
         if (_isDryRun)
             return;
+
+        // Store the kubeconfig only now, because a load balancer shows a new API server late.
+        await StoreKubeconfigAsync(apiHost, cancellationToken);
         var answer = await apiHost.AskAsync(Request(objects: null, isDryRun: false), cancellationToken);
         Changes.AddRange(answer.Changes);
         await VerifyAsync(apiHost, answer, hasPruned: Drains && removed.Count > 0, cancellationToken);
@@ -174,12 +183,14 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
         foreach (var host in Fleet.Working)
             host.Rest(host.IsNode ? "done" : "not a node");
+        var hasChanged = !_isDryRun && (Changes.Count > 0 || Fleet.Hosts.Any(host => host.Changes.Count > 0));
         return new RunReport(
             [
                 .. Fleet.Hosts.Select(host => new HostApplyResult(
                     host.Label,
                     host.Name,
                     RoleOf(host),
+                    host.Ip,
                     host.Changes,
                     host.Failure is not null
                 )),
@@ -188,17 +199,19 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
             [
                 .. _warnings
                     .GroupBy(warning => warning.Text, warning => warning.Host, StringComparer.Ordinal)
-                    .Select(hosts => $"{string.Join(", ", hosts.Order(StringComparer.Ordinal))}: {hosts.Key}"),
+                    .Select(hosts => $"{string.Join(", ", hosts.Order(StringComparer.Ordinal))}: {Reword(hosts.Key)}"),
             ],
             Notes,
             [
                 .. from host in Fleet.Hosts
                 let failure = host.Failure
                 where failure is not null
-                select new CpctlException(failure.Code, $"{host.Label}: {failure.What}", failure.Why, failure.Remedy),
-                .. end,
+                select new CpctlException(failure.Code, $"{host.Label}: {failure.What}", Reword(failure.Why), Reword(failure.Remedy)),
+                .. end.Select(error => new CpctlException(error.Code, error.What, Reword(error.Why), Reword(error.Remedy))),
             ]
         );
+
+        string Reword(string text) => FileRemedies.Of(text, hasChanged);
     }
 
     public void Warn(RemoteHost host, string text)
@@ -218,7 +231,10 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     private async Task StoreKubeconfigAsync(ApiHost apiHost, CancellationToken cancellationToken)
     {
         var (received, trusted) = (await apiHost.KubeconfigAsync(cancellationToken), HostCATrustRules.Authorities(Fleet.Hosts, KnownPins));
-        Notes.AddRange(KubeconfigFile.Store(_file.Kubeconfig, received, trusted, _time.GetUtcNow(), text => Warn(apiHost.Host, text)));
+        var server = await KubeconfigFile.ChooseServerAsync(_file.Kubeconfig, received, [.. ControlPlaneNodes], Say, cancellationToken);
+        Notes.AddRange(KubeconfigFile.Store(_file.Kubeconfig, received, trusted, _time.GetUtcNow(), Say, server));
+
+        void Say(string text) => Warn(apiHost.Host, text);
     }
 
     /// <returns>The nodes that were removed because the cluster file does not list them.</returns>
@@ -302,6 +318,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
     private async Task VerifyAsync(ApiHost apiHost, ClusterResponse answer, bool hasPruned, CancellationToken cancellationToken)
     {
+        Notes.AddRange(answer.Members.Select(member => member.AddressProblem()).OfType<string>());
         if (answer.HasNoNetworkPlugin && !_file.HasManifests)
         {
             Notes.Add("No node is ready without a network plugin: name its manifest under `manifests` of the Hosts, and apply again.");

@@ -5,6 +5,7 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.KubeClient.Access;
 using Cpctl.Pki.Credentials;
 using Cpctl.Pki.Signers;
+using Cpctl.Workstation.Hosts;
 using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Workstation.Apply;
@@ -12,25 +13,75 @@ namespace Cpctl.Workstation.Apply;
 /// <summary>The workstation's kubeconfig, built from a node's admin.conf. Backups must be signed by the CA in it.</summary>
 internal static class KubeconfigFile
 {
+    /// <summary>The fields of a kubeconfig's cluster that cpctl keeps current. The user may add others.</summary>
+    private static readonly string[] OwnFields = ["server", "certificate-authority-data"];
+
+    /// <summary>Chooses a server that the workstation reaches, and warns if that is not the cluster's endpoint.</summary>
+    /// <param name="received">The node's admin.conf.</param>
+    /// <param name="nodes">The control-plane nodes.</param>
+    /// <returns>Null if the node's file names no server.</returns>
+    public static async Task<KubeconfigServer?> ChooseServerAsync(
+        string path,
+        string received,
+        IReadOnlyList<RemoteHost> nodes,
+        Action<string> warn,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ServerOf(received) is not { } endpoint)
+            return null;
+        var authorities = nodes.SelectMany(node => node.Facts!.Authorities).ToList();
+        var (server, answers) = await KubeconfigServer.ChooseAsync(
+            new KubeconfigServer(endpoint.Url),
+            File.Exists(path) ? ServerOf(await File.ReadAllTextAsync(path, cancellationToken)) : null,
+            nodes.Select(node => node.Entry.Address).Concat(nodes.Select(node => node.Ip!)),
+            one => one.AnswersAsync(authorities, cancellationToken)
+        );
+        if (!answers)
+        {
+            warn($"{server.Url} does not answer from this machine\ndo: Set a server that does in {path}, such as an ssh tunnel.");
+        }
+        else if (server.Url != endpoint.Url && !server.IsEdited)
+        {
+            warn(
+                $"the endpoint {endpoint.Url} does not answer from this machine, so the kubeconfig names {server.Url}\n"
+                    + "do: If it should, check spec.controlPlaneEndpoint. Most clouds need a load balancer, not spec.virtualIP."
+            );
+        }
+
+        return server;
+    }
+
+    /// <summary>The server of a kubeconfig's first cluster; null if it has none.</summary>
+    public static KubeconfigServer? ServerOf(string text)
+    {
+        if (Cluster(text) is not { } cluster || cluster["server"]?.ToString() is not { } url)
+            return null;
+        var server = new KubeconfigServer(url, cluster["tls-server-name"]?.ToString()) { IsProxied = cluster["proxy-url"] is not null };
+        return server with { IsEdited = server.IsProxied || !text.Contains(server.Mark, StringComparison.Ordinal) };
+    }
+
     /// <summary>
-    /// Writes the kubeconfig, unless it already has the cluster's address and CAs. A different existing file is kept under a new name.
+    /// Writes the kubeconfig, unless it already has the server and the CAs. A different existing file is kept under a new name.
     /// </summary>
     /// <param name="received">The node's admin.conf.</param>
     /// <param name="trusted">The cluster's CAs. No other CA is written to the file.</param>
     /// <param name="warn">Receives a warning if the node's file is refused, or if the CA changes.</param>
+    /// <param name="server">The server to name; null for that of the node's file.</param>
     /// <returns>Notes for the user.</returns>
     public static IEnumerable<string> Store(
         string path,
         string received,
         IReadOnlySet<AuthorityPin> trusted,
         DateTimeOffset now,
-        Action<string> warn
+        Action<string> warn,
+        KubeconfigServer? server = null
     )
     {
         (string Text, AuthorityPin Pin) rebuilt;
         try
         {
-            rebuilt = RemoteCredentialCheck.RebuildKubeconfig(received, trusted);
+            rebuilt = RemoteCredentialCheck.RebuildKubeconfig(received, trusted, server?.Url, server?.TlsName);
         }
         catch (InvalidDataException e)
         {
@@ -41,7 +92,8 @@ internal static class KubeconfigFile
         List<string> notes = [];
         if (File.Exists(path))
         {
-            if (JsonNode.DeepEquals(Clusters(File.ReadAllText(path)), Clusters(rebuilt.Text)))
+            var (stored, wanted) = (Cluster(File.ReadAllText(path)), Cluster(rebuilt.Text));
+            if (Array.TrueForAll(OwnFields, field => JsonNode.DeepEquals(stored?[field], wanted?[field])))
                 return notes;
             var (old, pins) = ($"{path}.{CompactTime.Seconds(now)}", PinsOf(path));
             File.Move(path, old);
@@ -55,7 +107,7 @@ internal static class KubeconfigFile
             }
         }
 
-        LocalFiles.Write(path, rebuilt.Text);
+        LocalFiles.Write(path, rebuilt.Text + (server is { IsEdited: false } ? server.Mark : ""));
         return [.. notes, $"The administrator's kubeconfig is {path}."];
     }
 
@@ -81,11 +133,12 @@ internal static class KubeconfigFile
         }
     }
 
-    private static JsonNode? Clusters(string text)
+    private static JsonObject? Cluster(string text)
     {
         try
         {
-            return (Yaml.Read(text) as JsonObject)?["clusters"];
+            var clusters = (Yaml.Read(text) as JsonObject)?["clusters"] as JsonArray;
+            return (clusters?.FirstOrDefault() as JsonObject)?["cluster"] as JsonObject;
         }
         catch (YamlFormatException)
         {

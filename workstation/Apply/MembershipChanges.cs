@@ -1,10 +1,11 @@
 using Cpctl.Api.Contract;
+using Cpctl.NodeLocal.Host;
 using Cpctl.Workstation.Hosts;
 using Cpctl.Workstation.OnNode;
 
 namespace Cpctl.Workstation.Apply;
 
-/// <summary>The joins and removals that make the cluster's nodes match the hosts in the cluster file. Pure.</summary>
+/// <summary>The joins and removals that make the cluster's nodes match the hosts in the cluster file.</summary>
 /// <param name="Joins">Hosts that join, each with the members that it replaces because the machine was wiped.</param>
 /// <param name="Blocked">Hosts that can't be brought into the cluster, and why.</param>
 /// <param name="Unlisted">Nodes of the cluster that match no host in the file.</param>
@@ -19,6 +20,21 @@ internal sealed record MembershipChanges(
 
     /// <summary>Working nodes missing from the cluster file. They are removed after their replacements have joined.</summary>
     public IReadOnlyList<Member> RemovedLast { get; private init; } = [];
+
+    /// <summary>
+    /// Gives each wiped host the name and the address of the node that it was. An earlier cpctl named a node after the first label of
+    /// the host name, and always took the address of the default route.
+    /// </summary>
+    public static void RecognizeWiped(IReadOnlyList<RemoteHost> hosts, IReadOnlyList<Member> members)
+    {
+        var lost = members.ExceptBy(hosts.Select(host => host.Facts?.Node?.Name), member => member.Name).ToList();
+        foreach (var host in hosts.Where(host => host.Facts is { Node: null }))
+        {
+            string?[] names = [host.Name, host.Entry.Name ?? host.Name?.Split('.')[0]];
+            if (lost.Find(member => names.Contains(member.Name, StringComparer.Ordinal) && host.Facts!.Owns(member.Ip)) is { } former)
+                host.Former = new NodeNaming(former.Name, former.Ip);
+        }
+    }
 
     /// <param name="mayRemove">Whether the user has allowed the removal of an unlisted member.</param>
     public static MembershipChanges Of(IReadOnlyList<RemoteHost> hosts, IReadOnlyList<Member> members, Func<Member, bool> mayRemove)
@@ -92,7 +108,8 @@ internal sealed record MembershipChanges(
                 ExitCode.Refused,
                 $"the cluster has another node {host.Name}",
                 $"that one has the address {namesake.Ip}",
-                "Give this host another `name`. If the other machine is gone, add --prune or run `cpctl node remove`."
+                "Give this host another `name` in the file."
+                    + (namesake.IsHealthy ? "" : " If the other machine is gone, add --prune or run `cpctl node remove`.")
             );
         }
 

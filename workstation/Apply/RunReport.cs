@@ -15,4 +15,4 @@ public sealed record RunReport(
 );
 
 /// <param name="Name">The node's name; null if it is not known.</param>
-public sealed record HostApplyResult(string Host, string? Name, string Role, IReadOnlyList<string> Changes, bool HasFailed);
+public sealed record HostApplyResult(string Host, string? Name, string Role, string? Ip, IReadOnlyList<string> Changes, bool HasFailed);

@@ -65,6 +65,10 @@ internal sealed class SpecConvergence(
 
         if (RequireAccepted(found).Refusals.Count > 0)
             run.Notes.Add($"No setting or pool is applied while the cluster refuses changes: {string.Join(' ', found.Refusals)}");
+
+        // Set the proxy before a rollout pulls images. One runtime restarts at a time, so that only one kubelet is without it.
+        foreach (var node in run.Fleet.Working.Where(host => host.IsNode).ToList())
+            await Fleet.EachAsync([node], host => run.Setup.SetProxyAsync(host, cancellationToken), cancellationToken);
         var version = VersionOf(file.Spec, found.Version);
         await StageAsync(found, version, cancellationToken);
         var answer = isDryRun

@@ -35,6 +35,11 @@ internal static class HostsRules
             );
         }
 
+        if (spec.Proxy?.Url is { Length: > 0 } proxy && !IsProxy(proxy))
+            yield return new("spec.proxy.url", "is no proxy", "it needs a host, and http, https or socks5", "Write http://HOST:PORT.");
+        if (spec.Proxy?.NoProxy?.All(IsWord) == false)
+            yield return new("spec.proxy.noProxy", "can't be used", "an entry is empty or has a space", "List names, addresses or ranges.");
+
         foreach (var (index, host) in spec.Hosts.Index())
         {
             foreach (var (field, why) in Problems(host, spec.Hosts.Take(index), pools))
@@ -67,6 +72,13 @@ internal static class HostsRules
         if (host.Zone is { } zone && !IsLabelValue(zone))
             yield return (".zone", "a zone has at most 63 letters, digits and . - _ and begins and ends with a letter or digit");
     }
+
+    private static bool IsWord(string? text) => text is { Length: > 0 } && text.All(letter => letter > ' ');
+
+    private static bool IsProxy(string text) =>
+        IsWord(text)
+        && Uri.TryCreate(text, UriKind.Absolute, out var url)
+        && url is { Scheme: "http" or "https" or "socks5", Host: not "" };
 
     private static bool IsLabelValue(string text) =>
         text.Length is > 0 and <= LongestLabel

@@ -21,12 +21,18 @@ internal sealed record HostsSpec(
     IReadOnlyList<string>? Images = null,
     IReadOnlyList<string>? Manifests = null,
     string? RegistryCredentials = null,
-    IReadOnlyList<string>? Ignore = null
+    IReadOnlyList<string>? Ignore = null,
+    ProxySpec? Proxy = null
 );
+
+/// <summary>The proxy through which hosts reach registries, package sources and downloads.</summary>
+/// <param name="Url">Null for each host's own setting; empty for no proxy.</param>
+/// <param name="NoProxy">Exceptions besides the host's own and the cluster's addresses.</param>
+internal sealed record ProxySpec(string? Url = null, IReadOnlyList<string>? NoProxy = null);
 
 /// <summary>One machine in the cluster file.</summary>
 /// <param name="Name">The node's name; null for the machine's host name.</param>
-/// <param name="NodeIP">The node's address, or two with dual stack; null for that of the default route.</param>
+/// <param name="NodeIP">The node's address, or two with dual stack; null for the one at which ssh reaches it.</param>
 internal sealed record HostEntry(
     string Address,
     NodeRole Role,

@@ -35,6 +35,9 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
 
     private static readonly TimeSpan LockLimit = TimeSpan.FromMinutes(10);
 
+    /// <summary>How long a new machine may take for its first boot. One whose services never settle is used afterwards anyway.</summary>
+    private static readonly TimeSpan BootLimit = TimeSpan.FromMinutes(10);
+
     public IReadOnlyList<RemoteHost> Hosts { get; } = [.. entries.Select(entry => new RemoteHost(entry, progress))];
 
     /// <summary>The hosts that have not failed.</summary>
@@ -44,6 +47,7 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
     /// <param name="locks">Whether to lock the hosts, waiting for any other workstation command that works on the cluster.</param>
     public async Task OpenAsync(bool locks, CancellationToken cancellationToken)
     {
+        var boot = new Polling(time, TimeSpan.FromSeconds(2));
         await EachAsync(Hosts, LoginsAtOnce, ConnectAsync, cancellationToken);
 
         // Every command locks the hosts in the same order, so that two commands can't deadlock.
@@ -66,7 +70,14 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
         async Task ConnectAsync(RemoteHost host)
         {
             host.Report("connecting");
-            host.Session = await SshSession.OpenAsync(host.Entry.Target, ssh, time, cancellationToken);
+            const string remedy = "Look at the host's console, and run the same command again.";
+            await boot.UntilAsync("a login", BootLimit, token => LogInAsync(host, token), host.Report, remedy, cancellationToken);
+        }
+
+        async Task<string?> ExamineAsync(RemoteHost host, CancellationToken token)
+        {
+            await host.SurveyAsync(time, token);
+            return host.Facts!.Has("booting") ? SshErrors.Booting : null;
         }
 
         async Task SurveyAsync(RemoteHost host)
@@ -74,7 +85,7 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
             // Wait for the worker's lock: after a dropped connection, an earlier command holds it until the host has finished its work.
             if (locks && host.Entry.Role == NodeRole.Worker)
                 await LockAsync(host, run, cancellationToken);
-            await host.SurveyAsync(time, cancellationToken);
+            await boot.TryUntilAsync(BootLimit, token => ExamineAsync(host, token), host.Report, cancellationToken);
             host.Rest(host.IsNode ? $"node {host.Name}" : "not a node yet");
         }
     }
@@ -110,6 +121,20 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
                 }
             }
         );
+
+    /// <returns>Why the host allows no login yet; null once it has a session.</returns>
+    private async Task<string?> LogInAsync(RemoteHost host, CancellationToken cancellationToken)
+    {
+        try
+        {
+            host.Session = await SshSession.OpenAsync(host.Entry.Target, ssh, time, cancellationToken);
+            return null;
+        }
+        catch (CpctlException e) when (e.What == SshErrors.Booting)
+        {
+            return e.What;
+        }
+    }
 
     private Task LockAsync(RemoteHost host, string run, CancellationToken cancellationToken)
     {

@@ -55,6 +55,9 @@ internal sealed record HostFacts(IReadOnlyDictionary<string, string> Values, Nod
 
     public bool Has(string name) => this[name] is not null;
 
+    /// <summary>Whether one of the host's interfaces has the address, and not only temporarily.</summary>
+    public bool Owns(string ip) => this["addresses"]?.Split(' ').Contains(ip, StringComparer.Ordinal) == true;
+
     private static NodeIdentity Identity(string json)
     {
         try

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.NodeImages;
@@ -17,6 +15,11 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
 
     private const string Images = "images";
 
+    private const string InstalledCpctl = "/usr/local/bin/cpctl";
+
+    /// <summary>The preflight checks that ask the container runtime.</summary>
+    private static readonly string[] RuntimeChecks = ["runtime", "cgroup-driver", "registries", "selinux", "network-plugins"];
+
     /// <summary>The cluster's Kubernetes version, which a new kubelet must not exceed; the file's until it is known.</summary>
     public string Version { get; set; } = file.Spec.Version;
 
@@ -32,13 +35,71 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
     public static async Task<string?> KubeletVersionAsync(RemoteHost host, string path, CancellationToken cancellationToken) =>
         ReleaseVersion.InKubeletOutput((await host.RunAsync(new RemoteScript("\"$1\" --version", path), cancellationToken)).Output);
 
+    /// <summary>
+    /// Where cpctl waits while it checks a host. Other folders may forbid programs. A dry run has its own, because it takes no lock.
+    /// </summary>
+    private string StagedCpctl => $"/usr/local/bin/.cpctl-{(isDryRun ? "dry-run" : "new")}";
+
     /// <summary>Installs the workstation's cpctl on the host. On a node, this replaces only the CLI, not the agent.</summary>
     public async Task InstallCpctlAsync(RemoteHost host, CancellationToken cancellationToken)
     {
         var program = uploads.CpctlFor(host.Facts!.Architecture);
-        if (host.Facts["cpctl"] != uploads.HashOf(program) && !host.Changes.Contains("cpctl", StringComparer.Ordinal))
-            await ChangeAsync(host, "cpctl", uploads.Copy(program, "/usr/local/bin/cpctl", "755"), cancellationToken);
+        if (host.Facts["cpctl"] == uploads.HashOf(program) || host.Changes.Contains("cpctl", StringComparer.Ordinal))
+            return;
+        var move = new RemoteScript("""mv "$1" "$2" """, StagedCpctl, InstalledCpctl);
+        await ChangeAsync(host, "cpctl", host.HasStagedCpctl ? move : uploads.Copy(program, InstalledCpctl, "755"), cancellationToken);
     }
+
+    /// <summary>Refuses a host that could not become a node, before anything is installed. Call <see cref="CleanUpAsync"/> later.</summary>
+    /// <param name="configuration">The configuration of a cluster that may be created on this host; null if the host joins one.</param>
+    public async Task CheckAsync(RemoteHost host, string? configuration, CancellationToken cancellationToken)
+    {
+        var facts = host.Facts!;
+        var program = uploads.CpctlFor(facts.Architecture);
+
+        // Building the script refuses a kubelet that can't run on the host.
+        if (NeedsKubelet(facts))
+            _ = KubeletScript(facts, Version, StagedKubelet.Installed);
+
+        // An unfinished bootstrap or join runs its own checks.
+        if (!facts.IsBare)
+            return;
+        host.HasStagedCpctl = facts["cpctl"] != uploads.HashOf(program);
+        if (host.HasStagedCpctl)
+            await host.DoAsync("copying cpctl", uploads.Copy(program, StagedCpctl, "755"), cancellationToken);
+
+        var changesRuntime = RuntimeNeeds.ContainerdChange(facts, file.Spec) is not null;
+        string[] pending =
+        [
+            .. changesRuntime ? RuntimeChecks : [],
+            .. changesRuntime || Archives.Any() ? ["cpctl-image", "images"] : Array.Empty<string>(),
+            .. NeedsKubelet(facts) ? ["kubelet"] : Array.Empty<string>(),
+            .. facts.Has("has-nft") ? Array.Empty<string>() : ["nft"],
+        ];
+        var preview = new HostPreflight(host, file, configuration)
+        {
+            Program = host.HasStagedCpctl ? StagedCpctl : "cpctl",
+            Pending = pending,
+        };
+
+        // A real run takes its warnings from the preflight after the installation.
+        if (await preview.RunAsync(isDryRun ? warn : (_, _) => { }, cancellationToken) && isDryRun)
+            host.Changes.Add("fixes");
+    }
+
+    /// <summary>Removes the cpctl that checked a host, unless it was installed or the connection has dropped.</summary>
+    public async Task CleanUpAsync(RemoteHost host, CancellationToken cancellationToken)
+    {
+        if (host.HasStagedCpctl && host.Failure?.Code != ExitCode.Unreachable)
+            await host.RunAsync(new RemoteScript("""rm -f "$1" """, StagedCpctl), cancellationToken);
+        host.HasStagedCpctl = false;
+    }
+
+    /// <summary>Gives the host's container runtime the proxy of the cluster file or of the host, and restarts it for that.</summary>
+    public Task SetProxyAsync(RemoteHost host, CancellationToken cancellationToken) =>
+        HostProxy.RuntimeChange(host, file.Hosts.Proxy) is { } script
+            ? ChangeAsync(host, "proxy", script, cancellationToken)
+            : Task.CompletedTask;
 
     /// <summary>Makes a host that is not a node ready to become one.</summary>
     /// <param name="configuration">The configuration of a cluster that may be created on this host; null if the host joins one.</param>
@@ -48,13 +109,10 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
         await UploadAsync(host, Archives, cancellationToken);
         await InstallRuntimeAsync(host, cancellationToken);
         await InstallKubeletAsync(host, cancellationToken);
-
-        // Skip preflight in a dry run that left things uninstalled, and for an unfinished bootstrap or join, which runs its own checks.
-        var canCheck = host.Facts!.IsBare && !(isDryRun && host.Changes.Count > 0);
         await LoadAsync(host, Archives, cancellationToken);
-        if (canCheck)
-            await PreflightAsync(host, configuration, cancellationToken);
-        host.Rest(canCheck ? "ready" : "not checked yet");
+        if (host.Facts!.IsBare && !isDryRun && await new HostPreflight(host, file, configuration).RunAsync(warn, cancellationToken))
+            host.Changes.Add("fixes");
+        host.Rest("ready");
     }
 
     public async Task UploadAsync(RemoteHost host, IEnumerable<(string Local, string Remote)> archives, CancellationToken cancellationToken)
@@ -100,26 +158,24 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
     private async Task InstallRuntimeAsync(RemoteHost host, CancellationToken cancellationToken)
     {
         var facts = host.Facts!;
-        var usesContainerd = !facts.Has("crio");
-        var lacksContainerd = usesContainerd && !facts.Has("has-containerd");
-        string[] packages =
-        [
-            .. lacksContainerd ? ["containerd", "containernetworking-plugins", "ca-certificates"] : Array.Empty<string>(),
-            .. facts.Has("has-nft") ? Array.Empty<string>() : ["nftables"],
-            .. !NeedsKubelet(facts) || KubeletUrl(facts, Version) is null || facts.Has("has-curl") ? Array.Empty<string>() : ["curl"],
-        ];
-        if (packages.Length > 0 && ArchiveWith(name => name != AirGapHostPackages.Kubelet) is { } archive)
-            packages = ["--archive", archive];
-        if (packages.Length > 0)
-            await ChangeAsync(host, "packages", HostScripts.Named("packages", packages), cancellationToken);
-        if (!usesContainerd)
-            return;
-        var configuration = ContainerdConfiguration.Render(file.Spec, facts.Has("restricted"));
-        var wanted = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(configuration)));
-        if (facts["containerd-config"] is { } replaceable && replaceable != wanted)
-            await ChangeAsync(host, "containerd", HostScripts.Named("containerd", configuration), cancellationToken);
-        else if (!facts.Has("containerd-runs"))
-            await ChangeAsync(host, "containerd", new RemoteScript("systemctl --quiet enable --now containerd"), cancellationToken);
+        var missing = RuntimeNeeds.Packages(facts, downloads: NeedsKubelet(facts) && KubeletUrl(facts, Version) is not null);
+        string[] names = [.. missing.Select(package => package.Name)];
+        try
+        {
+            if (names.Length > 0)
+            {
+                string[] arguments = ArchiveWith(name => name != AirGapHostPackages.Kubelet) is { } tar ? ["--archive", tar] : names;
+                await ChangeAsync(host, "packages", HostScripts.Named("packages", arguments), cancellationToken);
+            }
+        }
+        catch (CpctlException e) when (e.Code == ExitCode.Failed && !missing.Any(package => package.IsRequired))
+        {
+            warn(host, $"pods may not start without {string.Join(", ", names)}: {e.Message}\ndo: Install that yourself, if they need it.");
+        }
+
+        await SetProxyAsync(host, cancellationToken);
+        if (RuntimeNeeds.ContainerdChange(facts, file.Spec) is { } change)
+            await ChangeAsync(host, "containerd", change, cancellationToken);
     }
 
     /// <summary>
@@ -152,55 +208,6 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
                 $"the file's kubelet is {installed}, but the cluster or its backup has {Version}",
                 "a kubelet must not be newer than the API servers",
                 $"Set `kubelet` in the file's Hosts to a kubelet {Version}, and run the same command again."
-            );
-        }
-    }
-
-    private async Task PreflightAsync(RemoteHost host, string? configuration, CancellationToken cancellationToken)
-    {
-        host.Report("preflight");
-        List<string> arguments = ["preflight", "--fix", "--output=json", .. host.Naming, .. Ignored];
-        arguments.AddRange(
-            configuration is not null ? ["--config=-"]
-            : host.IsControlPlane ? ["--join"]
-            : ["--worker", "--join"]
-        );
-
-        // Without a configuration file, preflight assumes the systemd cgroup driver, and would turn swap off.
-        if (configuration is null && !ContainerdConfiguration.UsesSystemd(file.Spec))
-            arguments.Add("--ignore=cgroup-driver");
-        if (configuration is null && file.Spec.Kubelet?.Configuration?["failSwapOn"]?.ToString() == "false")
-            arguments.Add("--ignore=swap");
-        if (configuration is null)
-            arguments.Add($"--pod-subnet={file.Spec.Networking.PodSubnet}");
-        if (configuration is null && file.Spec.PodNetwork is not null)
-            arguments.Add("--pod-network");
-        if (isDryRun)
-            arguments.Add("--dry-run");
-        var result = await host.RunAsync(RemoteScript.Cpctl(arguments).With(configuration ?? ""), cancellationToken);
-        if (result.Output.Length == 0)
-            throw result.Failure("preflight");
-        if (result.Error.Split('\n').Any(line => line.StartsWith(isDryRun ? "would fix " : "fix ", StringComparison.Ordinal)))
-            host.Changes.Add("fixes");
-
-        // A change of the firewall is shown in full, because it opens ports.
-        if (result.Error.Split("fix firewall: ") is [_, _, ..] opened)
-        {
-            var commands = string.Join('\n', opened[1..].Select(rest => rest.Split('\n')[0]));
-            warn(host, $"firewall: cpctl {(isDryRun ? "would open" : "has opened")} it for the cluster, in these steps:\n{commands}");
-        }
-
-        var findings = StrictJson.Parse(result.Output)!["items"]!.AsArray().Where(item => !(isDryRun && (bool)item!["fixable"]!)).ToList();
-        var errors = findings.FindAll(item => (string?)item!["level"] == "error" && !(bool)item["ignored"]!);
-        foreach (var warning in findings.Except(errors))
-            warn(host, $"{warning!["check"]}: {warning["message"]}\ndo: {warning["remedy"]}");
-        if (errors.Count > 0)
-        {
-            throw new CpctlException(
-                (ExitCode)result.ExitCode,
-                "the host is not ready",
-                string.Join('\n', errors.Select(item => $"{item!["check"]}: {item["message"]}")),
-                string.Join('\n', errors.Select(item => $"{item!["remedy"]}"))
             );
         }
     }

@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Host;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Ssh;
 
@@ -29,12 +30,25 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
     /// <summary>The name of the kubelet that this command has staged on the host; null for none.</summary>
     public string? StagedKubelet { get; set; }
 
+    /// <summary>Whether the workstation's cpctl was copied to the host for a check, but not installed.</summary>
+    public bool HasStagedCpctl { get; set; }
+
+    /// <summary>The proxy variables with which the host's scripts run.</summary>
+    public IReadOnlyList<string> Variables { get; set; } = [];
+
+    /// <summary>The node that the host was before it was wiped or reset. It keeps that name and address.</summary>
+    public NodeNaming? Former { get; set; }
+
+    /// <summary>The result of <see cref="NodeAddressChoice"/>; null if no address of the host fits the cluster.</summary>
+    public string? ChosenIp { get; set; }
+
     /// <summary>The node's name; null if the host has not answered and the file gives none.</summary>
-    public string? Name => Facts?.Node?.Name ?? Entry.Name ?? (Facts?["hostname"] is { } own ? NodeName.Of(own) : null);
+    public string? Name => Facts?.Node?.Name ?? Entry.Name ?? Former?.Name ?? (Facts?["hostname"] is { } own ? NodeName.Of(own) : null);
 
     public string? Ip =>
         Facts?.Node?.Ip
         ?? Entry.NodeIP?.Split(',')[0]
+        ?? DefaultIp
         ?? Facts?["address"]
         ?? (IpAddressRules.TryParse(Entry.Address, out _) ? Entry.Address : null);
 
@@ -53,14 +67,11 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
 
     public bool IsControlPlane => Role == NodeRole.ControlPlane;
 
-    /// <summary>
-    /// The options that pass the node's name and address from the cluster file to preflight, bootstrap, join and restore.
-    /// </summary>
+    /// <summary>The options that pass the planned name and address to preflight, bootstrap, join and restore.</summary>
     public IEnumerable<string> Naming =>
-        [
-            .. Entry.Name is { } name ? [$"--node-name={name}"] : Array.Empty<string>(),
-            .. Entry.NodeIP is { } ip ? [$"--node-ip={ip}"] : Array.Empty<string>(),
-        ];
+        (Entry.NodeIP ?? Facts?.Node?.Ip ?? DefaultIp) is { } ip ? [$"--node-name={Name}", $"--node-ip={ip}"] : [$"--node-name={Name}"];
+
+    private string? DefaultIp => Former is { } former && Facts!.Owns(former.Ip) ? former.Ip : ChosenIp;
 
     public void Report(string message) => progress.Report(Label, message);
 
@@ -73,7 +84,7 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
     }
 
     public Task<RemoteScriptResult> RunAsync(RemoteScript script, CancellationToken cancellationToken) =>
-        Session!.RunAsync(script, cancellationToken);
+        Session!.RunAsync(script with { Variables = Variables }, cancellationToken);
 
     /// <summary>Runs a script, and shows the phases that cpctl prints in it as the host's progress.</summary>
     /// <returns>The script's standard output.</returns>
@@ -99,6 +110,9 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
         // Read the local time now, to compare it with the host's time, which the script prints first.
         var now = time.GetUtcNow();
         var survey = HostScripts.Named("survey", Entry.Role == NodeRole.Worker ? ["worker"] : []);
-        Facts = HostFacts.Parse((await RunAsync(survey, cancellationToken)).OrThrow("examining the host"), now);
+        Former = Facts?.Node is { } node ? new NodeNaming(node.Name, node.Ip) : Former;
+
+        // Run the script without cpctl's proxy variables, because it reports the host's own.
+        Facts = HostFacts.Parse((await Session!.RunAsync(survey, cancellationToken)).OrThrow("examining the host"), now);
     }
 }

@@ -35,7 +35,7 @@ internal sealed class UpgradeStaging(HostSetup setup, string version, DateTimeOf
         var facts = host.Facts!;
         var isBehind = !hasSource && facts.OwnKubelet is { } own && !EffectiveSpec.IsSame(own, version);
         var list = new RemoteScript(ListImages, facts.Node!.RuntimeSocket ?? RuntimeSockets.Containerd);
-        var listed = !setup.Archives.Any() || facts.Has("crio") ? null : (await host.RunAsync(list, cancellationToken)).Output;
+        var listed = !setup.Archives.Any() || facts["runtime"] == "crio" ? null : (await host.RunAsync(list, cancellationToken)).Output;
         var archives = setup
             .Archives.Where(archive =>
                 (isBehind && archive.Remote == setup.KubeletArchive)

@@ -13,15 +13,41 @@ say architecture "$(uname -m)"
 # These are lookups in the routing table, for addresses that are reserved for documentation. No packet is sent.
 route=$(ip -o route get 203.0.113.1 2>/dev/null || ip -o route get 2001:db8::1 2>/dev/null || true)
 say address "$(printf %s "$route" | sed -n 's/.* src \([^ ]*\).*/\1/p')"
+lasting=$(ip -o address show scope global 2>/dev/null | grep -Ev 'temporary|deprecated|tentative' || true)
+say addresses "$(printf '%s\n' "$lasting" | sed -n 's/.* inet6* \([^ /]*\).*/\1/p' | tr '\n' ' ')"
+say login-address "$(printf %s "${SSH_CONNECTION-}" | cut -d ' ' -f 3)"
 
-for program in containerd kubelet nft curl; do
+for program in containerd runc crun kubelet nft curl; do
   ! has $program || say "has-$program" yes
 done
 own=/usr/local/bin/kubelet
 [ "$(command -v kubelet)" != $own ] || [ -L $own ] || say own-kubelet "$($own --version 2>/dev/null || true)"
+has_plugins() { for plugin; do [ -x "/opt/cni/bin/$plugin" ] || return 1; done; }
+! has_plugins bridge host-local loopback portmap || say has-cni-plugins yes
+if [ -s /etc/ssl/certs/ca-certificates.crt ] || [ -s /etc/pki/tls/certs/ca-bundle.crt ]; then say has-ca-certificates yes; fi
 ! has cpctl || say cpctl "$(sha256sum <"$(command -v cpctl)" | cut -c1-64)"
-[ ! -e /run/crio/crio.sock ] || say crio yes
+runtime=containerd
+[ ! -e /run/crio/crio.sock ] || runtime=crio
+say runtime $runtime
 [ ! -e /run/containerd/containerd.sock ] || say containerd-runs yes
+
+# sudo drops the proxy variables of the login, so the file that sets them is read first.
+written() { sed -n "s/^[[:space:]]*\(export \)\{0,1\}$1=//p" /etc/environment 2>/dev/null | tail -n 1 | tr -d "\"'\r"; echo; }
+variable() { { written "$1"; written "$2"; printenv "$1" "$2" || true; } | sed -n '/./{p;q;}'; }
+say http-proxy "$(variable HTTP_PROXY http_proxy)"
+say https-proxy "$(variable HTTPS_PROXY https_proxy)"
+say no-proxy "$(variable NO_PROXY no_proxy)"
+drop_in=/etc/systemd/system/$runtime.service.d/zz-cpctl-proxy.conf
+[ ! -e $drop_in ] || say proxy-drop-in "$(sha256sum <$drop_in | cut -c1-64)"
+
+if [ -d /run/systemd/system ] && [ ! -e /var/lib/cpctl/node.json ]; then
+  ! systemctl show --property=Environment $runtime | grep -qi '_proxy=' || say runtime-has-proxy yes
+
+  # Until its first boot is over, a host may change its name, its addresses and its package sources.
+  if systemctl is-system-running | grep -Eq '^(initializing|starting)$' || cloud-init status 2>/dev/null | grep -q '^status: running'; then
+    say booting yes
+  fi
+fi
 
 [ ! -e /var/lib/cpctl/node.json ] || say node "$(cat /var/lib/cpctl/node.json)"
 [ ! -e /etc/kubernetes/kubelet.conf ] || say kubelet-configured yes

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Cpctl.NodeLocal;
 using Cpctl.Recovery.Ways;
 using Cpctl.StaticPods.Rollouts;
 
@@ -65,6 +66,16 @@ internal sealed record Member(string Name, string Ip, bool IsControlPlane, bool 
 
     /// <summary>Whether spec.kubelet.source of the cluster or of the node's pool decides its kubelet.</summary>
     public bool HasKubeletSource { get; init; }
+
+    /// <summary>The address at which API servers reach the kubelet. A cloud provider may set it to another than the node's.</summary>
+    public string? InternalIp { get; init; }
+
+    /// <returns>Why API servers can't verify the kubelet, and what to do; null if they reach it at the node's address.</returns>
+    public string? AddressProblem() =>
+        InternalIp is null || InternalIp == IpAddressRules.Normal(Ip)
+            ? null
+            : $"Node {Name} has the InternalIP {InternalIp}, but a certificate for {Ip}, so `kubectl logs` fails: "
+                + $"give its host nodeIP: {InternalIp}, run `cpctl reset` there, and apply again.";
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]

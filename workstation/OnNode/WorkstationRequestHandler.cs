@@ -159,6 +159,7 @@ public static class WorkstationRequestHandler
             IsReady = kubelet?.IsReady() == true,
             Kubelet = kubelet?.Status?.NodeInfo?.KubeletVersion,
             HasKubeletSource = (pool?.Spec.Kubelet?.Source ?? cluster.Spec.Kubelet?.Source) is not null,
+            InternalIp = kubelet?.Status?.Addresses.FirstOrDefault(address => address.Type == "InternalIP")?.Address,
         };
     }
 

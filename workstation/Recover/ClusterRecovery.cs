@@ -146,6 +146,7 @@ public sealed class ClusterRecovery(
     /// <returns>The steps that replace lost nodes (none if there are none), and the rejected options.</returns>
     private (IReadOnlyList<string> Steps, IReadOnlyList<string> Rejected) Replacement(ApiHost apiHost, ClusterResponse answer)
     {
+        MembershipChanges.RecognizeWiped(Hosts, answer.Members);
         var plan = MembershipChanges.Of(Hosts, answer.Members, IsLost);
         var lost = plan.RemovedFirst.Concat(plan.Joins.SelectMany(join => join.Replaces)).Select(member => member.Name).ToList();
         List<string> steps = [.. lost.Count > 0 ? [$"Remove the lost nodes {string.Join(", ", lost)}."] : Array.Empty<string>()];

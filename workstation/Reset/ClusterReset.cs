@@ -29,6 +29,7 @@ public sealed class ClusterReset(ClusterFile file, SshOptions ssh, bool isDryRun
     {
         var (hosts, pins) = (_run.Fleet.Hosts, KubeconfigFile.PinsOf(file.Kubeconfig));
         await _run.Fleet.OpenAsync(locks: !isDryRun, cancellationToken);
+        NodeAddressChoice.Make(hosts, file.Spec);
         if (HostCompatibility.Objection(hosts, file.Spec) is { } conflict)
             throw conflict;
         HostCATrustRules.VerifyPromotions(hosts, pins);

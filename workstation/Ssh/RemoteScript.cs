@@ -11,6 +11,9 @@ internal sealed record RemoteScript(string Text, params IReadOnlyList<string> Ar
     /// <summary>Opens the script's standard input, a stream whose length is known; null for no input.</summary>
     public Func<Stream>? Input { get; init; }
 
+    /// <summary>Variables of the script's environment, each as NAME=VALUE.</summary>
+    public IReadOnlyList<string> Variables { get; init; } = [];
+
     /// <summary>Receives each line of standard output, which is then not kept in the result.</summary>
     public Action<string>? OnOutput { get; init; }
 
@@ -22,7 +25,11 @@ internal sealed record RemoteScript(string Text, params IReadOnlyList<string> Ar
     public RemoteScript With(string input) => this with { Input = () => new MemoryStream(Encoding.UTF8.GetBytes(input)) };
 
     /// <summary>Returns shell code that runs the script with its arguments in a subshell.</summary>
-    public string ToSubshell() => $"(\nset -eu -- {string.Join(' ', Arguments.Select(Quote))}\n{Text.ReplaceLineEndings("\n")}\n)";
+    public string ToSubshell()
+    {
+        var exports = string.Concat(Variables.Select(variable => $"export {Quote(variable)}\n"));
+        return $"(\nset -eu -- {string.Join(' ', Arguments.Select(Quote))}\n{exports}{Text.ReplaceLineEndings("\n")}\n)";
+    }
 
     private static string Quote(string value) => $"'{value.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 }

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Install;
 using Cpctl.NodeLocal;
 using Cpctl.Workstation.Files;
@@ -25,6 +26,7 @@ public sealed class StarterSurvey(SshOptions ssh, TimeProvider time, IHostProgre
         await Fleet.EachAsync(fleet.Working, ExamineAsync, cancellationToken);
         if (fleet.Hosts.FirstOrDefault(host => host.Failure is not null) is { Failure: { } failure } failed)
             throw new CpctlException(failure.Code, $"{failed.Label}: {failure.What}", failure.Why, failure.Remedy);
+        NodeAddressChoice.Make(fleet.Hosts, new ControlPlaneSpec());
         return StarterProposal.For(given, fleet.Hosts);
 
         async Task ExamineAsync(RemoteHost host)

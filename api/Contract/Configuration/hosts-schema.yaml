@@ -15,6 +15,11 @@ properties:
       manifests: {type: array, items: {type: string}}
       registryCredentials: {type: string}
       ignore: {type: array, items: {type: string}}
+      proxy:
+        type: object
+        properties:
+          url: {type: string}
+          noProxy: {type: array, items: {type: string}}
       hosts:
         type: array
         maxItems: 1000

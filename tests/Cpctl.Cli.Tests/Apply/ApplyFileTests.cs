@@ -35,6 +35,8 @@ public sealed class ApplyFileTests : IDisposable
     [InlineData($"hosts: [{One}, {{address: b, role: control-plane}}]", "spec.virtualIP.address")]
     [InlineData($"images: [gone.tar], hosts: [{One}]", "there is no file")]
     [InlineData($"ignore: [swop], hosts: [{One}]", "no such preflight check")]
+    [InlineData($"proxy: {{url: 'proxy:3128'}}, hosts: [{One}]", "is no proxy")]
+    [InlineData($"proxy: {{noProxy: [a b]}}, hosts: [{One}]", "has a space")]
     public async Task Read_BadHosts_NamesTheProblem(string spec, string problem)
     {
         await WriteAsync(spec);

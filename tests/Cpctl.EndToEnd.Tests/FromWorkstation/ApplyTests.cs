@@ -200,7 +200,7 @@ public sealed class ApplyTests(FreshNodes fresh)
             await w1.BashAsync("test -z \"$(ls /usr/local/bin)\" && umount /usr/local/bin");
 
             foreach (
-                var step in new[] { "installing cpctl", "installing images", "installing packages", "installing kubelet", "join: kubelet" }
+                var step in new[] { "copying cpctl", "installing images", "installing packages", "installing kubelet", "join: kubelet" }
             )
             {
                 Assert.Contains("the connection dropped", (await workstation.ApplyWithDropAsync(w1, step)).Error, StringComparison.Ordinal);

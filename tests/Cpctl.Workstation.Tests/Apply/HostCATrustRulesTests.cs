@@ -184,6 +184,22 @@ public sealed class HostCATrustRulesTests : IDisposable
         Assert.Equal([Other.Cluster.Active.Pin], KubeconfigFile.PinsOf(Stored));
     }
 
+    [Fact]
+    public void Kubeconfig_TheUserCorrectsItsServer_IsRecognisedAndStays()
+    {
+        var chosen = new KubeconfigServer("https://public:6443", "kubernetes");
+        Store(AdminConf(Ours), Ours, chosen);
+        Assert.Equal(chosen, KubeconfigFile.ServerOf(File.ReadAllText(Stored)));
+        var corrected = File.ReadAllText(Stored).Replace("public:6443", "tunnel:16443", StringComparison.Ordinal);
+        File.WriteAllText(Stored, corrected);
+
+        var edited = KubeconfigFile.ServerOf(corrected)!;
+
+        Assert.True(edited.IsEdited);
+        Assert.Empty(Store(AdminConf(Ours), Ours, edited));
+        Assert.Equal(corrected, File.ReadAllText(Stored));
+    }
+
     private static NodeIdentity Identity(string name) => new(name, "10.0.0.1", NodeRole.ControlPlane, Guid.Empty, Settings.Endpoint);
 
     private static string Base64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
@@ -212,12 +228,13 @@ public sealed class HostCATrustRulesTests : IDisposable
 
     private string AdminConf(SignerSet signers) => File.ReadAllText(Files(signers, "cp1").AdminKubeconfig);
 
-    private IEnumerable<string> Store(string received, SignerSet trusted) =>
+    private IEnumerable<string> Store(string received, SignerSet trusted, KubeconfigServer? server = null) =>
         KubeconfigFile.Store(
             Stored,
             received,
             new HashSet<AuthorityPin> { trusted.Cluster.Active.Pin },
             DateTimeOffset.UnixEpoch,
-            _warnings.Add
+            _warnings.Add,
+            server
         );
 }

@@ -128,6 +128,26 @@ public sealed class HostDecisionTests
         Assert.Empty(plan.Unlisted);
     }
 
+    [Theory]
+    [InlineData("10.0.0.2", "cp2", "10.0.0.2")]
+    [InlineData("10.0.9.9", "cp2.dc1.example", "10.1.0.2")]
+    public void Members_AWipedHostOfAnEarlierRelease_KeepsItsNameAndAddress(string memberIp, string name, string ip)
+    {
+        var host = Bare(2, "hostname=cp2.dc1.example\naddresses=10.0.0.2 10.1.0.2");
+        host.ChosenIp = "10.1.0.2";
+
+        MembershipChanges.RecognizeWiped([Node(1), host], [Voter(1), Voter(2) with { Ip = memberIp }]);
+
+        Assert.Equal([$"--node-name={name}", $"--node-ip={ip}"], host.Naming);
+    }
+
+    [Theory]
+    [InlineData("Specify one of these with --node-ip: 10.0.0.1", false, "Specify one of these with hosts[].nodeIP: 10.0.0.1")]
+    [InlineData("Correct it. Nothing was changed.", false, "Correct it. Nothing was changed.")]
+    [InlineData("Correct it. Nothing was changed.", true, "Correct it.")]
+    public void Remedy_OfANodesCommand_FitsTheFileAndTheRun(string remedy, bool hasChanged, string expected) =>
+        Assert.Equal(expected, FileRemedies.Of(remedy, hasChanged));
+
     [Fact]
     public void Members_ADeadAndALiveWorkerArePruned_TheDeadOneGoesFirst()
     {

@@ -84,6 +84,16 @@ public sealed class HostSurveyTests : IDisposable
         Assert.Equal(ExitCode.Refused, await RefusalAsync());
     }
 
+    [Fact]
+    public async Task Survey_TheHostHasAProxy_ReportsItsSetting()
+    {
+        TemporaryNode.Write(Paths.At("etc/environment"), "#HTTPS_PROXY=old\nexport https_proxy=\"http://proxy:3128\"\nNO_PROXY='a,.b'");
+
+        var facts = await SurveyAsync();
+
+        Assert.Equal("http://proxy:3128 a,.b", $"{facts["https-proxy"]} {facts["no-proxy"]}");
+    }
+
     private async Task<ExitCode?> RefusalAsync()
     {
         var host = new RemoteHost(new HostEntry("10.0.0.1", NodeRole.ControlPlane), new SilentProgress()) { Facts = await SurveyAsync() };

@@ -1,0 +1,12 @@
+# shellcheck shell=sh
+# Gives a container runtime its proxy variables: proxy.sh UNIT DROP-IN. An empty drop-in removes them. Containers keep running.
+drop_in=/etc/systemd/system/$1.service.d/zz-cpctl-proxy.conf
+mkdir -p "${drop_in%/*}"
+if [ -n "$2" ]; then
+  (umask 077 && printf %s "$2" >"$drop_in.new")
+  mv "$drop_in.new" "$drop_in"
+else
+  rm -f "$drop_in"
+fi
+systemctl daemon-reload
+! systemctl --quiet is-active "$1" || systemctl restart "$1"
