@@ -9,6 +9,7 @@ using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Machine;
 using Cpctl.Agent.MainLoop;
 using Cpctl.Agent.Observing;
+using Cpctl.Agent.PodNetwork;
 using Cpctl.Agent.Registries;
 using Cpctl.Agent.Repair;
 using Cpctl.Agent.Reporting;
@@ -24,6 +25,7 @@ using Cpctl.KubeClient.Runtime;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Registries;
+using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Room;
 
 namespace Cpctl.Agent;
@@ -97,6 +99,7 @@ internal sealed class ActiveAgent : IDisposable
             machine,
             new MachineServiceWatch(paths, core.Options.Failures, time),
             new HostRepairWatch(paths, () => view.Report?.Node.Status?.Phase == AgentPhases.Ready, core.Options.Failures, time),
+            ComposePodNetwork(),
             .. role.Duties,
         ];
         foreach (var duty in Duties.OfType<IDisposable>())
@@ -235,6 +238,22 @@ internal sealed class ActiveAgent : IDisposable
             _core.Wakeup,
             time,
             logger
+        );
+    }
+
+    private PodNetworkController ComposePodNetwork()
+    {
+        var (paths, time) = (_core.Options.Paths, _core.Options.Time);
+        return new PodNetworkController(
+            paths,
+            _core.Node,
+            new Informer<KubeNode>(_core.Client, ResourceTypes.Nodes, new InformerOptions(), time, _core.ApiLogger)
+            {
+                IsRoutine = PodNetworkController.IsRoutine,
+            },
+            new PodNetworkSetup(paths, _core.Cri, time),
+            () => _core.Memory.State.LastGood is { } good && _core.Staged.ReadSource(good) is { } last ? NodeSettings.Of(last) : null,
+            time
         );
     }
 

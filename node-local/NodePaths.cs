@@ -193,6 +193,10 @@ public sealed class NodePaths
 
     public string KubeletPkiDirectory => At("var/lib/kubelet/pki");
 
+    // The CNI configurations that containerd reads, and the plugins' state, which a reboot clears.
+    public string CniConfigDirectory => At("etc/cni/net.d");
+    public string CniDataDirectory => At("run/cni");
+
     // The directory for cpctl's run-time files, which a reboot clears.
     public string RunDirectory => At("run/cpctl");
     public string AgentSocket => At("run/cpctl/agent.sock");

@@ -71,6 +71,8 @@ public sealed class ClusterEjection(BackupOpenServices access, IUserDialog dialo
             yield return "the cluster runs an earlier cpctl: upgrade it to this one first";
         if (spec.VirtualIP is not null)
             yield return "cpctl's agents hold the virtual address: move the endpoint to a load balancer, and remove spec.virtualIP";
+        if (spec.PodNetwork is not null)
+            yield return "cpctl's agents keep the routes of pods: replace spec.podNetwork by a network plugin";
         if (spec.ApiServer.ServiceAccountSigningEndpoint is not null)
             yield return "kubeadm's API servers always sign tokens themselves: remove spec.apiServer.serviceAccountSigningEndpoint";
         if (RotationPreconditions.Progress(controlPlane) is { } rotation)

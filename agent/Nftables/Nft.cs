@@ -70,7 +70,7 @@ internal sealed partial class Nft(IReadOnlyList<string> program, TimeProvider ti
             return;
 
         var (exitCode, _, error) = second.ExitCode > Signaled ? first : second;
-        throw new NftablesException($"nft rejected the redirect (exit code {exitCode}): {error.Trim()}");
+        throw new NftablesException($"nft rejected cpctl's rules (exit code {exitCode}): {error.Trim()}");
     }
 
     private async Task<(int ExitCode, string Output, string Error)> RunAsync(

@@ -23,6 +23,8 @@ internal sealed class DeletedMountWatch(NodePaths paths, Func<IEnumerable<string
         paths.RunDirectory,
         paths.PodLogsDirectory,
         paths.RegistryHostsDirectory,
+        paths.CniConfigDirectory,
+        paths.CniDataDirectory,
         Path.GetDirectoryName(paths.KubeletDropInFile)!,
         Path.GetDirectoryName(RuntimeSockets.Containerd)!,
     ];

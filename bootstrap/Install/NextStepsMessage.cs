@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Cpctl.Agent.PodNetwork;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
@@ -60,9 +61,9 @@ public static class NextStepsMessage
 
         // Report missing add-ons only if all of spec.manifests is known: a ConfigMap that is created later could contain any add-on.
         var isKnown = !isRestored && spec.Manifests.Count <= manifests.Count;
-        var plugins = new DirectoryInfo(paths.At("etc/cni/net.d"));
-        if (isKnown && !objects.Exists(MayBeNetworkPlugin) && !(plugins.Exists && plugins.EnumerateFiles().Any(IsNetworkConfiguration)))
-            yield return "No network plugin: nodes do not become Ready until you install one, for example as a set of spec.manifests.";
+        var isConfigured = CniConfiguration.Files(paths).Any();
+        if (isKnown && spec.PodNetwork is null && !isConfigured && !objects.Exists(MayBeNetworkPlugin))
+            yield return "No network plugin: nodes do not become Ready until you set `podNetwork: {}` in the spec, or install a plugin.";
 
         if (isKnown && spec.Dns is null && !objects.Exists(obj => IsDnsService(obj, spec)))
         {
@@ -79,9 +80,6 @@ public static class NextStepsMessage
     /// Whether a workload may be a network plugin or its operator. These use hostNetwork, because they start before there is a pod network.
     /// </summary>
     private static bool MayBeNetworkPlugin(JsonObject obj) => Field(obj, "spec", "template", "spec", "hostNetwork") == "true";
-
-    /// <summary>Whether a file in /etc/cni/net.d has an extension that containerd reads. Packages leave other files there.</summary>
-    private static bool IsNetworkConfiguration(FileInfo file) => file.Extension is ".conf" or ".conflist" or ".json";
 
     private static bool IsDnsService(JsonObject obj, ControlPlaneSpec spec) =>
         Field(obj, "kind") == "Service" && DnsAddresses.OfService(spec).Any(dns => dns.ToString() == Field(obj, "spec", "clusterIP"));

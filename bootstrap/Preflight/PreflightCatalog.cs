@@ -42,6 +42,7 @@ public static class PreflightCatalog
         ProxyCheck.Definition,
         NetworkPluginsCheck.Definition,
         NetworkLeftoversCheck.Definition,
+        PodNetworkCheck.Definition,
         KmsPluginCheck.Definition,
         ImagesCheck.Definition,
     ];

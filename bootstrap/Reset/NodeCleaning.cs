@@ -1,3 +1,4 @@
+using Cpctl.Agent.PodNetwork;
 using Cpctl.Agent.Slots;
 using Cpctl.Api.Contract.Text;
 using Cpctl.KubeClient.Resilience;
@@ -47,6 +48,7 @@ internal sealed class NodeCleaning(
         // Archive the manifests again, because the agent may have rewritten them before its pod stopped.
         PutManifestsAside(archive);
         await slots.RemoveAsync(cancellationToken);
+        await new PodNetworkSetup(paths, cri, time).RemoveAsync(cancellationToken);
 
         // Revert the NodePool's OS settings now: the service that applies them and all pods have stopped, and the list of changes is not
         // archived yet.

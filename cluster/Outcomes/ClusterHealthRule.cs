@@ -29,6 +29,7 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
     private volatile int _workers;
     private volatile IReadOnlyList<string> _retiredWorkers = [];
     private volatile bool _hasNoNetworkPlugin;
+    private volatile string? _networkPolicy;
 
     public void Subscribe(Action changed) => _changed += changed;
 
@@ -68,11 +69,19 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
 
     public IEnumerable<(string Reason, string Message)> Notices(ControlPlane controlPlane, DateTimeOffset now)
     {
-        if (_hasNoNetworkPlugin)
+        if (_hasNoNetworkPlugin && controlPlane.Spec.PodNetwork is null)
         {
             yield return (
                 NoticeReasons.NoNetworkPlugin,
-                "no network plugin runs: Nodes are not Ready, and pods can't start (install one, for example as a set of spec.manifests)"
+                "no network plugin runs: Nodes are not Ready, and pods can't start (set spec.podNetwork, or install a plugin)"
+            );
+        }
+
+        if (_networkPolicy is { } policy)
+        {
+            yield return (
+                NoticeReasons.NetworkPolicyNotEnforced,
+                $"no NetworkPolicy is enforced, such as {policy} (replace spec.podNetwork by a plugin that enforces them)"
             );
         }
 
@@ -120,6 +129,11 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
             var findings = await _reader.CheckAsync(cluster, cancellationToken);
             _checked = _checked.Renewed();
             if (_ofWork.Observe(findings, reported))
+                _changed?.Invoke();
+
+            var before = _networkPolicy;
+            _networkPolicy = controlPlane.Spec.PodNetwork is null ? null : await _reader.FirstNetworkPolicyAsync(cancellationToken);
+            if (_networkPolicy != before)
                 _changed?.Invoke();
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)

@@ -13,7 +13,7 @@ public sealed class ClusterHealthWatch(ClusterHealthRule rule, ClusterHealthCach
     public static ControllerReadsAndWrites Declaration { get; } =
         new(
             "outcome-checks",
-            Reads: ["ControlPlane", "ControlPlaneNode", "Node", "Lease", "DaemonSet", "Deployment", "Pod", "Event"],
+            Reads: ["ControlPlane", "ControlPlaneNode", "Node", "Lease", "DaemonSet", "Deployment", "Pod", "Event", "NetworkPolicy"],
             Writes: []
         );
 

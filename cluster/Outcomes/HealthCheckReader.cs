@@ -52,6 +52,13 @@ internal sealed class HealthCheckReader(IKubernetesClient client, Action reapply
         return findings;
     }
 
+    /// <summary>Returns the namespace and name of one NetworkPolicy; null if the cluster has none.</summary>
+    public async Task<string?> FirstNetworkPolicyAsync(CancellationToken cancellationToken)
+    {
+        var policies = await client.ListAsync(ResourceTypes.NetworkPolicies, null, new ListOptions { Limit = 1 }, cancellationToken);
+        return policies.Items.Select(policy => $"{policy.Metadata.Namespace}/{policy.Metadata.Name}").FirstOrDefault();
+    }
+
     private async Task<IReadOnlyList<TimedFinding>> CheckSchedulerAsync(ObservedCluster cluster, CancellationToken cancellationToken)
     {
         if (_longQueueAt is { } at && time.GetElapsedTime(at) < LongListInterval)

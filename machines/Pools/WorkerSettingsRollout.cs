@@ -41,8 +41,12 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
             : null;
         var wanted = WorkerSettings.IdOf(settings);
 
-        // Until a network plugin is installed no Node can be Ready, so a Node that lacks only the plugin counts as healthy.
-        var isBare = KubeNode.HaveNoNetworkPlugin(kubeNodes);
+        // Without a network plugin no Node can be Ready, so a Node that lacks only the plugin counts as healthy. When spec.podNetwork is
+        // removed, the control plane loses it first.
+        var controlPlane = nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).Select(node => node.Metadata.Name);
+        var isBare =
+            KubeNode.HaveNoNetworkPlugin(kubeNodes)
+            || KubeNode.HaveNoNetworkPlugin([.. kubeNodes.IntersectBy(controlPlane, node => node.Metadata.Name, StringComparer.Ordinal)]);
         var ready = kubeNodes
             .Where(node => node.IsReady() || (isBare && node.LacksNetworkPlugin()))
             .Select(node => node.Metadata.Name)

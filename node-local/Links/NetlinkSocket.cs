@@ -1,24 +1,42 @@
 using System.ComponentModel;
 using System.Runtime.InteropServices;
+using Cpctl.Api.Contract;
 
 namespace Cpctl.NodeLocal.Links;
 
-/// <summary>Sends one netlink message to the kernel and reads the reply. .NET has no netlink sockets.</summary>
+/// <summary>Sends one netlink message to the kernel and reads the replies. .NET has no netlink sockets.</summary>
 internal static partial class NetlinkSocket
 {
     private const int Netlink = 16;
     private const int RawAndCloseOnExec = 3 | 0x80000;
     private const int Route = 0;
 
-    /// <summary>The offset in the reply of the negated errno, which is 0 on success.</summary>
-    private const int ErrorOffset = 16;
+    // The types of the last reply. It holds the negated errno, which is 0 on success.
+    private const ushort Error = 2;
+    private const ushort Done = 3;
+
+    /// <summary>The most that the kernel sends at once to a reader that has never asked for more.</summary>
+    private const int BufferSize = 8192;
 
     /// <summary>EADDRNOTAVAIL: there is no such address to remove.</summary>
     internal const int NoSuchAddress = 99;
 
     /// <returns>0 or the errno.</returns>
     /// <exception cref="IOException">The netlink socket failed.</exception>
-    internal static int Apply(byte[] message)
+    internal static int Apply(byte[] message) => -BitConverter.ToInt32(Exchange(message)[^1], RtnetlinkMessage.HeaderLength);
+
+    /// <param name="what">The change, as in "remove the interface".</param>
+    /// <param name="harmless">The errno that means that nothing was left to do.</param>
+    /// <exception cref="CpctlException">The kernel refused.</exception>
+    internal static void Change(byte[] message, string what, string remedy, int harmless = 0)
+    {
+        if (Apply(message) is not 0 and var error && error != harmless)
+            throw new CpctlException(ExitCode.Failed, $"the kernel refuses to {what}", new Win32Exception(error).Message, remedy);
+    }
+
+    /// <summary>Returns all replies to a message, including the last one.</summary>
+    /// <exception cref="IOException">The netlink socket failed.</exception>
+    internal static List<byte[]> Exchange(byte[] message)
     {
         var descriptor = Socket(Netlink, RawAndCloseOnExec, Route);
         if (descriptor < 0)
@@ -26,13 +44,21 @@ internal static partial class NetlinkSocket
 
         try
         {
-            // Read the reply without waiting, because the kernel handles a netlink message during the send call.
-            var answer = new byte[1024];
             if (Send(descriptor, message, message.Length, 0) < 0)
                 throw LastError("send");
-            if (Receive(descriptor, answer, answer.Length, 0) < ErrorOffset + sizeof(int))
-                throw LastError("recv");
-            return -BitConverter.ToInt32(answer, ErrorOffset);
+
+            // Reading never waits, because the kernel writes its replies during the send and receive calls.
+            var (replies, buffer) = (new List<byte[]>(), new byte[BufferSize]);
+            while (replies.Count == 0 || BitConverter.ToUInt16(replies[^1], sizeof(int)) is not (Error or Done))
+            {
+                var length = Receive(descriptor, buffer, buffer.Length, 0);
+                if (length <= RtnetlinkMessage.HeaderLength)
+                    throw LastError("recv");
+                for (var at = 0; at < length; at += RtnetlinkMessage.Padded(replies[^1].Length))
+                    replies.Add(buffer[at..(at + BitConverter.ToInt32(buffer, at))]);
+            }
+
+            return replies;
         }
         finally
         {
@@ -41,7 +67,7 @@ internal static partial class NetlinkSocket
     }
 
     private static IOException LastError(string call) =>
-        new($"the kernel can't be asked to change an address: {call}: {new Win32Exception(Marshal.GetLastPInvokeError()).Message}");
+        new($"the kernel can't be asked to change the network: {call}: {new Win32Exception(Marshal.GetLastPInvokeError()).Message}");
 
     [LibraryImport("libc", EntryPoint = "socket", SetLastError = true)]
     private static partial int Socket(int family, int type, int protocol);

@@ -24,8 +24,18 @@ public sealed record NetworkLink(string Name, int Index, PhysicalAddress Mac, IR
                     found.properties.GetIPv4Properties().Index,
                     found.nic.GetPhysicalAddress(),
                     [.. found.properties.UnicastAddresses.Select(unicast => (unicast.Address, unicast.PrefixLength))]
-                )),
+                )
+                {
+                    Mtu = found.properties.GetIPv4Properties().Mtu,
+                }),
         ];
+
+    public int Mtu { get; init; }
+
+    public bool Has(IPAddress address) => Addresses.Any(own => own.Address.Equals(address));
+
+    /// <summary>Whether the address is in one of the interface's subnets, so that it is reached without a router.</summary>
+    public bool IsNeighbour(IPAddress address) => Networks.Any(network => network.Contains(address));
 
     /// <summary>Finds the interface for a virtual IP, which must be in one of the interface's subnets.</summary>
     /// <param name="address">This machine must not have it, except as an address that cpctl added temporarily.</param>
@@ -40,7 +50,7 @@ public sealed record NetworkLink(string Name, int Index, PhysicalAddress Mac, IR
         var allowed = links.Where(link => name is null || link.Name == name).ToList();
         if (name is not null && allowed.Count == 0)
             return (null, $"this machine has no interface {name} that is up; it has {string.Join(", ", links.Select(link => link.Name))}");
-        if (allowed.Find(link => link.Networks.Any(network => network.Contains(address))) is { } found)
+        if (allowed.Find(link => link.IsNeighbour(address)) is { } found)
             return (found, null);
 
         var networks = allowed.SelectMany(link => link.Networks.Select(network => $"{network.Normalised()} ({link.Name})"));

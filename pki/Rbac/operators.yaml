@@ -61,6 +61,10 @@ rules:
 - apiGroups: [apps]
   resources: [deployments]
   verbs: [get, list]
+# To say that spec.podNetwork does not enforce them.
+- apiGroups: [networking.k8s.io]
+  resources: [networkpolicies]
+  verbs: [list]
 # To drain nodes, to find pods that wait for the scheduler, and to delete the pods of a removed node. Whoever may delete Nodes can
 # already have any running pod deleted, by Kubernetes' pod garbage collector.
 - apiGroups: [""]

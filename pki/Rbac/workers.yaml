@@ -10,9 +10,10 @@ rules:
 - apiGroups: [certificates.k8s.io]
   resources: [certificatesigningrequests]
   verbs: [create, get]
+# For the routes to the pods of other nodes.
 - apiGroups: [""]
   resources: [nodes]
-  verbs: [get]
+  verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

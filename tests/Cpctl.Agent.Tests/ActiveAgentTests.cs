@@ -27,6 +27,7 @@ public sealed class ActiveAgentTests : IDisposable
         "MachineServiceBridge",
         "MachineServiceWatch",
         "HostRepairWatch",
+        "PodNetworkController",
     ];
 
     private readonly FakeTimeProvider _time = new();

@@ -83,7 +83,7 @@ public static class WorkstationRequestHandler
             changes,
             refusals,
             cluster.Metadata.Annotations?.GetValueOrDefault(VerifiedAnnotation) == hash,
-            KubeNode.HaveNoNetworkPlugin([.. kubelets.Values])
+            cluster.Spec.PodNetwork is null && KubeNode.HaveNoNetworkPlugin([.. kubelets.Values])
         )
         {
             IsRefused = isRefused,

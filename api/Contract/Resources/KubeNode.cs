@@ -32,6 +32,8 @@ public sealed record KubeNodeSpec
 {
     public string? PodCIDR { get; set; }
 
+    public IReadOnlyList<string>? PodCIDRs { get; set; }
+
     public bool? Unschedulable { get; set; }
 
     public IReadOnlyList<Taint>? Taints { get; set; }

@@ -102,6 +102,9 @@ public static class ResourceTypes
     public static ResourceType<PartialObject> Definitions { get; } =
         Any("apiextensions.k8s.io", "v1", "customresourcedefinitions", isNamespaced: false);
 
+    public static ResourceType<PartialObject> NetworkPolicies { get; } =
+        Any("networking.k8s.io", "v1", "networkpolicies", isNamespaced: true);
+
     /// <summary>Describes any resource, for callers that need only its metadata.</summary>
     public static ResourceType<PartialObject> Any(string group, string version, string plural, bool isNamespaced) =>
         new(group, version, "", plural, isNamespaced);

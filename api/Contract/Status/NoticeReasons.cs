@@ -16,5 +16,6 @@ public static class NoticeReasons
     public const string UpkeepFailing = "UpkeepFailing";
     public const string WorkersSilent = ConditionReasons.WorkersSilent;
     public const string NoNetworkPlugin = "NoNetworkPlugin";
+    public const string NetworkPolicyNotEnforced = "NetworkPolicyNotEnforced";
     public const string WorkersNotReady = ConditionReasons.WorkersNotReady;
 }

@@ -79,16 +79,16 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
         return node;
     }
 
-    /// <exception cref="CpctlException">A kubelet with the cluster's settings would not work on this machine.</exception>
+    /// <exception cref="CpctlException">The cluster's kubelet settings or pod network would not work on this machine.</exception>
     private Task CheckKubeletAsync(IPhaseProgress progress, CancellationToken cancellationToken) =>
         CheckAsync(
-            [CgroupDriverCheck.Definition],
+            [CgroupDriverCheck.Definition, PodNetworkCheck.Definition],
             JoinPreflight.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
             {
                 Spec = joining.ControlPlane.Spec,
                 KubernetesVersion = joining.ControlPlane.Spec.Version,
             },
-            "this machine does not fit the cluster's kubelet settings",
+            "this machine does not fit the cluster's settings",
             progress,
             cancellationToken
         );

@@ -1,3 +1,4 @@
+using Cpctl.Agent.PodNetwork;
 using Cpctl.Api.Contract.Checks;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
@@ -21,8 +22,7 @@ internal static class NetworkPluginsCheck
     private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
         // Don't warn if a CNI configuration exists: the user has then presumably installed the plugin binaries too.
-        var configurations = subject.Paths.At(NetworkLeftoversCheck.Folder);
-        if (Directory.Exists(configurations) && Directory.EnumerateFiles(configurations, "*.conf*").Any())
+        if (subject.Spec?.PodNetwork is not null || CniConfiguration.Files(subject.Paths).Any())
             return [];
         var folders = (await machine.Cri.SettingsAsync(token)).NetworkPluginDirectories;
         var linked = new DirectoryInfo(subject.Paths.At(Usual)).LinkTarget;

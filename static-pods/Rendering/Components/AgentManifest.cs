@@ -51,13 +51,13 @@ internal static class AgentManifest
     }
 
     /// <summary>
-    /// The Linux capabilities that the agent needs. It reads, chowns and chmods host files of several owners. On a control-plane node it
-    /// also redirects the API port to the API server's actual port, and sends raw packets to detect another machine with the virtual IP.
+    /// The Linux capabilities that the agent needs. It reads, chowns and chmods host files of several owners, redirects the API port
+    /// and sets the routes of pods. On a control-plane node it sends raw packets to detect another machine with the virtual IP.
     /// </summary>
     private static IReadOnlyList<string> Capabilities(ControlPlaneSpec spec, ClusterFacts facts, NodeRole role) =>
         [
             .. facts.HasComponentCredentials ? ["CHOWN", "DAC_OVERRIDE", "FOWNER"] : Array.Empty<string>(),
-            .. role == NodeRole.ControlPlane ? ["NET_ADMIN"] : Array.Empty<string>(),
+            "NET_ADMIN",
             .. role == NodeRole.ControlPlane && spec.VirtualIP is not null ? ["NET_RAW"] : Array.Empty<string>(),
         ];
 
@@ -99,6 +99,10 @@ internal static class AgentManifest
             FollowsHost = true,
         };
         yield return HostMount.Writable("registries", NodeFiles.Paths.RegistryHostsDirectory);
+
+        // Mount these without spec.podNetwork too, because the agent removes that network after the field is gone.
+        yield return HostMount.Writable("cni", NodeFiles.Paths.CniConfigDirectory);
+        yield return HostMount.Writable("cni-data", NodeFiles.Paths.CniDataDirectory);
 
         // Mount the kubelet's systemd drop-ins: the agent adds a cpctl command that those of cpctl's first release lack.
         yield return HostMount.Writable("kubelet-unit", Path.GetDirectoryName(NodeFiles.Paths.KubeletDropInFile)!);

@@ -44,7 +44,7 @@ public sealed class RoleSwitchTests : IDisposable
         Promote();
 
         Assert.Equal([_paths.Manifest("cpctl-agent-r0")], Directory.GetFiles(_paths.ManifestsDirectory));
-        Assert.Contains("NET_ADMIN", File.ReadAllText(_paths.Manifest("cpctl-agent-r0")), StringComparison.Ordinal);
+        Assert.Contains("path: /var/lib/etcd", File.ReadAllText(_paths.Manifest("cpctl-agent-r0")), StringComparison.Ordinal);
     }
 
     /// <summary>A directory in the place of a file interrupts the change at the step that writes this file.</summary>

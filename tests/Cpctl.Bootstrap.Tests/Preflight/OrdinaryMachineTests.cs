@@ -134,6 +134,23 @@ public sealed class OrdinaryMachineTests : IDisposable
             RuntimeCheck.TooOld("1.7.27", kubelet).Select(one => one.What)
         );
 
+    [Theory]
+    [InlineData("ptp host-local portmap loopback", "87-podman-bridge.conflist", null)]
+    [InlineData("ptp host-local portmap loopback", "20-cpctl.conflist", null)]
+    [InlineData("loopback host-local", ".keep", "spec.podNetwork needs the CNI plugins ptp, portmap in /usr/lib/cni")]
+    [InlineData("ptp host-local portmap loopback", "10-a.conf", "containerd would use /etc/cni/net.d/10-a.conf instead of spec.podNetwork")]
+    public async Task Run_PodNetwork_NeedsItsPluginsAndTheFirstConfiguration(string plugins, string configuration, string? expected)
+    {
+        _cri.Settings = new ReportedRuntimeConfig { NetworkPluginDirectories = ["/usr/lib/cni"] };
+        TemporaryNode.Write(_node.Paths.At($"etc/cni/net.d/{configuration}"));
+        foreach (var plugin in plugins.Split(' '))
+            TemporaryNode.Write(_node.Paths.At($"usr/lib/cni/{plugin}"));
+        var subject = Subject("{}");
+        subject.Spec!.PodNetwork = new PodNetworkSpec();
+
+        Assert.Equal(expected, (await RunAsync(subject)).SingleOrDefault()?.What);
+    }
+
     [Fact]
     public async Task Run_ContainerdAsDebianConfiguresIt_NamesDriverAndPluginDirectory()
     {

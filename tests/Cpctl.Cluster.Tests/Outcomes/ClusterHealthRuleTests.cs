@@ -97,6 +97,26 @@ public sealed class ClusterHealthRuleTests
     }
 
     [Fact]
+    public async Task Observe_NetworkPolicy_IsANoticeOnlyWithCpctlsPodNetwork()
+    {
+        _cluster.ControlPlane.Spec.PodNetwork = new PodNetworkSpec();
+        await QuietAsync(20);
+        Assert.Empty(_cluster.Notices);
+
+        _cluster.Api.Put(ResourceTypes.NetworkPolicies, new PartialObject { Metadata = new() { Namespace = "shop", Name = "deny" } });
+        await QuietAsync(20);
+        Assert.StartsWith(
+            "NetworkPolicyNotEnforced: no NetworkPolicy is enforced, such as shop/deny (",
+            _cluster.Notices,
+            StringComparison.Ordinal
+        );
+
+        _cluster.ControlPlane.Spec.PodNetwork = null;
+        await QuietAsync(20);
+        Assert.Empty(_cluster.Notices);
+    }
+
+    [Fact]
     public async Task Observe_NoNetworkPlugin_IsOnlyANotice()
     {
         _cluster.KubeNodes.ForEach(node => node.Status!.Conditions = [Condition("Ready", "False", NoPlugin)]);

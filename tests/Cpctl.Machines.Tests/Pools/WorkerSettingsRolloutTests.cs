@@ -57,6 +57,41 @@ public sealed class WorkerSettingsRolloutTests
     public void Of_Retry_PassesOverAWorkerThatFailedAndWentOff(int minutesAgo, string workers, string expected) =>
         Assert.Equal(expected, Text(Wave(Waves.Retried(minutesAgo), Workers(workers)).Step));
 
+    [Theory]
+    [InlineData("cp1 w1", "Give w2")]
+    [InlineData("w1", "Wait")]
+    public void Of_WorkerWithoutANetwork_IsHealthyOnlyIfTheControlPlaneHasNone(string without, string expected)
+    {
+        var first = Waves.Worker("cp1");
+        (first.Spec.Role, first.Status!.LastGoodRevision) = (NodeRoles.ControlPlane, 2);
+        ControlPlaneNode[] nodes = [first, .. Workers("w1 new; w2 old")];
+        KubeNode[] kubeNodes = [.. nodes.Select(node => Waves.Node(node.Metadata.Name!))];
+        foreach (var node in kubeNodes.IntersectBy(without.Split(' '), one => one.Metadata.Name!, StringComparer.Ordinal))
+        {
+            node.Status!.Conditions =
+            [
+                new Condition
+                {
+                    Type = "Ready",
+                    Status = ConditionStatus.False,
+                    Message = "container runtime network not ready",
+                },
+            ];
+        }
+
+        Assert.Equal(expected, Text(WorkerSettingsRollout.Of(Waves.Cluster(), [], nodes, kubeNodes, Waves.Now).Step));
+    }
+
+    [Fact]
+    public void Over_PodNetwork_IsThatOfTheWorkersOwnSettings()
+    {
+        var changed = Waves.Cluster().Spec with { PodNetwork = new PodNetworkSpec { Vxlan = VxlanMode.Always } };
+
+        Assert.DoesNotContain("podNetwork", Settings, StringComparison.Ordinal);
+        Assert.Null(WorkerSettings.Over(changed, Settings)!.PodNetwork);
+        Assert.Equal(changed.PodNetwork, WorkerSettings.Over(Waves.Cluster().Spec, WorkerSettings.Write(changed, ""))!.PodNetwork);
+    }
+
     [Fact]
     public void Behind_SilentWorker_Counts() => Assert.Equal(["w1"], Wave(Waves.Cluster(), Workers("w1 old silent; w2 new")).Behind);
 

@@ -40,7 +40,7 @@ public sealed class ApiJsonTests
     public void UnknownFields_AreSkipped()
     {
         var node = JsonSerializer.Deserialize(
-            """{"metadata":{"name":"n","managedFields":[{}]},"spec":{"podCIDRs":["x"],"podCIDR":"x"}}""",
+            """{"metadata":{"name":"n","managedFields":[{}]},"spec":{"configSource":{},"podCIDR":"x"}}""",
             ApiJson.Default.KubeNode
         )!;
 

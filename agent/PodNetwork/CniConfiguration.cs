@@ -1,0 +1,68 @@
+using System.Net;
+using System.Net.Sockets;
+using Cpctl.NodeLocal;
+
+namespace Cpctl.Agent.PodNetwork;
+
+/// <summary>
+/// The file with which containerd calls the CNI reference plugins. ptp gives each pod a routed interface, host-local an address, and
+/// portmap its host ports. CNI version 0.4.0 is the newest that the packages of all supported systems know.
+/// </summary>
+public static class CniConfiguration
+{
+    /// <summary>The network's name, by which host-local and portmap find their state.</summary>
+    internal const string Network = "cpctl";
+
+    /// <summary>
+    /// A configuration in which no pod can start, because portmap needs a plugin before it. Pods that stop still lose their host ports.
+    /// </summary>
+    internal const string Closed = $$"""{ "cniVersion": "0.4.0", "name": "{{Network}}", "plugins": [{{PortMap}}] }""";
+
+    /// <summary>containerd uses the file whose name comes first. Those of network plugins precede this one, and Podman's follows.</summary>
+    private const string FileName = "20-cpctl.conflist";
+
+    private const string PortMap = """{ "type": "portmap", "capabilities": { "portMappings": true } }""";
+
+    /// <summary>The plugins that containerd must find. It calls loopback by itself.</summary>
+    public static IReadOnlyList<string> Plugins { get; } = ["ptp", "host-local", "portmap", "loopback"];
+
+    /// <summary>Lists the machine's CNI configurations in containerd's order. Packages leave other files in their directory.</summary>
+    public static IEnumerable<string> Files(NodePaths paths) =>
+        (Directory.Exists(paths.CniConfigDirectory) ? Directory.GetFiles(paths.CniConfigDirectory) : [])
+            .Where(file => Path.GetExtension(file) is ".conf" or ".conflist" or ".json")
+            .Order(StringComparer.Ordinal);
+
+    /// <summary>Returns the path of another plugin's configuration that containerd prefers to cpctl's; null if there is none.</summary>
+    public static string? Preferred(NodePaths paths) =>
+        Files(paths).FirstOrDefault() is { } first && string.CompareOrdinal(first, FilePath(paths)) < 0 ? paths.OnNode(first) : null;
+
+    internal static string FilePath(NodePaths paths) => Path.Combine(paths.CniConfigDirectory, FileName);
+
+    /// <param name="dataDirectory">The directory on the host in which host-local records the pods' addresses.</param>
+    internal static string Render(PodNetworkPlan plan, string dataDirectory) =>
+        $$"""
+            {
+              "cniVersion": "0.4.0",
+              "name": "{{Network}}",
+              "plugins": [
+                {
+                  "type": "ptp",
+                  "mtu": {{plan.Mtu}},
+                  "ipam": {
+                    "type": "host-local",
+                    "dataDir": "{{dataDirectory}}",
+                    "ranges": [{{string.Join(", ", plan.OwnSubnets.Select(Range))}}],
+                    "routes": [{{string.Join(", ", plan.OwnSubnets.Select(DefaultRoute))}}]
+                  }
+                },
+                {{PortMap}}
+              ]
+            }
+
+            """;
+
+    private static string Range(IPNetwork subnet) => $$"""[{ "subnet": "{{subnet}}" }]""";
+
+    private static string DefaultRoute(IPNetwork subnet) =>
+        subnet.BaseAddress.AddressFamily == AddressFamily.InterNetwork ? """{ "dst": "0.0.0.0/0" }""" : """{ "dst": "::/0" }""";
+}

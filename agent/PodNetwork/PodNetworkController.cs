@@ -1,0 +1,87 @@
+using Cpctl.Agent.ClusterApi;
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient.Runtime;
+using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Links;
+
+namespace Cpctl.Agent.PodNetwork;
+
+/// <summary>
+/// Keeps this node's part of spec.podNetwork in place. It follows the settings on the node's disk, so a change arrives with a rollout.
+/// While it does not know the Nodes, it leaves the network as it is.
+/// </summary>
+/// <param name="nodes">The cache of all Nodes. This controller runs it, but only once the node has a pod network.</param>
+/// <param name="committed">Reads the settings of the node's last good revision; null if there is none.</param>
+internal sealed class PodNetworkController(
+    NodePaths paths,
+    NodeIdentity node,
+    Informer<KubeNode> nodes,
+    PodNetworkSetup setup,
+    Func<ControlPlaneSpec?> committed,
+    TimeProvider time
+) : IController
+{
+    /// <summary>How often the controller repairs what other programs have removed. A change of a Node wakes it at once.</summary>
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    /// <summary>The pause while the settings or the Nodes are not known yet. It is short, because a new node's pods are waiting.</summary>
+    private static readonly TimeSpan StartInterval = TimeSpan.FromMilliseconds(500);
+
+    private readonly Wakeup _wakeup = new(time);
+    private readonly TaskCompletionSource _isNeeded = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public string Name => "pod-network";
+
+    internal Func<IReadOnlyList<NetworkLink>> Links { get; init; } = () => NetworkLink.All;
+
+    /// <summary>Whether an update of a Node leaves its subnets and addresses as they are.</summary>
+    public static bool IsRoutine(KubeNode before, KubeNode now) =>
+        (before.Spec?.PodCIDRs ?? []).SequenceEqual(now.Spec?.PodCIDRs ?? [], StringComparer.Ordinal)
+        && (before.Status?.Addresses ?? []).SequenceEqual(now.Status?.Addresses ?? []);
+
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        Task.WhenAll(
+            WatchNodesAsync(cancellationToken),
+            new PeriodicLoop(Name, time) { Pause = _wakeup.PauseAsync }.RunAsync(RoundAsync, cancellationToken)
+        );
+
+    /// <returns>The pause before the next round.</returns>
+    internal async Task<TimeSpan> RoundAsync(CancellationToken cancellationToken)
+    {
+        if (RevisionSettingsFile.TryRead(paths) is not { } spec)
+            return StartInterval;
+
+        if (spec.PodNetwork is not { } network)
+        {
+            // Stop pods only for a committed revision: one on trial may fall back, and a damaged settings file is repaired.
+            if (setup.IsInstalled && committed() is { PodNetwork: null })
+                await setup.StopPodsAndRemoveAsync(cancellationToken);
+            return Interval;
+        }
+
+        if (CniConfiguration.Preferred(paths) is { } other)
+        {
+            Attempt.Fail(
+                $"containerd uses {other} instead of spec.podNetwork",
+                "Remove the other network plugin and this file, or remove spec.podNetwork."
+            );
+            return Interval;
+        }
+
+        _isNeeded.TrySetResult();
+        if (!nodes.HasSynced)
+            return StartInterval;
+
+        if (PodNetworkPlan.Of(spec.Networking, network.Vxlan, node, nodes.List(), Links()) is { } plan)
+            await setup.ApplyAsync(plan, cancellationToken);
+        return Interval;
+    }
+
+    private async Task WatchNodesAsync(CancellationToken cancellationToken)
+    {
+        await _isNeeded.Task.WaitAsync(cancellationToken);
+        nodes.Subscribe(_ => _wakeup.Set());
+        await nodes.RunAsync(cancellationToken);
+    }
+}

@@ -1,0 +1,145 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Text;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Links;
+
+namespace Cpctl.Agent.PodNetwork;
+
+/// <summary>One node's part of the pod network. Each node derives it from the Nodes alone, and needs no agreement. Pure.</summary>
+/// <param name="Link">The interface that has the node's address.</param>
+/// <param name="Family">The family of the node's address, which VXLAN uses for pods of both families.</param>
+/// <param name="Mac">The MAC address of the node's VXLAN interface.</param>
+/// <param name="OwnSubnets">The subnets of this node's pods, one for each family.</param>
+/// <param name="ClusterSubnets">The subnets of all pods.</param>
+internal sealed record PodNetworkPlan(
+    NetworkLink Link,
+    AddressFamily Family,
+    PhysicalAddress Mac,
+    IReadOnlyList<IPNetwork> OwnSubnets,
+    IReadOnlyList<IPNetwork> ClusterSubnets,
+    IReadOnlyList<PeerRoute> Peers
+)
+{
+    /// <summary>
+    /// The MTU of pods. It always leaves room for VXLAN's headers, because a pod keeps its MTU when a node in another subnet joins.
+    /// </summary>
+    public int Mtu => Link.Mtu - (Family == AddressFamily.InterNetwork ? 50 : 70);
+
+    /// <returns>Null if this node has no Node.</returns>
+    /// <exception cref="CpctlException">The node has no subnet for its pods, or no interface has its address.</exception>
+    public static PodNetworkPlan? Of(
+        NetworkingSpec networking,
+        VxlanMode mode,
+        NodeIdentity self,
+        IReadOnlyList<KubeNode> nodes,
+        IReadOnlyList<NetworkLink> links
+    )
+    {
+        if (!nodes.Any(node => node.Metadata.Name == self.Name))
+            return null;
+
+        IPNetwork[] cluster = [.. Subnets.Of(networking.PodSubnet).Select(text => IPNetwork.Parse(text))];
+        var owners = Owners(cluster, nodes).ToLookup(owner => owner.Node.Metadata.Name == self.Name);
+        if (!owners.Contains(true))
+        {
+            throw new CpctlException(
+                ExitCode.Failed,
+                $"Node {self.Name} has no subnet for its pods",
+                $"its spec.podCIDRs is empty, outside {networking.PodSubnet}, or in use by an older Node",
+                "The controller manager assigns it: read the Node's events with `kubectl describe node`."
+            );
+        }
+
+        var address = IPAddress.Parse(self.Ip);
+        NetworkLink link =
+            links.FirstOrDefault(one => one.Has(address))
+            ?? throw new CpctlException(
+                ExitCode.Failed,
+                "the pod network has no interface to use",
+                $"none that is up has the node's address {address}",
+                "Check `ip address` on the node."
+            );
+        var peers = owners[false].Select(owner => RouteTo(owner.Node, owner.Subnet)).OfType<PeerRoute>();
+        return new(
+            link,
+            address.AddressFamily,
+            MacOf(self.Name),
+            [.. owners[true].Select(owner => owner.Subnet)],
+            cluster,
+            [.. peers.Where(peer => !link.Has(peer.Node))]
+        );
+
+        PeerRoute? RouteTo(KubeNode node, IPNetwork subnet) =>
+            mode == VxlanMode.CrossSubnet && AddressOf(node, subnet.BaseAddress.AddressFamily) is { } near && link.IsNeighbour(near)
+                ? new PeerRoute(subnet, near, null)
+            : AddressOf(node, address.AddressFamily) is { } far ? new PeerRoute(subnet, far, MacOf(node.Metadata.Name!))
+            : null;
+    }
+
+    /// <summary>The first address of a node's subnet, which the host-local plugin reserves for the node itself.</summary>
+    public static IPAddress GatewayOf(IPNetwork subnet)
+    {
+        var bytes = subnet.BaseAddress.GetAddressBytes();
+        bytes[^1] |= 1;
+        return new IPAddress(bytes);
+    }
+
+    /// <summary>
+    /// Lists the subnets of the Nodes. A kubelet can register its Node with any subnet, so one is ignored that is outside the cluster's or
+    /// overlaps an older Node's.
+    /// </summary>
+    private static List<(KubeNode Node, IPNetwork Subnet)> Owners(IPNetwork[] cluster, IReadOnlyList<KubeNode> nodes)
+    {
+        List<(KubeNode Node, IPNetwork Subnet)> owners = [];
+        foreach (var node in nodes.OrderBy(one => one.Metadata.CreationTimestamp))
+        {
+            foreach (var text in node.Spec?.PodCIDRs ?? [])
+            {
+                if (
+                    IPNetwork.TryParse(text, out var subnet)
+                    && Array.Exists(cluster, all => Covers(all, subnet))
+                    && !owners.Exists(older => Covers(older.Subnet, subnet) || Covers(subnet, older.Subnet))
+                )
+                {
+                    owners.Add((node, subnet));
+                }
+            }
+        }
+
+        return owners;
+    }
+
+    private static bool Covers(IPNetwork outer, IPNetwork inner) =>
+        outer.PrefixLength <= inner.PrefixLength
+        && outer.BaseAddress.AddressFamily == inner.BaseAddress.AddressFamily
+        && outer.Contains(inner.BaseAddress);
+
+    private static IPAddress? AddressOf(KubeNode node, AddressFamily family) =>
+        (node.Status?.Addresses ?? [])
+            .Select(one => one.Type == "InternalIP" && IpRange.TryParseAddress(one.Address, out var parsed) ? parsed : null)
+            .FirstOrDefault(address => address?.AddressFamily == family);
+
+    /// <summary>Derives a locally administered MAC address from a node's name. Agents of all releases must derive the same one.</summary>
+    private static PhysicalAddress MacOf(string node) => new([0x02, .. SHA256.HashData(Encoding.UTF8.GetBytes(node)).Take(5)]);
+}
+
+/// <summary>The way to the pods of another node.</summary>
+/// <param name="Node">The other node's address.</param>
+/// <param name="Tunnel">The MAC address of the other node's VXLAN interface; null if packets are routed to the node as they are.</param>
+internal sealed record PeerRoute(IPNetwork Subnet, IPAddress Node, PhysicalAddress? Tunnel)
+{
+    /// <summary>
+    /// The next hop. In the tunnel it only selects the MAC address. For IPv6 it is link-local there, because the kernel refuses another
+    /// address if any route leads it to another interface.
+    /// </summary>
+    public IPAddress Gateway =>
+        Tunnel is null ? Node
+        : Subnet.BaseAddress.AddressFamily == AddressFamily.InterNetwork ? PodNetworkPlan.GatewayOf(Subnet)
+        : new IPAddress([0xfe, 0x80, .. new byte[8], .. Tunnel.GetAddressBytes()]);
+}

@@ -1,0 +1,119 @@
+using System.Net;
+using System.Net.Sockets;
+using Cpctl.Agent.Nftables;
+using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Cri;
+
+namespace Cpctl.Agent.PodNetwork;
+
+/// <summary>Installs and removes a node's part of the pod network: routes, masquerading and CNI configuration. Safe to repeat.</summary>
+public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time)
+{
+    private const string Table = "cpctl-pods";
+
+    /// <summary>How long a container may take to end. It is the default of Kubernetes.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(30);
+
+    private readonly string _file = CniConfiguration.FilePath(paths);
+
+    /// <summary>The directory in which host-local keeps a file for each pod address. It is made first and removed last.</summary>
+    private readonly string _addresses = Path.Combine(paths.CniDataDirectory, CniConfiguration.Network);
+    private string? _rules;
+
+    internal Nft Nft { get; init; } = new(["nft"], time);
+
+    internal IPodRoutes Routes { get; init; } = new PodRoutes();
+
+    internal bool IsInstalled => Directory.Exists(_addresses) || File.Exists(_file);
+
+    /// <summary>Removes the network from a node whose pods have stopped. Does nothing if the node never had it.</summary>
+    public async Task RemoveAsync(CancellationToken cancellationToken)
+    {
+        if (!IsInstalled)
+            return;
+
+        Routes.Remove();
+        await Nft.DeleteAsync(Table, cancellationToken);
+        if (File.Exists(_file))
+            AtomicFile.Delete(_file);
+        if (Directory.Exists(_addresses))
+            Directory.Delete(_addresses, recursive: true);
+    }
+
+    /// <summary>
+    /// Stops the pods of this network, and removes it. The kubelet starts them again in the next network. Left running, they would be cut
+    /// off but look healthy, and the next plugin would not remove the rules of their host ports.
+    /// </summary>
+    internal async Task StopPodsAndRemoveAsync(CancellationToken cancellationToken)
+    {
+        AtomicFile.Write(_file, CniConfiguration.Closed, FileModes.Public);
+        var sandboxes =
+            from file in Directory.Exists(_addresses) ? Directory.GetFiles(_addresses) : Array.Empty<string>()
+            where IPAddress.TryParse(Path.GetFileName(file), out _)
+            from id in File.ReadLines(file).Take(1)
+            where id.Length > 0
+            select id;
+        await Task.WhenAll(sandboxes.ToHashSet(StringComparer.Ordinal).Select(id => StopPodAsync(id, cancellationToken)));
+        await RemoveAsync(cancellationToken);
+    }
+
+    internal async Task ApplyAsync(PodNetworkPlan plan, CancellationToken cancellationToken)
+    {
+        // A Node that was deleted and has registered again gets other subnets. Nobody routes to its pods' old addresses.
+        var installed = File.Exists(_file) ? await File.ReadAllTextAsync(_file, cancellationToken) : "";
+        if (installed == CniConfiguration.Closed || IsForOtherSubnets(installed, plan))
+            await StopPodsAndRemoveAsync(cancellationToken);
+
+        NodeDirectory.Ensure(_addresses);
+        Routes.Apply(plan);
+
+        // Look for the rules each time, because a firewall's reload may flush them.
+        var rules = Masquerading(plan);
+        if (rules != _rules || (await Nft.ListAsync(Table, cancellationToken))?.Contains("masquerade", StringComparison.Ordinal) != true)
+            await Nft.ApplyAsync(rules, cancellationToken);
+        _rules = rules;
+
+        // Write the configuration last, because it makes the Node Ready.
+        AtomicFile.Write(_file, CniConfiguration.Render(plan, paths.OnNode(paths.CniDataDirectory)), FileModes.Public);
+    }
+
+    /// <summary>Whether a configuration has subnets, but not the plan's. A file that is only damaged is no reason to stop pods.</summary>
+    private static bool IsForOtherSubnets(string configuration, PodNetworkPlan plan) =>
+        configuration.Contains("\"routes\"", StringComparison.Ordinal)
+        && plan.OwnSubnets.Any(subnet => !configuration.Contains($"\"{subnet}\"", StringComparison.Ordinal));
+
+    /// <summary>
+    /// The nft script that gives packets the node's address when they leave the pod network. The plugin's own option would also do so
+    /// between nodes. The chain runs after those of kube-proxy and portmap (100).
+    /// </summary>
+    private static string Masquerading(PodNetworkPlan plan)
+    {
+        var rules =
+            from own in plan.OwnSubnets
+            join all in plan.ClusterSubnets on own.BaseAddress.AddressFamily equals all.BaseAddress.AddressFamily
+            let ip = own.BaseAddress.AddressFamily == AddressFamily.InterNetwork ? "ip" : "ip6"
+            select $"{ip} saddr {own} {ip} daddr != {all} masquerade fully-random";
+        return $$"""
+            table inet {{Table}}
+            delete table inet {{Table}}
+            table inet {{Table}} {
+                chain postrouting {
+                    type nat hook postrouting priority 110; policy accept;
+                    {{string.Join('\n', rules)}}
+                }
+            }
+
+            """;
+    }
+
+    /// <summary>Also removes the sandbox, because containerd can't do that later while no network is configured.</summary>
+    private async Task StopPodAsync(string sandbox, CancellationToken cancellationToken)
+    {
+        var containers = await cri.ListContainersAsync(sandbox, null, cancellationToken);
+        await Task.WhenAll(
+            containers.Where(one => one.SandboxId == sandbox).Select(one => cri.StopContainerAsync(one.Id, Grace, cancellationToken))
+        );
+        await cri.StopSandboxAsync(sandbox, cancellationToken);
+        await cri.RemoveSandboxAsync(sandbox, cancellationToken);
+    }
+}

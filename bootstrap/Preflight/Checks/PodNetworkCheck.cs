@@ -1,0 +1,60 @@
+using Cpctl.Agent.PodNetwork;
+using Cpctl.Api.Contract.Checks;
+using Cpctl.Bootstrap.Preflight.Firewalls;
+
+namespace Cpctl.Bootstrap.Preflight.Checks;
+
+/// <summary>Checks what spec.podNetwork needs of a machine. With these faults, the Node would be Ready and pods would fail.</summary>
+internal static class PodNetworkCheck
+{
+    public static PreflightCheck Definition { get; } =
+        new(
+            "pod-network",
+            Severity.Error,
+            "with `spec.podNetwork`, containerd finds the CNI reference plugins, no other network is configured, "
+                + "and Docker does not block forwarding",
+            RunAsync
+        );
+
+    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
+    {
+        List<Finding> findings = [];
+        if (subject.Spec?.PodNetwork is null && !subject.HasVxlan)
+            return findings;
+
+        if (CniConfiguration.Preferred(subject.Paths) is { } other)
+            findings.Add(Finding.Error($"containerd would use {other} instead of spec.podNetwork", "Remove that file, or the field."));
+
+        var folders = (await machine.Cri.SettingsAsync(token)).NetworkPluginDirectories;
+        var missing = CniConfiguration
+            .Plugins.Where(plugin => !folders.Any(folder => File.Exists(subject.Paths.At(Path.Combine(folder, plugin)))))
+            .ToList();
+        if (folders.Count > 0 && missing.Count > 0)
+        {
+            findings.Add(
+                Finding.Error(
+                    $"spec.podNetwork needs the CNI plugins {string.Join(", ", missing)} in {string.Join(" or ", folders)}",
+                    "Install the package containernetworking-plugins, and copy them there from /usr/lib/cni or /usr/libexec/cni."
+                )
+            );
+        }
+
+        // Docker sets this policy whenever it has to turn forwarding on itself. ufw sets it too, and then gets rules for pods.
+        if (
+            machine.Host.FindProgram("dockerd") is not null
+            && Ufw.Read(subject.Paths, null) is null
+            && machine.Host.FindProgram("iptables") is { } iptables
+            && await machine.Host.FirstLineAsync(iptables, ["-S", "FORWARD"], token) == "-P FORWARD DROP"
+        )
+        {
+            findings.Add(
+                Finding.Warning(
+                    "Docker has set the policy of iptables' chain FORWARD to DROP, so pods can't reach each other",
+                    "Run: iptables -P FORWARD ACCEPT && echo net.ipv4.ip_forward=1 > /etc/sysctl.d/50-forward.conf"
+                )
+            );
+        }
+
+        return findings;
+    }
+}
