@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.Manifests;
 using Cpctl.Cluster.OwnObjects;
 using Cpctl.Cluster.Registries;
 using Cpctl.KubeClient;
@@ -106,7 +107,15 @@ internal sealed class InitialClusterObjects(Installation installation, ApiStartu
     public Task EnsureManifestsAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(
             installation.Record.Manifests.Select(map =>
-                persistence.TryAsync(() => Api.TryCreateAsync(ResourceTypes.ConfigMaps, map, cancellationToken), cancellationToken)
+                persistence.TryAsync(
+                    () =>
+                        ManifestStorage.WriteAsync(
+                            Api,
+                            JsonSerializer.SerializeToNode(map, ApiJson.Default.ConfigMap)!.AsObject(),
+                            cancellationToken
+                        ),
+                    cancellationToken
+                )
             )
         );
 

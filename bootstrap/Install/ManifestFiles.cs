@@ -20,16 +20,25 @@ public static class ManifestFiles
 
     /// <exception cref="CpctlException">Bad input (2): a file is missing, too large or contains no manifests. Lists all problems at
     /// once.</exception>
-    public static async Task<IReadOnlyList<ConfigMap>> ReadAsync(IReadOnlyList<string> files, CancellationToken cancellationToken)
+    public static Task<IReadOnlyList<ConfigMap>> ReadAsync(IReadOnlyList<string> files, CancellationToken cancellationToken) =>
+        ReadAsync(files, file => file, file => File.ReadAllTextAsync(file, cancellationToken));
+
+    /// <summary>Reads manifests from anywhere, with the same checks as files.</summary>
+    /// <param name="fileOf">Returns the file name after which a source's set is named.</param>
+    /// <param name="read">Returns a source's text, or throws <see cref="FormatException"/> with the problem.</param>
+    public static async Task<IReadOnlyList<ConfigMap>> ReadAsync<T>(
+        IReadOnlyList<T> sources,
+        Func<T, string> fileOf,
+        Func<T, Task<string>> read
+    )
     {
         var maps = new List<ConfigMap>();
         var problems = new List<string>();
-        foreach (var file in files)
+        foreach (var source in sources)
         {
             try
             {
-                var text = await File.ReadAllTextAsync(file, cancellationToken);
-                maps.Add(ToConfigMap(file, text));
+                maps.Add(ToConfigMap(fileOf(source), await read(source)));
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException or FormatException)
             {
@@ -119,6 +128,6 @@ public static class ManifestFiles
             ExitCode.BadInput,
             "these manifests can't be applied",
             string.Join('\n', problems),
-            "Correct or rename the files and run the same command again. Nothing was changed."
+            "Correct or rename them and run the same command again. Nothing was changed."
         );
 }

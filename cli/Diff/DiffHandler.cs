@@ -19,7 +19,11 @@ internal sealed class DiffHandler(CliServices services, ClusterChoice kubeconfig
     {
         var changes = await ConfigFile.ReadChangesAsync(file, cancellationToken);
         if (changes.Hosts is not null)
-            changes = KubectlManifestFile.Read((await ClusterFile.ReadAsync(file, cancellationToken)).Objects, file);
+        {
+            var cluster = await ClusterFile.ReadAsync(file, cancellationToken);
+            changes = KubectlManifestFile.Read(await cluster.ReadObjectsAsync(cancellationToken), file);
+        }
+
         using var api = ClusterConnection.Open(services, kubeconfig);
         var preview = await ApiErrorTranslator.ExplainAsync(() => new ManifestPreviewer(api, api, changes).ReadAsync(cancellationToken));
         if (!withFiles)

@@ -202,7 +202,7 @@ internal sealed class OperatorControllers(
         var manifests = Owned(
             new ManifestsController(
                 client,
-                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.ConfigMaps),
+                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.ConfigMaps, caches.OtherSecrets),
                 work => administrate("manifests", work),
                 addons.ReadSetsAsync,
                 progress.Waves,

@@ -68,6 +68,9 @@ public sealed partial class ManifestsController : ControlPlaneController
                         .Any(one => one.Spec.Manifests.Any(entry => entry.ConfigMap == change.Object.Metadata.Name))
             )
         );
+        Follow(caches.Secrets, change =>
+            ResetBackoffIf(change.Object.Metadata.OwnerReferences?.Any(owner => owner.Kind == ResourceTypes.ConfigMaps.Kind) == true)
+        );
     }
 
     public static ControllerReadsAndWrites Declaration { get; } =
@@ -194,5 +197,6 @@ public sealed record ManifestCaches(
     Informer<ControlPlane> ControlPlanes,
     Informer<ControlPlaneNode> Nodes,
     Informer<KubeNode> KubeNodes,
-    Informer<ConfigMap> ConfigMaps
+    Informer<ConfigMap> ConfigMaps,
+    Informer<Secret> Secrets
 );

@@ -5,6 +5,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Checks;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.Manifests;
 using Cpctl.Cluster.Previews;
 using Cpctl.Cluster.UpgradeChecks;
 using Cpctl.KubeClient;
@@ -97,11 +98,11 @@ public sealed class ManifestPreviewer(IKubernetesClient api, IDynamicClient obje
                 );
             }
 
-            var stored = await api.TryGetAsync(ResourceTypes.ConfigMaps, ns, name, cancellationToken);
+            var stored = await ManifestStorage.ReadAsync(api, name, cancellationToken);
             var present = JsonSerializer.SerializeToNode(stored ?? new(), ApiJson.Default.ConfigMap)!.AsObject();
             var wanted = KubectlApplyPrediction.Merge(
                 replaces ? null : present,
-                written,
+                ManifestStorage.KeepRendered(written, stored),
                 KubectlApplyPrediction.LastApplied(stored?.Metadata)
             );
             maps.Add(wanted.Deserialize(ApiJson.Default.ConfigMap)!);

@@ -321,7 +321,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         Notes.AddRange(answer.Members.Select(member => member.AddressProblem()).OfType<string>());
         if (answer.HasNoNetworkPlugin && !_file.HasManifests)
         {
-            Notes.Add("No node is ready without a network plugin: name its manifest under `manifests` of the Hosts, and apply again.");
+            Notes.Add("No node is ready without a network plugin: set spec.podNetwork, or name a plugin under `manifests`.");
         }
         else if (answer.IsVerified)
         {

@@ -30,6 +30,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
 
     public async Task<RunReport> RunAsync(CancellationToken cancellationToken)
     {
+        await file.ReadObjectsAsync(cancellationToken);
         using var run = new ApplyAndRecoverSteps(file, ssh, IsDryRun, time, progress) { Drains = Prunes, FollowsFile = true };
         return await run.ReportAsync(async () =>
         {

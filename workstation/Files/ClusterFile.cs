@@ -12,20 +12,23 @@ namespace Cpctl.Workstation.Files;
 public sealed class ClusterFile
 {
     private readonly string _path;
+    private readonly KubectlManifestFile _changes;
     private readonly JsonObject _written;
+    private string? _objects;
 
     private ClusterFile(string path, KubectlManifestFile changes, ControlPlaneSpec spec, HostsSpec hosts) =>
-        (_path, _written, Spec, Hosts) = (path, changes.Cluster!, spec, hosts);
-
-    /// <summary>
-    /// The file's API objects as YAML documents, plus a ConfigMap and a manifest set for each manifest file that Hosts lists.
-    /// </summary>
-    public string Objects { get; private set; } = "";
+        (_path, _changes, _written, Spec, Hosts) = (path, changes, changes.Cluster!, spec, hosts);
 
     /// <summary>The cluster's address as the file gives it: its endpoint, its virtual IP, or its only control-plane host.</summary>
     public string Endpoint =>
         Spec.ControlPlaneEndpoint
         ?? (Spec.VirtualAddresses is [var shared, ..] ? shared : Hosts.Hosts.First(host => host.Role == NodeRole.ControlPlane).Address);
+
+    /// <summary>What <see cref="ReadObjectsAsync"/> has returned.</summary>
+    internal string Objects => _objects ?? throw new InvalidOperationException($"{nameof(ReadObjectsAsync)} was not called");
+
+    /// <summary>The program that renders charts.</summary>
+    internal string Helm { get; set; } = "helm";
 
     internal ControlPlaneSpec Spec { get; }
 
@@ -60,14 +63,30 @@ public sealed class ClusterFile
         var spec = (await ConfigFile.ReadAsync(path, cancellationToken)).Spec;
         var hosts = HostsFile.Parse(changes.Hosts);
         var file = new ClusterFile(path, changes, spec, hosts);
-        ConfigProblem[] problems = [.. HostsRules.Check(hosts, spec, [.. changes.Pools.Keys]), .. file.MissingFiles()];
-        if (problems.Length > 0)
-            throw ConfigFile.Bad(path, [.. problems.Select(problem => problem with { Path = $"Hosts {problem.Path}" })]);
-        file.Objects = Documents(
-            changes,
-            await ManifestFiles.ReadAsync([.. (hosts.Manifests ?? []).Select(file.Beside)], cancellationToken)
+        ConfigProblem[] problems =
+        [
+            .. HostsRules.Check(hosts, spec, [.. changes.Pools.Keys]),
+            .. file.MissingFiles(),
+            .. file.BadManifests(),
+        ];
+        return problems.Length == 0
+            ? file
+            : throw ConfigFile.Bad(path, [.. problems.Select(problem => problem with { Path = $"Hosts {problem.Path}" })]);
+    }
+
+    /// <summary>
+    /// Returns the file's API objects as YAML documents, plus a ConfigMap and a set for each manifest that Hosts lists. Only commands that
+    /// need them call this, so that a recovery depends on no download.
+    /// </summary>
+    /// <exception cref="CpctlException">Bad input (2), with every problem. Unreachable (4): a download failed.</exception>
+    public async Task<string> ReadObjectsAsync(CancellationToken cancellationToken)
+    {
+        var manifests = await ManifestFiles.ReadAsync(
+            Hosts.Manifests ?? [],
+            source => source.File ?? $"{source.Name}.yaml",
+            source => source.ReadAsync(Beside, Spec.Version, Helm, cancellationToken)
         );
-        return file;
+        return _objects = Documents(_changes, manifests);
     }
 
     /// <summary>Resolves a path in the Hosts object against the cluster file's folder.</summary>
@@ -114,6 +133,15 @@ public sealed class ClusterFile
 
     private static CpctlException Lacks(string path, string what, string remedy) =>
         new(ExitCode.BadInput, $"{path} can't be applied", $"it has no {what}", remedy);
+
+    private IEnumerable<ConfigProblem> BadManifests()
+    {
+        foreach (var (index, source) in (Hosts.Manifests ?? []).Index())
+        {
+            if (source.Problem(Beside) is { } why)
+                yield return new($"spec.manifests[{index}]", "can't be used", why, "Correct it.");
+        }
+    }
 
     private IEnumerable<ConfigProblem> MissingFiles()
     {

@@ -10,7 +10,7 @@ namespace Cpctl.Workstation.Files;
 /// <param name="Cpctl">The cpctl for the hosts: a program, or a folder with the files of a release. Null for this program.</param>
 /// <param name="Kubelet">The kubelet for hosts that have none: a program or a URL. Null for Kubernetes' own download.</param>
 /// <param name="Images">Archives of images that new hosts load.</param>
-/// <param name="Manifests">Files that become sets of spec.manifests.</param>
+/// <param name="Manifests">The files, URLs and charts that become sets of spec.manifests.</param>
 /// <param name="RegistryCredentials">Docker's config.json, for a new cluster.</param>
 /// <param name="Ignore">Preflight checks whose errors are only warnings.</param>
 internal sealed record HostsSpec(
@@ -19,7 +19,7 @@ internal sealed record HostsSpec(
     string? Cpctl = null,
     string? Kubelet = null,
     IReadOnlyList<string>? Images = null,
-    IReadOnlyList<string>? Manifests = null,
+    IReadOnlyList<ManifestSource>? Manifests = null,
     string? RegistryCredentials = null,
     IReadOnlyList<string>? Ignore = null,
     ProxySpec? Proxy = null

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.Manifests;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Http;
 using Cpctl.StaticPods.Upgrades;
@@ -15,8 +16,6 @@ namespace Cpctl.Workstation.OnNode;
 /// </summary>
 internal sealed class ClusterFileApplier(KubernetesClient api, KubectlManifestFile file)
 {
-    private const string FieldManager = "cpctl-apply";
-
     /// <returns>
     /// The changes and refusals. Refusals without changes are not an error: nothing was written, and the cluster may already match.
     /// </returns>
@@ -34,7 +33,7 @@ internal sealed class ClusterFileApplier(KubernetesClient api, KubectlManifestFi
         if (isDryRun)
             return (changes, []);
         foreach (var map in changes.Count > 0 ? file.ConfigMaps : [])
-            await api.ApplyAsync(WithItsKeysNoted(map), FieldManager, cancellationToken);
+            await ManifestStorage.WriteAsync(api, WithItsKeysNoted(map), cancellationToken);
         await WriteAsync(ResourceTypes.ControlPlanes, ControlPlane.OnlyName, file.Cluster!, cancellationToken);
         foreach (var (name, spec) in file.Pools)
         {

@@ -208,7 +208,8 @@ internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
         if ((await ConfigFile.ReadChangesAsync(given, cancellationToken)).Hosts is null)
             return given;
         var path = Path.Combine(_copies.Value.FullName, Path.GetFileName(given));
-        await File.WriteAllTextAsync(path, (await ClusterFile.ReadAsync(given, cancellationToken)).Objects, cancellationToken);
+        var file = await ClusterFile.ReadAsync(given, cancellationToken);
+        await File.WriteAllTextAsync(path, await file.ReadObjectsAsync(cancellationToken), cancellationToken);
         return path;
     }
 

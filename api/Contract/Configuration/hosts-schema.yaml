@@ -12,7 +12,20 @@ properties:
       cpctl: {type: string}
       kubelet: {type: string}
       images: {type: array, items: {type: string}}
-      manifests: {type: array, items: {type: string}}
+      manifests:
+        type: array
+        items: # A string is read as {file: STRING}.
+          type: object
+          properties:
+            file: {type: string}
+            name: {type: string, maxLength: 53, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'}
+            url: {type: string}
+            sha256: {type: string}
+            chart: {type: string}
+            repo: {type: string}
+            version: {type: string}
+            namespace: {type: string}
+            values: {type: string}
       registryCredentials: {type: string}
       ignore: {type: array, items: {type: string}}
       proxy:

@@ -37,6 +37,14 @@ public sealed class ApplyFileTests : IDisposable
     [InlineData($"ignore: [swop], hosts: [{One}]", "no such preflight check")]
     [InlineData($"proxy: {{url: 'proxy:3128'}}, hosts: [{One}]", "is no proxy")]
     [InlineData($"proxy: {{noProxy: [a b]}}, hosts: [{One}]", "has a space")]
+    [InlineData($"manifests: [1], hosts: [{One}]", "manifests[0].file")]
+    [InlineData($"manifests: [{{file: a.yaml, name: a}}], hosts: [{One}]", "a file has no other fields")]
+    [InlineData($"manifests: [{{chart: a}}], hosts: [{One}]", "have a name")]
+    [InlineData($"manifests: [{{name: -a, chart: a}}], hosts: [{One}]", "is not allowed")]
+    [InlineData($"manifests: [{{name: a, chart: a}}], hosts: [{One}]", "a chart needs a version")]
+    [InlineData($"manifests: [{{name: a, chart: a, sha256: b}}], hosts: [{One}]", "only a url has sha256")]
+    [InlineData($"manifests: [{{name: a, url: 'https://example.org/a'}}], hosts: [{One}]", "a url needs sha256")]
+    [InlineData($"manifests: [{{name: a, url: 'https://example.org/a', chart: b}}], hosts: [{One}]", "a url has only")]
     public async Task Read_BadHosts_NamesTheProblem(string spec, string problem)
     {
         await WriteAsync(spec);
@@ -57,7 +65,8 @@ public sealed class ApplyFileTests : IDisposable
             Cancel
         );
 
-        var objects = KubectlManifestFile.Read((await ClusterFile.ReadAsync(Config, Cancel)).Objects, "objects");
+        var file = await ClusterFile.ReadAsync(Config, Cancel);
+        var objects = KubectlManifestFile.Read(await file.ReadObjectsAsync(Cancel), "objects");
 
         Assert.Empty(objects.Problems);
         Assert.Equal(

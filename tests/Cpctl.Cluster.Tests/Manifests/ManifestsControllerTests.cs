@@ -56,7 +56,7 @@ public sealed class ManifestsControllerTests
         {
             using var controller = new ManifestsController(
                 api.For(ManifestsController.Declaration),
-                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.ConfigMaps),
+                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.ConfigMaps, caches.OtherSecrets),
                 work => work(_objects),
                 (_, _) => Task.FromResult<IReadOnlyList<LoadedManifestSet>>([]),
                 _cluster.Progress.Waves,

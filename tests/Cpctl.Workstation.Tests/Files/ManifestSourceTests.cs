@@ -1,0 +1,143 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Text;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Cluster.Manifests;
+using Cpctl.Workstation.Files;
+using Cpctl.Workstation.Tests.Ssh;
+
+namespace Cpctl.Workstation.Tests.Files;
+
+/// <summary>URLs and charts in a cluster file, with a web server on loopback and a script in place of helm.</summary>
+[Trait("Category", "Unit")]
+public sealed class ManifestSourceTests : IDisposable
+{
+    private const string Manifest = "{apiVersion: v1, kind: Namespace, metadata: {name: a}}";
+
+    /// <summary>Notes its arguments, and prints a generated password and the values.</summary>
+    private const string Helm = """
+        cd "$(dirname "$0")"
+        echo "$@" >arguments
+        cat <<END
+        Pulled: registry.example.org/a:1
+        ---
+        apiVersion: v1
+        kind: Secret
+        metadata: {name: a}
+        stringData:
+          password: p$(cat /proc/sys/kernel/random/uuid)
+          $(cat values.yaml)
+        ---
+        {apiVersion: v1, kind: Service, metadata: {name: b, namespace: other}}
+        END
+        """;
+
+    private readonly DirectoryInfo _folder = TemporaryFolder.Create();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private static string Digest => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Manifest)));
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    [Fact]
+    public async Task ReadObjectsAsync_UrlWithItsChecksum_BecomesASet() => Assert.Equal(Manifest, await DownloadAsync("200 OK", Manifest));
+
+    [Theory]
+    [InlineData("200 OK", ExitCode.BadInput, "has the sha256 ")]
+    [InlineData("404 Not Found", ExitCode.Unreachable, "404")]
+    public async Task ReadObjectsAsync_AnotherAnswer_IsRefused(string status, ExitCode code, string why)
+    {
+        var error = await Assert.ThrowsAsync<CpctlException>(() => DownloadAsync(status, $"{Manifest}\n"));
+
+        Assert.Equal(code, error.Code);
+        Assert.Contains(why, error.Why, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task ReadObjectsAsync_Chart_IsRenderedForTheClusterAndItsNamespace()
+    {
+        var objects = ManifestParser.Read("net", await RenderAsync("mode: 'yes'"));
+
+        Assert.Equal(["edge", "other"], objects.Select(obj => (string)obj["metadata"]!["namespace"]!));
+        Assert.Equal("yes", (string?)objects[0]["stringData"]!["mode"]);
+        Assert.Equal(
+            "template --namespace=edge --kube-version=v1.33.4 --include-crds --no-hooks --repo=https://charts.example.org --version=1.2.3 "
+                + $"--values={At("values.yaml")} -- net a\n",
+            await File.ReadAllTextAsync(At("arguments"), Cancel)
+        );
+    }
+
+    [Fact]
+    public async Task ReadObjectsAsync_ChartThatGeneratesAPassword_ChangesItsMarkOnlyWithItsValues()
+    {
+        string[] texts = [await RenderAsync("mode: a"), await RenderAsync("mode: a"), await RenderAsync("mode: b")];
+        string[] marks = [.. texts.Select(text => text.Split('\n')[0])];
+
+        Assert.NotEqual(texts[0], texts[1], StringComparer.Ordinal);
+        Assert.StartsWith(ManifestStorage.RenderedMark, marks[0], StringComparison.Ordinal);
+        Assert.Equal(marks[0], marks[1]);
+        Assert.NotEqual(marks[0], marks[2], StringComparer.Ordinal);
+    }
+
+    [Fact]
+    public async Task ReadObjectsAsync_HelmFails_QuotesIt()
+    {
+        await TestScript.WriteAsync(At("helm"), "echo 'Error: no such version' >&2; exit 1");
+
+        var error = await Assert.ThrowsAsync<CpctlException>(() => ReadAsync("chart: a, version: 1.2.3"));
+
+        Assert.Equal((ExitCode.BadInput, "helm can't render chart a: Error: no such version"), (error.Code, error.Why));
+    }
+
+    private string At(string name) => Path.Combine(_folder.FullName, name);
+
+    private async Task<string> RenderAsync(string values)
+    {
+        await TestScript.WriteAsync(At("helm"), Helm);
+        await File.WriteAllTextAsync(At("values.yaml"), values, Cancel);
+        return await ReadAsync("chart: a, repo: 'https://charts.example.org', version: 1.2.3, namespace: edge, values: values.yaml");
+    }
+
+    private async Task<string> DownloadAsync(string status, string body)
+    {
+        using var server = new TcpListener(IPAddress.Loopback, 0);
+        server.Start();
+        var reading = ReadAsync($"url: 'http://{server.LocalEndpoint}/a.yaml', sha256: '{Digest}'");
+        var accepting = server.AcceptTcpClientAsync(Cancel).AsTask();
+        if (await Task.WhenAny(accepting, reading) == reading)
+            return await reading;
+
+        using var client = await accepting;
+        await client.GetStream().ReadExactlyAsync(new byte[1], Cancel);
+        var answer = $"HTTP/1.1 {status}\r\nContent-Length: {body.Length}\r\n\r\n{body}";
+        await client.GetStream().WriteAsync(Encoding.UTF8.GetBytes(answer), Cancel);
+        return await reading;
+    }
+
+    /// <summary>Returns the text of the set net.</summary>
+    private async Task<string> ReadAsync(string fields)
+    {
+        var text = $$"""
+            apiVersion: cpctl.dev/v1beta1
+            kind: ControlPlane
+            metadata: {name: cluster}
+            spec: {version: v1.33.4}
+            ---
+            apiVersion: cpctl.dev/v1beta1
+            kind: Hosts
+            spec:
+              hosts: [{address: a, role: control-plane}]
+              manifests: [{name: net, {{fields}} }]
+            """;
+        await File.WriteAllTextAsync(At("cluster.yaml"), text, Cancel);
+        var file = await ClusterFile.ReadAsync(At("cluster.yaml"), Cancel);
+        file.Helm = At("helm");
+
+        var objects = KubectlManifestFile.Read(await file.ReadObjectsAsync(Cancel), "objects");
+        Assert.Equal("manifests-net", (string?)objects.Cluster!["manifests"]![0]!["configMap"]);
+        return (string)Assert.Single(objects.ConfigMaps)["data"]!["net.yaml"]!;
+    }
+}
