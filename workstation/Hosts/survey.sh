@@ -23,7 +23,7 @@ done
 own=/usr/local/bin/kubelet
 [ "$(command -v kubelet)" != $own ] || [ -L $own ] || say own-kubelet "$($own --version 2>/dev/null || true)"
 has_plugins() { for plugin; do [ -x "/opt/cni/bin/$plugin" ] || return 1; done; }
-! has_plugins bridge host-local loopback portmap || say has-cni-plugins yes
+! has_plugins bridge ptp host-local loopback portmap || say has-cni-plugins yes
 if [ -s /etc/ssl/certs/ca-certificates.crt ] || [ -s /etc/pki/tls/certs/ca-bundle.crt ]; then say has-ca-certificates yes; fi
 ! has cpctl || say cpctl "$(sha256sum <"$(command -v cpctl)" | cut -c1-64)"
 runtime=containerd

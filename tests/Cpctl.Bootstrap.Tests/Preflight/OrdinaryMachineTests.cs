@@ -151,6 +151,17 @@ public sealed class OrdinaryMachineTests : IDisposable
         Assert.Equal(expected, (await RunAsync(subject)).SingleOrDefault()?.What);
     }
 
+    [Theory]
+    [InlineData("-P FORWARD DROP", "pod-network")]
+    [InlineData("-P FORWARD ACCEPT", null)]
+    public async Task Run_PodNetworkBesideDocker_NeedsForwarding(string policy, string? expected)
+    {
+        _host.Programs.UnionWith(["dockerd", "iptables"]);
+        _host.Answers["-S"] = policy;
+
+        Assert.Equal(expected, (await RunAsync(Subject("{}") with { HasVxlan = true })).SingleOrDefault()?.Check);
+    }
+
     [Fact]
     public async Task Run_ContainerdAsDebianConfiguresIt_NamesDriverAndPluginDirectory()
     {
