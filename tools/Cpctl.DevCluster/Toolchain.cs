@@ -26,6 +26,9 @@ public sealed record Toolchain(
     /// <summary>Serializes preparation, because clusters that start at the same time need the same files.</summary>
     private static readonly SemaphoreSlim Preparing = new(1, 1);
 
+    /// <summary>Whether this cpctl knows spec.podNetwork. Without it, nodes give their pods a bridge.</summary>
+    public bool HasPodNetwork { get; private init; } = true;
+
     /// <summary>Returns a copy of this toolchain with the older etcd release from which upgrade tests start.</summary>
     public async Task<Toolchain> WithOlderEtcdAsync(Progress progress, CancellationToken cancellationToken)
     {
@@ -53,7 +56,10 @@ public sealed record Toolchain(
 
         // Eight digits name the released commits too, whose builds are cached already.
         var cpctl = await ReleasedCommit.PublishAsync(commit[..8], progress, cancellationToken);
-        return await WithCpctlAsync(cpctl with { Version = version }, new ImageFactory(progress, cancellationToken), cancellationToken);
+        var find = new Command("git", "-C", DevPaths.Repository, "grep", "-q", "podNetwork:", commit, "--", "api");
+        var earlier = this with { HasPodNetwork = (await find.RunAsync(cancellationToken)).ExitCode == 0 };
+        var images = new ImageFactory(progress, cancellationToken);
+        return await earlier.WithCpctlAsync(cpctl with { Version = version }, images, cancellationToken);
     }
 
     /// <summary>Returns a copy of this toolchain whose nodes run another operating system.</summary>

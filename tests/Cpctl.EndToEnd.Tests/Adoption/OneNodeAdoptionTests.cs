@@ -96,7 +96,11 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
     public Task Cluster_ThatCpctlMade_IsEjectedAndJoinedByKubeadm() => nodes.WithNodesAsync(["ejected1", "ejected2"], async added =>
         {
             var (node, joining) = (added[0], added[1]);
-            await nodes.Installer.BootstrapAsync(node, cancellationToken: TestContext.Current.CancellationToken);
+            await nodes.Installer.BootstrapAsync(
+                node,
+                file => file["spec"]!.AsObject().Remove("podNetwork"),
+                TestContext.Current.CancellationToken
+            );
             await node.KubectlAsync("create secret generic password --from-literal=value=hunter2");
             await IsHealthyAsync(node);
 

@@ -62,7 +62,7 @@ public sealed class DualStackTests(FreshNodes nodes)
         }
     }
 
-    /// <summary>Adds IPv6 to a node and its CNI configuration, because the container engine gives nodes only IPv4.</summary>
+    /// <summary>Adds IPv6 to a node, because the container engine gives nodes only IPv4.</summary>
     private static Task<string> AddIPv6Async(Node node, string address) =>
         node.BashAsync(
             $$"""
@@ -71,8 +71,6 @@ public sealed class DualStackTests(FreshNodes nodes)
             echo 1 > /proc/sys/net/ipv6/conf/all/forwarding
             ip addr add {{address}}/64 dev eth0 nodad
             ip -6 route replace default dev eth0
-            sed -i 's|}\]\], "routes": \[|}], [{ "subnet": "fd00:10:244:1::/64" }]], "routes": [{ "dst": "::/0" }, |' /etc/cni/net.d/10-bridge.conflist
-            grep -q fd00:10:244:1:: /etc/cni/net.d/10-bridge.conflist
             """
         );
 

@@ -22,8 +22,8 @@ public sealed class IPv6OnlyTests(FreshNodes nodes)
         var first = both[0];
         try
         {
-            await ReplaceIPv4Async(first, own: 1, other: 2);
-            await ReplaceIPv4Async(both[1], own: 2, other: 1);
+            await ReplaceIPv4Async(first, own: 1);
+            await ReplaceIPv4Async(both[1], own: 2);
             await BootstrapAsync(first);
 
             await new ControlPlaneEdit(first).SetAsync("apiServer", "eventTTL", "2h", TestContext.Current.CancellationToken);
@@ -73,10 +73,8 @@ public sealed class IPv6OnlyTests(FreshNodes nodes)
         await first.BashAsync("set -o pipefail; (cpctl verify && cpctl status) 2>&1 | tee /var/log/tests/verify >&2");
     }
 
-    /// <summary>
-    /// Replaces IPv4 with IPv6 on a node and in its CNI configuration, because the container engine gives nodes only IPv4.
-    /// </summary>
-    private static Task<string> ReplaceIPv4Async(Node node, int own, int other) =>
+    /// <summary>Replaces IPv4 with IPv6 on a node, because the container engine gives nodes only IPv4.</summary>
+    private static Task<string> ReplaceIPv4Async(Node node, int own) =>
         node.BashAsync(
             $"""
             set -e
@@ -84,8 +82,6 @@ public sealed class IPv6OnlyTests(FreshNodes nodes)
             ip -4 addr flush dev eth0
             ip addr add fd00:31::{own}/64 dev eth0 nodad
             ip -6 route add default via fd00:31::ffff
-            ip -6 route add fd00:10:244:{other}::/64 via fd00:31::{other}
-            sed -i -E 's|[0-9.]+/24|fd00:10:244:{own}::/64|; s|0.0.0.0/0|::/0|' /etc/cni/net.d/10-bridge.conflist
             """
         );
 }

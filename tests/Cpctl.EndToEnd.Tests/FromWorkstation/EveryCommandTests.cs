@@ -115,6 +115,7 @@ public sealed class EveryCommandTests(FreshNodes fresh)
             (spec, _) =>
             {
                 spec.Remove("virtualIP");
+                spec.Remove("podNetwork"); // `cpctl eject` refuses both.
                 spec["controlPlaneEndpoint"] = $"{node.Address}:6443";
                 spec["backup"] = new JsonObject
                 {

@@ -40,7 +40,9 @@ internal static class Roles
         Assert.Equal(
             "",
             (
-                await node.BashAsync("nft list tables | grep cpctl; ls -d /var/lib/etcd/member /var/lib/cpctl/signers 2>/dev/null; true")
+                await node.BashAsync(
+                    "nft list tables | grep cpctl | grep -v pods; ls -d /var/lib/etcd/member /var/lib/cpctl/signers 2>/dev/null; true"
+                )
             ).Trim()
         );
         Assert.Null((await asked.GetAsync("secrets", "signers", "cpctl-system"))["data"]![node.Name]);

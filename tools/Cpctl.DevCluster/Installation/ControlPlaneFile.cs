@@ -16,8 +16,9 @@ public static class ControlPlaneFile
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
     /// <param name="endpoint">HOST:PORT under which all API servers are reached.</param>
-    public static JsonObject Create(Toolchain toolchain, string endpoint) =>
-        new()
+    public static JsonObject Create(Toolchain toolchain, string endpoint)
+    {
+        var file = new JsonObject
         {
             ["apiVersion"] = CpctlApiGroup.Current,
             ["kind"] = "ControlPlane",
@@ -40,6 +41,10 @@ public static class ControlPlaneFile
                 ["dns"] = new JsonObject(),
             },
         };
+        if (toolchain.HasPodNetwork)
+            file["spec"]!["podNetwork"] = new JsonObject();
+        return file;
+    }
 
     public static string Text(JsonObject file) => file.ToJsonString(Indented) + "\n";
 }

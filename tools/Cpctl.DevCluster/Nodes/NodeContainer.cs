@@ -25,7 +25,6 @@ internal static class NodeContainer
             .WithLabel(ClusterLabels.Cluster, settings.Name)
             .WithLabel(ClusterLabels.Node, node.Name)
             .WithEnvironment("container", "docker")
-            .WithEnvironment("NODE_POD_SUBNET", $"{settings.PodPrefix}.{node.Address[(node.Address.LastIndexOf('.') + 1)..]}.0/24")
             .WithEnvironment("NODE_POD_PREFIX", settings.PodPrefix)
             .WithEnvironment(GoRuntime.Environment.Select(pair => pair.Split('=')).ToDictionary(pair => pair[0], pair => pair[1]))
             .WithBindMount(toolchain.Kubernetes.Folder, "/opt/kubernetes", AccessMode.ReadOnly)

@@ -7,7 +7,8 @@ cd "$(dirname "$0")"
 
 install -D -m 644 systemd.conf /etc/systemd/system.conf.d/node.conf
 install -D -m 644 journald.conf /etc/systemd/journald.conf.d/node.conf
-install -D -m 755 power-on /usr/local/sbin/power-on
+install -D -m 755 -t /usr/local/sbin power-on pod-bridge
+install -D -m 644 -t /lib/systemd/system pod-bridge.path pod-bridge.service
 install -D -m 644 kubelet.service /lib/systemd/system/kubelet.service
 install -D -m 644 10-kubeadm.conf /lib/systemd/system/kubelet.service.d/10-kubeadm.conf
 echo 'KUBELET_EXTRA_ARGS=' > /etc/default/kubelet
@@ -29,7 +30,7 @@ if [ "${FIREWALL:-}" = on ]; then
 fi
 
 systemctl set-default multi-user.target
-systemctl enable containerd.service kubelet.service
+systemctl enable containerd.service kubelet.service pod-bridge.path
 grep -v '^#' unneeded-units | xargs systemctl mask
 # Programs that make units of disks, terminals and old scripts when systemd starts have nothing to find.
 mkdir -p /etc/systemd/system-generators
