@@ -270,8 +270,7 @@ public sealed class ClusterAdoption(
         catch (CpctlException e)
         {
             var back = await tasks.RunAsync(TaskFor(node, NodeTaskKind.Abort), report, cancellationToken);
-            return $"{e.Message}\nA firewall must let port 6443 in.\n"
-                + (back.Problem ?? "The node runs kubeadm's files again.");
+            return $"{e.Message}\nA firewall must let port 6443 in.\n" + (back.Problem ?? "The node runs kubeadm's files again.");
         }
     }
 

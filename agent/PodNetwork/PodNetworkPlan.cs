@@ -57,8 +57,7 @@ internal sealed record PodNetworkPlan(
         }
 
         var address = IPAddress.Parse(self.Ip);
-        NetworkLink link =
-            links.FirstOrDefault(one => one.Has(address))
+        NetworkLink link = links.FirstOrDefault(one => one.Has(address))
             ?? throw new CpctlException(
                 ExitCode.Failed,
                 "the pod network has no interface to use",

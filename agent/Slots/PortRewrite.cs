@@ -24,12 +24,7 @@ internal static class PortRewrite
                 "input",
                 "filter hook input priority 200",
                 [.. ExceptLoopback("daddr"), .. slots.SelectMany(OpenConnections), .. current is { } slot ? NewConnections(slot) : []]
-            )
-                + NftScript.Chain(
-                    "replies",
-                    "filter hook output priority -400",
-                    [.. ExceptLoopback("saddr"), .. slots.Select(Replies)]
-                );
+            ) + NftScript.Chain("replies", "filter hook output priority -400", [.. ExceptLoopback("saddr"), .. slots.Select(Replies)]);
 
     /// <summary>Returns the slots whose connections the listed table rewrites.</summary>
     internal static IReadOnlyList<int> ReadSlots(string? listing) =>

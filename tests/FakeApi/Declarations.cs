@@ -14,8 +14,7 @@ internal static class Declarations
         controller.GetType().GetProperty("Declaration")?.GetValue(null) as ControllerReadsAndWrites
         ?? throw new InvalidOperationException($"{controller.GetType().Name} needs a public static property Declaration.");
 
-    public static string PluralOf(string kind) =>
-        kind == "NetworkPolicy" ? "networkpolicies" : kind.ToLowerInvariant().TrimEnd('s') + "s";
+    public static string PluralOf(string kind) => kind == "NetworkPolicy" ? "networkpolicies" : kind.ToLowerInvariant().TrimEnd('s') + "s";
 
     public static bool MayRead(this ControllerReadsAndWrites controller, string plural) =>
         plural == "events"

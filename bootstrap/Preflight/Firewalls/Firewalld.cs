@@ -38,7 +38,13 @@ internal static partial class Firewalld
         var policy = await AskAsync($"--info-policy={Policy}");
         var isOpen = zones.Any(zone => Name(zone) == own && Accepts(zone));
         List<FirewallRule> rules = [.. zones.SelectMany(zone => Rules(zone, Name(zone) == own))];
-        return new Firewall("firewalld", rules, AllowPorts, AllowPods) { Reload = [[Program, "--reload"]] };
+        return new Firewall("firewalld", rules, AllowPorts, AllowPods)
+        {
+            Reload =
+            [
+                [Program, "--reload"],
+            ],
+        };
 
         Task<string?> AskAsync(string question) => host.OutputAsync(program, [question], cancellationToken);
 

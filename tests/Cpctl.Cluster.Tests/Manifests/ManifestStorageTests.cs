@@ -13,7 +13,19 @@ public sealed class ManifestStorageTests
 
     private readonly FakeKubernetes _api = new();
 
-    public ManifestStorageTests() => _api.Put(ResourceTypes.ConfigMaps, new() { Metadata = { Name = "net", Namespace = Own, Uid = "u" } });
+    public ManifestStorageTests() =>
+        _api.Put(
+            ResourceTypes.ConfigMaps,
+            new()
+            {
+                Metadata =
+                {
+                    Name = "net",
+                    Namespace = Own,
+                    Uid = "u",
+                },
+            }
+        );
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

@@ -103,7 +103,13 @@ public sealed class ClusterHealthRuleTests
         await QuietAsync(20);
         Assert.Empty(_cluster.Notices);
 
-        _cluster.Api.Put(ResourceTypes.NetworkPolicies, new PartialObject { Metadata = new() { Namespace = "shop", Name = "deny" } });
+        _cluster.Api.Put(
+            ResourceTypes.NetworkPolicies,
+            new PartialObject
+            {
+                Metadata = new() { Namespace = "shop", Name = "deny" },
+            }
+        );
         await QuietAsync(20);
         Assert.StartsWith(
             "NetworkPolicyNotEnforced: no NetworkPolicy is enforced, such as shop/deny (",
