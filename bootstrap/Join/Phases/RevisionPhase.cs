@@ -13,6 +13,11 @@ internal sealed class RevisionPhase(JoinContext joining) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
 
+    /// <summary>How often the ControlPlane is read. It is large, and only a progress message needs it.</summary>
+    private static readonly TimeSpan MembershipInterval = TimeSpan.FromSeconds(2);
+
+    private (string Text, long At)? _membership;
+
     public string Name => JoinPhaseNames.Revision;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
@@ -39,7 +44,11 @@ internal sealed class RevisionPhase(JoinContext joining) : IPhase
             var missing = RevisionProgress.Missing(
                 await joining.Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, joining.Input.Node.Name, cancellationToken)
             );
-            return missing is null ? null : missing + await MembershipAsync(cancellationToken);
+            if (missing is null)
+                return null;
+            if (_membership is not { } known || joining.Time.GetElapsedTime(known.At) >= MembershipInterval)
+                _membership = known = (await MembershipAsync(cancellationToken), joining.Time.GetTimestamp());
+            return missing + known.Text;
         }
         catch (Exception e) when (e is KubernetesTransportException or KubernetesApiException)
         {
