@@ -46,6 +46,12 @@ internal sealed class InitialClusterObjects(Installation installation, ApiStartu
         await Task.WhenAll(ClusterRbac.Manifests().Select(manifest => ApplyAsync(manifest, cancellationToken)));
     }
 
+    /// <summary>Records the applied CRDs and roles, so that the operator does not apply them again. A restore keeps its record.</summary>
+    public Task RecordDefinitionsAsync(CancellationToken cancellationToken) =>
+        installation.Record.Restored is null
+            ? ApplyAsync(CrdRbacManifests.BootstrapRecord(ReleaseVersion.Parse(installation.Spec.Version)), cancellationToken)
+            : Task.CompletedTask;
+
     /// <summary>
     /// Creates the Secrets and ConfigMaps that supply extra files to components. The operator reads them once the ControlPlane exists.
     /// </summary>

@@ -179,11 +179,14 @@ public sealed partial class CpctlObjectsController(
         // A newer cpctl wrote the CRDs and roles, so leave them alone.
         if (!isDue && stored != own)
             return;
-        var missing = isDue ? CrdRbacManifests.For(release) : await MissingAsync(release, cancellationToken);
-        if (missing.Count > 0)
+
+        // Do not apply unchanged CRDs: the API server would compile all their rules again, which takes seconds.
+        var isSame = stored?.Fingerprint == own.Fingerprint;
+        var missing = isSame ? await MissingAsync(release, cancellationToken) : CrdRbacManifests.For(release);
+        if (isDue || missing.Count > 0)
         {
             await administrate(admin => ApplyAsync(admin, own, missing, cancellationToken));
-            LogApplied(logger, own.Version, stored?.Version ?? "none", string.Join(", ", missing.Select(NameOf)));
+            LogApplied(logger, own.Version, stored?.Version ?? "none", string.Join(", ", missing.Select(NameOf).DefaultIfEmpty("none")));
         }
 
         await EnsureClusterAsync(cancellationToken);
@@ -211,10 +214,7 @@ public sealed partial class CpctlObjectsController(
         await admin.ApplyAsync(own.ToManifest(), CrdRbacManifests.FieldManager, cancellationToken);
     }
 
-    /// <summary>
-    /// The version and hash of this cpctl's CRDs and roles. It is cached, because the hash covers all CRDs, and building them allocates
-    /// megabytes.
-    /// </summary>
+    /// <summary>The version and hash of this cpctl's CRDs and roles. It is cached, because building them allocates megabytes.</summary>
     private CrdRbacVersion OwnVersion(ReleaseVersion? server)
     {
         if (_own is not { } known || known.Server != server)

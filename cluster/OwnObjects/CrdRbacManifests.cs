@@ -35,6 +35,12 @@ public static class CrdRbacManifests
             ["metadata"] = new JsonObject { ["name"] = name },
         };
 
+    /// <summary>
+    /// The ConfigMap that tells the operator which CRDs and roles bootstrap has applied. Its version precedes every release, so that an
+    /// operator whose image is older than bootstrap's program takes them over, too.
+    /// </summary>
+    public static JsonObject BootstrapRecord(ReleaseVersion server) => VersionOf("0.0.0", For(server)).ToManifest();
+
     internal static CrdRbacVersion VersionOf(string version, IEnumerable<JsonObject> manifests)
     {
         var text = string.Join('\n', manifests.Select(manifest => manifest.ToJsonString()));

@@ -142,11 +142,11 @@ public sealed class SharedCluster : IAsyncLifetime, ICollectionFixture<SharedClu
         await Installer.JoinAsync(Nodes[0], Nodes.Skip(1));
         _toolchain = _releases?.New ?? _toolchain;
 
-        // A new cluster's operator applies its definitions once, which would undo what the first test does to them.
-        await Eventually.HoldsAsync("the operator has applied its definitions", TimeSpan.FromMinutes(4), async () =>
+        // A new cluster's operator takes its definitions over once, which would undo what the first test does to them.
+        await Eventually.HoldsAsync("the operator has taken its definitions over", TimeSpan.FromMinutes(4), async () =>
         {
-            await Nodes[0].KubectlAsync("get configmap -n cpctl-system own-objects");
-            return null;
+            var version = await Nodes[0].KubectlAsync("get configmap -n cpctl-system own-objects -o jsonpath='{.data.version}'");
+            return version.Trim() == "0.0.0" ? "the record is still bootstrap's" : null;
         });
     }
 

@@ -23,6 +23,7 @@ public sealed class ObjectsPhase(Installation installation, SharedEndpointGuard 
         await objects.EnsureFileObjectsAsync(cancellationToken);
         progress.Report($"signers, revision {installation.Revision.Number} and the control plane");
         await Task.WhenAll(
+            objects.RecordDefinitionsAsync(cancellationToken),
             objects.EnsureRegistryCredentialsAsync(cancellationToken),
             objects.EnsureSignersAsync(cancellationToken),
             objects.EnsureRevisionAsync(cancellationToken),

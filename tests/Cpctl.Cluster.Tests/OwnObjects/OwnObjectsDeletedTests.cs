@@ -122,6 +122,23 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         Assert.Equal(before, (_api.Applied.Count, _api.Writes.Count));
     }
 
+    [Theory]
+    [InlineData("v1.29.9", 0)]
+    [InlineData("v1.30.0", 4)]
+    public async Task Ensure_AfterBootstrap_AppliesOnlyOtherDefinitionsAndRecordsItself(string bootstrapped, int definitions)
+    {
+        var release = ReleaseVersion.Parse(bootstrapped);
+        foreach (var manifest in CrdRbacManifests.For(release).Append(CrdRbacManifests.BootstrapRecord(release)))
+            await _api.ApplyAsync(manifest, CrdRbacManifests.FieldManager, TestContext.Current.CancellationToken);
+        var before = _api.Applied.Count;
+        await EnsureAsync();
+
+        var applied = _api.Applied.Skip(before).ToArray();
+        Assert.Equal(definitions, applied.Count(manifest => (string?)manifest["kind"] == "CustomResourceDefinition"));
+        Assert.Equal("0.2.0", (string?)applied.Single(manifest => Name(manifest) == "ConfigMap own-objects")["data"]!["version"]);
+        Assert.Contains(applied, manifest => Name(manifest) == "FlowSchema cpctl");
+    }
+
     [Fact]
     public async Task Ensure_RulesAreEmptied_AreThereAgain()
     {
