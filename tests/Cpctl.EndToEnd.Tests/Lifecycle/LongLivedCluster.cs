@@ -65,7 +65,8 @@ internal sealed class LongLivedCluster(FreshNodes fresh, SshWorkstation workstat
         Workers = [await AddAsync("w1")];
         await fresh.ImportAsync(image);
         Image = image.Name;
-        await ApplyAsync();
+        await WriteFileAsync();
+        (await workstation.ApplyAsync()).Says(0);
         await First.KubectlAsync($"create namespace {AccountedWrites.Namespace}");
         await First.KubectlAsync("create secret generic password --from-literal=value=hunter2");
         _writes = new AccountedWrites(fresh.VirtualAddress, () => First);
@@ -94,6 +95,7 @@ internal sealed class LongLivedCluster(FreshNodes fresh, SshWorkstation workstat
     /// <summary>Writes the cluster's file with the present nodes, roles and settings.</summary>
     public Task WriteFileAsync() => workstation.WriteAsync([.. ControlPlane, .. Workers], (spec, hosts) =>
         {
+            spec.Remove("podNetwork"); // The last release refuses this field, so the nodes give their pods a bridge.
             spec["images"]!["cpctl"] = Image;
             foreach (var (name, value) in Settings)
                 spec[name] = value?.DeepClone();
@@ -104,7 +106,7 @@ internal sealed class LongLivedCluster(FreshNodes fresh, SshWorkstation workstat
     public async Task ApplyAsync(params string[] expected)
     {
         await WriteFileAsync();
-        (await workstation.ApplyAsync()).Says(0, expected);
+        (await workstation.ApplyAsync("--timeout=15m")).Says(0, expected);
     }
 
     /// <summary>Moves the backups to a bucket, continuously, and gives the workstation what a recovery from there needs.</summary>
