@@ -74,6 +74,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
             .. changesRuntime ? RuntimeChecks : [],
             .. changesRuntime || Archives.Any() ? ["cpctl-image", "images"] : Array.Empty<string>(),
             .. NeedsKubelet(facts) ? ["kubelet"] : Array.Empty<string>(),
+            .. changesRuntime || !facts.Has("has-cni-plugins") ? ["pod-network"] : Array.Empty<string>(),
             .. facts.Has("has-nft") ? Array.Empty<string>() : ["nft"],
         ];
         var preview = new HostPreflight(host, file, configuration)
