@@ -88,14 +88,25 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
         var hosts = run.Fleet.Hosts;
         if (ObjectionToCreate(hosts, File.Exists(file.Kubeconfig) ? file.Kubeconfig : null) is { } objection)
             throw objection;
-        var configuration = file.FirstConfiguration(file.HasBackupSettings ? null : Recipient(run));
+        var key =
+            file.HasBackupSettings ? null
+            : File.Exists(file.RecoveryKey) ? IdentityFiles.Read([file.RecoveryKey])[0]
+            : AgeIdentity.Create();
+        var configuration = file.FirstConfiguration(key?.Recipient.ToString());
         await run.PrepareAsync(run.Fleet.Working, configuration, cancellationToken);
 
         // Prefer a host with an unfinished bootstrap, because a bootstrap on another host would create a second cluster.
         var first = hosts.FirstOrDefault(host => host.Facts is { IsBootstrapping: true })
             ?? run.Fleet.Working.FirstOrDefault(host => host.IsControlPlane);
         if (first is { Failure: null } && !IsDryRun)
+        {
+            if (key is not null && !File.Exists(file.RecoveryKey))
+                LocalFiles.Write(file.RecoveryKey, key.ToKeyFile(time.GetUtcNow()));
+            if (key is not null)
+                run.Notes.Add($"Backups are encrypted to {file.RecoveryKey}. Keep a copy elsewhere: without it, nobody can open them.");
             await Fleet.EachAsync([first], host => BootstrapAsync(run, host, configuration, cancellationToken), cancellationToken);
+        }
+
         if (first is not { Failure: null })
         {
             throw new CpctlException(
@@ -136,19 +147,5 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
         );
         if (note is not null)
             run.Notes.Add(note);
-    }
-
-    /// <summary>Returns the public key that encrypts a new cluster's backups. Creates the key pair if it does not exist.</summary>
-    private string Recipient(ApplyAndRecoverSteps run)
-    {
-        var path = file.RecoveryKey;
-        if (!IsDryRun)
-            run.Notes.Add($"Backups are encrypted to {path}. Keep a copy elsewhere: without it, nobody can open them.");
-        if (File.Exists(path))
-            return IdentityFiles.Read([path])[0].Recipient.ToString();
-        var identity = AgeIdentity.Create();
-        if (!IsDryRun)
-            LocalFiles.Write(path, identity.ToKeyFile(time.GetUtcNow()));
-        return identity.Recipient.ToString();
     }
 }
