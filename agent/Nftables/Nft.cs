@@ -51,6 +51,17 @@ internal sealed partial class Nft(IReadOnlyList<string> program, TimeProvider ti
             : throw new NftablesException($"nft could not list table {table} (exit code {exitCode}): {error.Trim()}");
     }
 
+    /// <summary>Another program's chain as nft prints it, with handles; empty if there is none.</summary>
+    /// <param name="chain">The family, the table and the name, separated by spaces.</param>
+    internal async Task<string> ListChainAsync(string chain, CancellationToken cancellationToken) =>
+        (await RunAsync(["-a", "list", "chain", chain], input: null, cancellationToken)).Output;
+
+    internal Task ChangeChainAsync(string chain, IEnumerable<string> commands, CancellationToken cancellationToken)
+    {
+        var script = string.Concat(commands.Select(command => $"{command}\n"));
+        return script.Length == 0 ? Task.CompletedTask : ChangeAsync($"{script}list chain {chain}\n", script, cancellationToken);
+    }
+
     [GeneratedRegex(@"table inet [\w-]+", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex FirstTable();
 

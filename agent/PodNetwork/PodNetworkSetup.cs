@@ -6,10 +6,11 @@ using Cpctl.NodeLocal.Cri;
 
 namespace Cpctl.Agent.PodNetwork;
 
-/// <summary>Installs and removes a node's part of the pod network: routes, masquerading and CNI configuration. Safe to repeat.</summary>
+/// <summary>Installs and removes a node's part of the pod network: routes, firewall rules and CNI configuration. Safe to repeat.</summary>
 public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time)
 {
     private const string Table = "cpctl-pods";
+    private const string Comment = $"comment \"{Table}\"";
 
     /// <summary>How long a container may take to end. It is the default of Kubernetes.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(30);
@@ -34,6 +35,15 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
 
         Routes.Remove();
         await Nft.DeleteAsync(Table, cancellationToken);
+        foreach (var chain in new[] { "ip filter FORWARD", "ip6 filter FORWARD" })
+        {
+            var deletions =
+                from line in (await Nft.ListChainAsync(chain, cancellationToken)).Split('\n')
+                where line.Contains(Comment, StringComparison.Ordinal)
+                select $"delete rule {chain} {line.Split('#')[^1]}";
+            await Nft.ChangeChainAsync(chain, deletions, cancellationToken);
+        }
+
         if (File.Exists(_file))
             AtomicFile.Delete(_file);
         if (Directory.Exists(_addresses))
@@ -73,9 +83,27 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
             await Nft.ApplyAsync(rules, cancellationToken);
         _rules = rules;
 
-        // Write the configuration last, because it makes the Node Ready.
+        // Write the configuration after the routes, because it makes the Node Ready.
         AtomicFile.Write(_file, CniConfiguration.Render(plan, paths.OnNode(paths.CniDataDirectory)), FileModes.Public);
+        foreach (var pods in plan.ClusterSubnets)
+            await AllowForwardingAsync(pods, cancellationToken);
     }
+
+    /// <summary>
+    /// Exempts pods from the policy DROP that Docker gives iptables' chain FORWARD, which no other table can overrule. The rules come last,
+    /// so those of DOCKER-USER still apply. They use only expressions that iptables can read.
+    /// </summary>
+    private async Task AllowForwardingAsync(IPNetwork pods, CancellationToken cancellationToken)
+    {
+        var (ip, chain) = (FamilyOf(pods), $"{FamilyOf(pods)} filter FORWARD");
+        var listing = await Nft.ListChainAsync(chain, cancellationToken);
+        if (listing.Contains("policy drop", StringComparison.Ordinal) && !listing.Contains(Comment, StringComparison.Ordinal))
+            await Nft.ChangeChainAsync(chain, [Accept("saddr"), Accept("daddr")], cancellationToken);
+
+        string Accept(string address) => $"add rule {chain} {ip} {address} {pods} counter accept {Comment}";
+    }
+
+    private static string FamilyOf(IPNetwork subnet) => subnet.BaseAddress.AddressFamily == AddressFamily.InterNetwork ? "ip" : "ip6";
 
     /// <summary>Whether a configuration has subnets, but not the plan's. A file that is only damaged is no reason to stop pods.</summary>
     private static bool IsForOtherSubnets(string configuration, PodNetworkPlan plan) =>
@@ -91,8 +119,7 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
         var rules =
             from own in plan.OwnSubnets
             join all in plan.ClusterSubnets on own.BaseAddress.AddressFamily equals all.BaseAddress.AddressFamily
-            let ip = own.BaseAddress.AddressFamily == AddressFamily.InterNetwork ? "ip" : "ip6"
-            select $"{ip} saddr {own} {ip} daddr != {all} masquerade fully-random";
+            select $"{FamilyOf(own)} saddr {own} {FamilyOf(own)} daddr != {all} masquerade fully-random";
         return $$"""
             table inet {{Table}}
             delete table inet {{Table}}

@@ -10,4 +10,4 @@ here=$(dirname "$(readlink -f "$0")")
 "$here/docker-registry.sh" --prepare
 "$here/ignition-validate.sh" --prepare
 need_tools nft:nftables ip:iproute2 unshare:util-linux python3 openssl age zstd readelf:binutils rpmbuild:rpm minisign shellcheck ssh:openssh-client
-need_tools /usr/bin/jsonschema:python3-jsonschema chromium tmux /usr/lib/cni/ptp:containernetworking-plugins
+need_tools /usr/bin/jsonschema:python3-jsonschema chromium tmux /usr/lib/cni/ptp:containernetworking-plugins iptables-nft:iptables

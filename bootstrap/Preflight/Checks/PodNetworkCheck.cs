@@ -39,17 +39,18 @@ internal static class PodNetworkCheck
             );
         }
 
-        // Docker sets this policy whenever it has to turn forwarding on itself. ufw sets it too, and then gets rules for pods.
+        // The agent exempts pods from this policy, but can't reach the tables of iptables-legacy. ufw gets its own rules for pods.
         if (
             machine.Host.FindProgram("dockerd") is not null
             && Ufw.Read(subject.Paths, null) is null
             && machine.Host.FindProgram("iptables") is { } iptables
+            && (await machine.Host.FirstLineAsync(iptables, ["--version"], token))?.Contains("legacy", StringComparison.Ordinal) == true
             && await machine.Host.FirstLineAsync(iptables, ["-S", "FORWARD"], token) == "-P FORWARD DROP"
         )
         {
             findings.Add(
                 Finding.Warning(
-                    "Docker has set the policy of iptables' chain FORWARD to DROP, so pods can't reach each other",
+                    "Docker has set the policy of iptables-legacy's chain FORWARD to DROP, so pods can't reach each other",
                     "Run: iptables -P FORWARD ACCEPT && echo net.ipv4.ip_forward=1 > /etc/sysctl.d/50-forward.conf"
                 )
             );

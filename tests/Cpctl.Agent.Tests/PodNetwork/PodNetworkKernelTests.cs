@@ -104,6 +104,33 @@ public sealed class PodNetworkKernelTests : IDisposable
         Assert.Equal(before, State(0));
     }
 
+    [Theory]
+    [InlineData("iptables-nft", "10.244.0.0/16", "10.244.0.2", "10.244.2.2")]
+    [InlineData("ip6tables-nft", "fd00:244::/56", "fd00:244:0:10::2", "fd00:244:0:12::2")]
+    public async Task ApplyAsync_DockerDropsForwarding_ExemptsPodsUntilRemoved(string iptables, string pods, string near, string far)
+    {
+        var machine = _machines[0];
+        machine.Run($"{iptables} -N DOCKER-USER; {iptables} -A FORWARD -j DOCKER-USER; {iptables} -P FORWARD DROP");
+        var before = machine.Run($"{iptables} -S");
+        foreach (var number in new[] { 0, 2 })
+        {
+            await ApplyAsync(number);
+            StartPod(number);
+        }
+
+        await ApplyAsync(0);
+
+        const string accept = "-m comment --comment cpctl-pods -j ACCEPT";
+        Assert.Equal(
+            $"{before}\n-A FORWARD -s {pods} {accept}\n-A FORWARD -d {pods} {accept}",
+            machine.Run($"{iptables} -S").Replace("\"", "", StringComparison.Ordinal)
+        );
+        Assert.Equal(far, SourceSeen(_pods[2], _pods[0], near));
+
+        await machine.Setup.RemoveAsync(Cancellation);
+        Assert.Equal(before, machine.Run($"{iptables} -S"));
+    }
+
     [Fact]
     public async Task ApplyAsync_NodeMovesAndLeaves_TheTunnelFollowsAndGoes()
     {

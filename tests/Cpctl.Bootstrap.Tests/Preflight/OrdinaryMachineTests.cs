@@ -152,11 +152,13 @@ public sealed class OrdinaryMachineTests : IDisposable
     }
 
     [Theory]
-    [InlineData("-P FORWARD DROP", "pod-network")]
-    [InlineData("-P FORWARD ACCEPT", null)]
-    public async Task Run_PodNetworkBesideDocker_NeedsForwarding(string policy, string? expected)
+    [InlineData("legacy", "-P FORWARD DROP", "pod-network")]
+    [InlineData("legacy", "-P FORWARD ACCEPT", null)]
+    [InlineData("nf_tables", "-P FORWARD DROP", null)]
+    public async Task Run_PodNetworkBesideDocker_WarnsIfTheAgentCannotAllowForwarding(string backend, string policy, string? expected)
     {
         _host.Programs.UnionWith(["dockerd", "iptables"]);
+        _host.Answers["--version"] = $"iptables v1.8.9 ({backend})";
         _host.Answers["-S"] = policy;
 
         Assert.Equal(expected, (await RunAsync(Subject("{}") with { HasVxlan = true })).SingleOrDefault()?.Check);
