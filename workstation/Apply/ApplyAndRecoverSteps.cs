@@ -109,12 +109,9 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
             [
                 .. from host in Fleet.Hosts
                 where host.IsNode
-                select new Placement(
-                    host.Name!,
-                    host.Role == host.Entry.Role ? host.Entry.Pool : null,
-                    host.Entry.Zone,
-                    isDryRun ? null : host.StagedKubelet
-                ),
+                let hasRole = host.Role == host.Entry.Role
+                let kubelet = isDryRun ? null : host.StagedKubelet
+                select new Placement(host.Name!, hasRole ? host.Entry.Pool : null, host.Entry.Zone, kubelet, hasRole),
             ],
             isDryRun
         );
@@ -137,7 +134,8 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
         // With spares, the operator chooses the roles, and the file may describe the time before a promotion.
         var changesRoles = FollowsFile && !found.HasSpares && _file.Spec.ControlPlane is null;
-        var removed = await ChangeMembersAsync(apiHost, plan, changesRoles, cancellationToken);
+        var following = found.Members.Where(member => changesRoles && member.FollowsRole).ToList();
+        var removed = await ChangeMembersAsync(apiHost, plan, following, cancellationToken);
         var staying = plan.Unlisted.Except(removed).ToLookup(member => member.WasListed);
         foreach (var member in staying[true])
         {
@@ -237,11 +235,12 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         void Say(string text) => Warn(apiHost.Host, text);
     }
 
+    /// <param name="following">The nodes that may get another role.</param>
     /// <returns>The nodes that were removed because the cluster file does not list them.</returns>
     private async Task<List<Member>> ChangeMembersAsync(
         ApiHost apiHost,
         MembershipChanges plan,
-        bool changesRoles,
+        List<Member> following,
         CancellationToken cancellationToken
     )
     {
@@ -259,10 +258,11 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         // Demote and remove healthy nodes only if no host has failed, so that all their replacements are there.
         foreach (var host in MembershipChanges.InOtherRole(Fleet.Working))
         {
-            if (changesRoles && (!host.IsControlPlane || Fleet.Hosts.All(other => other.Failure is null)))
+            var isSafe = !host.IsControlPlane || Fleet.Hosts.All(other => other.Failure is null);
+            if (isSafe && following.Exists(member => member.Name == host.Name))
                 await Fleet.EachAsync([host], _ => ChangeRoleAsync(apiHost, host, cancellationToken), cancellationToken);
             else
-                Warn(host, $"the node is a {RoleOf(host)} node, unlike in the file, and stays one");
+                Warn(host, $"the node is a {RoleOf(host)} node, unlike in the file, and stays one: see `cpctl node promote` and `demote`");
         }
 
         var last = Fleet.Hosts.All(host => host.Failure is null) ? plan.RemovedLast : [];

@@ -14,7 +14,8 @@ internal sealed record ClusterRequest(string? Objects, IReadOnlyList<Placement> 
 
 /// <summary>The pool and zone to assign to a node. Null keeps the current value.</summary>
 /// <param name="Kubelet">The name of the kubelet that is staged on its host.</param>
-internal sealed record Placement(string Name, string? Pool, string? Zone, string? Kubelet);
+/// <param name="HasFileRole">Whether the node has the role that the file gives it.</param>
+internal sealed record Placement(string Name, string? Pool, string? Zone, string? Kubelet, bool HasFileRole);
 
 /// <summary>The answer to a workstation's request: the cluster's state, and what the request changed.</summary>
 /// <param name="Changes">What the request changed, or in a dry run would change.</param>
@@ -58,6 +59,12 @@ internal sealed record Member(string Name, string Ip, bool IsControlPlane, bool 
     /// Whether a cluster file has ever listed the node. This tells a node deleted from the file from one that joined in another way.
     /// </summary>
     public bool WasListed { get; init; }
+
+    /// <summary>
+    /// Whether the node has had the file's role in a run of this release. Earlier ones ignored the role of a node, so their files may be
+    /// outdated.
+    /// </summary>
+    public bool FollowsRole { get; init; }
 
     public bool IsReady { get; init; }
 

@@ -24,6 +24,9 @@ public static class WorkstationRequestHandler
     /// <summary>The annotation that marks a ControlPlaneNode which a cluster file has listed.</summary>
     private const string ListedAnnotation = "cpctl.dev/listed";
 
+    /// <summary>The value of <see cref="ListedAnnotation"/> for <see cref="Member.FollowsRole"/>; otherwise it is "true".</summary>
+    private const string WithRole = "with-role";
+
     public static string Describe(SurvivingMember survivor) => JsonSerializer.Serialize(survivor, RequestJson.Default.SurvivingMember);
 
     public static Task<string> AnswerAsync(KubernetesClient api, string request, CancellationToken cancellationToken) =>
@@ -106,9 +109,9 @@ public static class WorkstationRequestHandler
         CancellationToken cancellationToken
     )
     {
-        if (!isDryRun && !WasListed(node))
+        if (!isDryRun && (wanted.HasFileRole ? Listing(node) != WithRole : Listing(node) is null))
         {
-            var patch = Metadata("annotations", ListedAnnotation, "true");
+            var patch = Metadata("annotations", ListedAnnotation, wanted.HasFileRole ? WithRole : "true");
             await api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, wanted.Name, patch, cancellationToken);
         }
 
@@ -155,7 +158,8 @@ public static class WorkstationRequestHandler
         var isHealthy = isControlPlane ? etcd?.Healthy : kubelet?.IsReady();
         return new Member(node.Metadata.Name!, node.Spec.Ip, isControlPlane, etcd is { IsLearner: false }, isHealthy == true)
         {
-            WasListed = WasListed(node),
+            WasListed = Listing(node) is not null,
+            FollowsRole = Listing(node) == WithRole,
             IsReady = kubelet?.IsReady() == true,
             Kubelet = kubelet?.Status?.NodeInfo?.KubeletVersion,
             HasKubeletSource = (pool?.Spec.Kubelet?.Source ?? cluster.Spec.Kubelet?.Source) is not null,
@@ -163,5 +167,5 @@ public static class WorkstationRequestHandler
         };
     }
 
-    private static bool WasListed(ControlPlaneNode node) => node.Metadata.Annotations?.ContainsKey(ListedAnnotation) == true;
+    private static string? Listing(ControlPlaneNode node) => node.Metadata.Annotations?.GetValueOrDefault(ListedAnnotation);
 }
