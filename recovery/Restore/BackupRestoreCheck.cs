@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Bootstrap.Members;
+using Cpctl.NodeLocal.Host;
 using Cpctl.NodeLocal.Phases;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
@@ -34,7 +35,7 @@ public static class BackupRestoreCheck
             throw objection;
         var own = bundle.Report.Manifest.Cluster.Id;
         return cluster is null || cluster == own || bundle.IsOfKubeadm
-            ? new InventoryBackup(source.Location, source.At, LastWriteOf(bundle)) { Version = VersionOf(bundle, cancellationToken) }
+            ? WithFacts(new InventoryBackup(source.Location, source.At, LastWriteOf(bundle)), bundle, cancellationToken)
             : throw new CpctlException(
                 ExitCode.Refused,
                 $"{source.Location} is a backup of another cluster",
@@ -77,15 +78,17 @@ public static class BackupRestoreCheck
             dialog.Warn(TerminalLine.Of($"not restored: {RecoveryOptionText.Of(rejection, decision.Chosen)}"));
     }
 
-    private static string? VersionOf(OpenedBundle bundle, CancellationToken cancellationToken)
+    private static InventoryBackup WithFacts(InventoryBackup backup, OpenedBundle bundle, CancellationToken cancellationToken)
     {
         try
         {
-            return ControlPlaneInSnapshot.Read(bundle.Snapshot, cancellationToken).ControlPlane.Spec.Version;
+            var facts = ControlPlaneInSnapshot.Read(bundle.Snapshot, cancellationToken);
+            NodeNaming[] nodes = [.. facts.Nodes.Select(node => new NodeNaming(node.Metadata.Name!, node.Spec.Ip))];
+            return backup with { Version = facts.ControlPlane.Spec.Version, Nodes = nodes };
         }
         catch (InvalidDataException)
         {
-            return null; // The snapshot of a kubeadm cluster has no ControlPlane.
+            return backup; // The snapshot of a kubeadm cluster has no ControlPlane.
         }
     }
 

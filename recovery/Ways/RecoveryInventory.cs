@@ -1,3 +1,5 @@
+using Cpctl.NodeLocal.Host;
+
 namespace Cpctl.Recovery.Ways;
 
 /// <summary>What remains of a lost cluster, as far as a command can see: its hosts and its backups.</summary>
@@ -69,6 +71,9 @@ public sealed record InventoryBackup(string Location, string? At, LastWrite? Las
 
     /// <summary>The Kubernetes version that a restore starts; null if the backup was not opened, or is of a kubeadm cluster.</summary>
     public string? Version { get; init; }
+
+    /// <summary>The names and addresses of the backup's nodes; null if <see cref="Version"/> is.</summary>
+    public IReadOnlyList<NodeNaming>? Nodes { get; init; }
 
     /// <summary>Whether the user asked for this backup by name.</summary>
     public bool IsAsked { get; init; }

@@ -121,7 +121,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     public async Task RunAsync(ApiHost apiHost, ClusterResponse found, Func<Member, bool> mayRemove, CancellationToken cancellationToken)
     {
         Setup.Version = found.Version ?? Setup.Version;
-        MembershipChanges.RecognizeWiped(Fleet.Hosts, found.Members);
+        MembershipChanges.RecognizeWiped(Fleet.Hosts, found.Namings());
         var plan = MembershipChanges.Of(Fleet.Hosts, found.Members, mayRemove);
         foreach (var (host, why) in plan.Blocked)
             host.Fail(why);

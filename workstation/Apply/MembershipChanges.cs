@@ -25,16 +25,20 @@ internal sealed record MembershipChanges(
     /// Gives each wiped host the name and the address of the node that it was. An earlier cpctl named a node after the first label of
     /// the host name, and always took the address of the default route.
     /// </summary>
-    public static void RecognizeWiped(IReadOnlyList<RemoteHost> hosts, IReadOnlyList<Member> members)
+    public static void RecognizeWiped(IReadOnlyList<RemoteHost> hosts, IEnumerable<NodeNaming> members)
     {
         var lost = members.ExceptBy(hosts.Select(host => host.Facts?.Node?.Name), member => member.Name).ToList();
         foreach (var host in hosts.Where(host => host.Facts is { Node: null }))
         {
             string?[] names = [host.Name, host.Entry.Name ?? host.Name?.Split('.')[0]];
             if (lost.Find(member => names.Contains(member.Name, StringComparer.Ordinal) && host.Facts!.Owns(member.Ip)) is { } former)
-                host.Former = new NodeNaming(former.Name, former.Ip);
+                host.Former = former;
         }
     }
+
+    /// <summary>Whether <see cref="RecognizeWiped"/> could give a host another name or address than its default.</summary>
+    public static bool MayHaveHadAnotherNaming(RemoteHost host) =>
+        host.Facts is { Node: null } facts && (host.Name?.Split('.').Length > 1 || facts["addresses"]?.Trim().Split(' ').Length > 1);
 
     /// <param name="mayRemove">Whether the user has allowed the removal of an unlisted member.</param>
     public static MembershipChanges Of(IReadOnlyList<RemoteHost> hosts, IReadOnlyList<Member> members, Func<Member, bool> mayRemove)

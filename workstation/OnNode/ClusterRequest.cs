@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Host;
 using Cpctl.Recovery.Ways;
 using Cpctl.StaticPods.Rollouts;
 
@@ -48,6 +49,8 @@ internal sealed record ClusterResponse(
 
     /// <summary>The newest backup; null if the cluster does not back up to a directory.</summary>
     public NewestBackup? Backup { get; init; }
+
+    public IEnumerable<NodeNaming> Namings() => Members.Select(member => new NodeNaming(member.Name, member.Ip));
 }
 
 /// <summary>A node as the cluster knows it.</summary>

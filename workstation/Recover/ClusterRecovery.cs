@@ -146,7 +146,7 @@ public sealed class ClusterRecovery(
     /// <returns>The steps that replace lost nodes (none if there are none), and the rejected options.</returns>
     private (IReadOnlyList<string> Steps, IReadOnlyList<string> Rejected) Replacement(ApiHost apiHost, ClusterResponse answer)
     {
-        MembershipChanges.RecognizeWiped(Hosts, answer.Members);
+        MembershipChanges.RecognizeWiped(Hosts, answer.Namings());
         var plan = MembershipChanges.Of(Hosts, answer.Members, IsLost);
         var lost = plan.RemovedFirst.Concat(plan.Joins.SelectMany(join => join.Replaces)).Select(member => member.Name).ToList();
         List<string> steps = [.. lost.Count > 0 ? [$"Remove the lost nodes {string.Join(", ", lost)}."] : Array.Empty<string>()];
@@ -235,7 +235,9 @@ public sealed class ClusterRecovery(
         }
 
         var restore = new RemoteRestore(file, _search.RequireKey(), host, option.Backup, time);
-        _run.Setup.Version = option.Backup.Version ?? await VersionAsync(restore, host, cancellationToken) ?? file.Spec.Version;
+        var installsKubelet = _run.Fleet.Working.Any(one => !one.Facts!.Has("has-kubelet") || one.Facts.OwnKubelet is not null);
+        var backup = option.Backup.Version is null && installsKubelet ? await TryOpenAsync() : option.Backup;
+        _run.Setup.Version = backup.Version ?? file.Spec.Version;
         await PrepareAsync(_run.Fleet.Working.Except(stopped), host, cancellationToken);
         if (stopped.Count > 0)
         {
@@ -244,24 +246,26 @@ public sealed class ClusterRecovery(
             await PrepareAsync(stopped, host, cancellationToken);
         }
 
+        // Rename hosts only now, because the decision refers to them by name. Opening a backup takes time, so it needs a reason.
+        if (backup.Version is null && _run.Fleet.Working.Any(MembershipChanges.MayHaveHadAnotherNaming))
+            backup = await TryOpenAsync();
+        MembershipChanges.RecognizeWiped(Hosts, backup.Nodes ?? []);
         await restore.RunAsync(_run, cancellationToken);
         await host.SurveyAsync(time, cancellationToken);
         host.Changes.Add("restore");
-    }
 
-    /// <summary>Opens a backup on the host to read its version, if a host may need a kubelet of that version; otherwise null.</summary>
-    private async Task<string?> VersionAsync(RemoteRestore restore, RemoteHost host, CancellationToken cancellationToken)
-    {
-        if (_run.Fleet.Working.All(one => one.Facts!.Has("has-kubelet") && one.Facts.OwnKubelet is null))
-            return null;
-        try
+        async Task<InventoryBackup> TryOpenAsync()
         {
-            await _run.Setup.InstallCpctlAsync(host, cancellationToken);
-            return (await restore.VerifyAsync(Cluster, cancellationToken)).Version;
-        }
-        catch (CpctlException)
-        {
-            return null; // The host may lack packages that it gets next, such as the CAs for a bucket. The restore reports a lasting error.
+            try
+            {
+                await _run.Setup.InstallCpctlAsync(host, cancellationToken);
+                return await restore.VerifyAsync(Cluster, cancellationToken);
+            }
+            catch (CpctlException)
+            {
+                // The host may lack packages that it gets next, such as the CAs for a bucket. The restore reports a lasting error.
+                return option.Backup!;
+            }
         }
     }
 

@@ -57,7 +57,7 @@ internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, Remo
         AskAsync("listing the backups", new BackupRequest(backup.Location, backup.At, cluster, null), "", cancellationToken);
 
     /// <summary>Opens the backup on the host, as the restore will. A backup on the workstation was already verified when found.</summary>
-    /// <returns>The backup, with its version and the last write that it really has.</returns>
+    /// <returns>The backup, with its version, its nodes and the last write that it really has.</returns>
     public async Task<InventoryBackup> VerifyAsync(Guid? cluster, CancellationToken cancellationToken)
     {
         if (IsLocal)
@@ -66,7 +66,7 @@ internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, Remo
         var request = new BackupRequest(backup.Location, backup.At, cluster, opening);
         var keys = await FileKeysAsync(backup.At, resumes: false, cancellationToken);
         var opened = await AskAsync("verifying the backup", request, keys, cancellationToken);
-        return backup with { LastWrite = opened[0].LastWrite, Version = opened[0].Version };
+        return backup with { LastWrite = opened[0].LastWrite, Version = opened[0].Version, Nodes = opened[0].Nodes };
     }
 
     public async Task RunAsync(ApplyAndRecoverSteps run, CancellationToken cancellationToken)

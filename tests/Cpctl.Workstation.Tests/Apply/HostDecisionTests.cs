@@ -136,9 +136,25 @@ public sealed class HostDecisionTests
         var host = Bare(2, "hostname=cp2.dc1.example\naddresses=10.0.0.2 10.1.0.2");
         host.ChosenIp = "10.1.0.2";
 
-        MembershipChanges.RecognizeWiped([Node(1), host], [Voter(1), Voter(2) with { Ip = memberIp }]);
+        MembershipChanges.RecognizeWiped([Node(1), host], [new("cp1", "10.0.0.1"), new("cp2", memberIp)]);
 
         Assert.Equal([$"--node-name={name}", $"--node-ip={ip}"], host.Naming);
+    }
+
+    [Theory]
+    [InlineData("addresses=10.0.0.2 ", false)]
+    [InlineData("addresses=10.0.0.2 10.1.0.2 ", true)]
+    [InlineData("hostname=cp2.dc1.example", true)]
+    public void Restore_AHostWithAChoiceOfNamesOrAddresses_NeedsTheBackupsNodes(string facts, bool needs) =>
+        Assert.Equal(needs, MembershipChanges.MayHaveHadAnotherNaming(Bare(2, facts)));
+
+    [Fact]
+    public void Naming_ANodeOfAnEarlierRelease_IgnoresTheNewDefaults()
+    {
+        var host = Node(2);
+        (host.Facts, host.ChosenIp) = (Bare(2, "hostname=cp2.dc1.example").Facts! with { Node = host.Facts!.Node }, "10.1.0.2");
+
+        Assert.Equal(["--node-name=cp2", "--node-ip=10.0.0.2"], host.Naming);
     }
 
     [Theory]
