@@ -148,6 +148,20 @@ internal sealed class SpecConvergence(
         run.Changes.Add($"endpoint {endpoint}");
     }
 
+    private async Task RefuseDeadlockAsync(CancellationToken cancellationToken)
+    {
+        const string remedy = "Set spec.rollout.allowOutage, or add a third control-plane host, and run the same command again.";
+        try
+        {
+            if ((await StateAsync(cancellationToken)).Deadlock is { } why)
+                throw new CpctlException(ExitCode.Refused, "the rollout can't finish with two control-plane nodes", why, remedy);
+        }
+        catch (CpctlException e) when (e.Code != ExitCode.Refused)
+        {
+            // The API may be down during a rollout. The next poll asks again.
+        }
+    }
+
     /// <summary>Waits for the rollout's end, unless a host has failed or a node is not ready: the rollout may then never end.</summary>
     private async Task<RolloutReport> FollowAsync(CancellationToken cancellationToken)
     {
@@ -157,7 +171,8 @@ internal sealed class SpecConvergence(
         if (
             !IsOver()
             && run.Fleet.Hosts.All(host => host.Failure is null)
-            && (await StateAsync(cancellationToken)).Members.All(member => member.IsReady)
+            && await StateAsync(cancellationToken) is { Members: var members }
+            && members.All(member => member.IsReady)
         )
         {
             // Poll from here: a `rollout status --watch` on the host would outlive an interrupted run, and keep the host's lock.
@@ -168,6 +183,8 @@ internal sealed class SpecConvergence(
                 async token =>
                 {
                     report = await apiHost.RolloutAsync(token);
+                    if (report.Phase == RolloutPhase.RollingOut && members.Count(member => member.IsControlPlane) == 2)
+                        await RefuseDeadlockAsync(token);
                     return IsOver() ? null : $"rollout: {report.Reason}";
                 },
                 apiHost.Host.Report,

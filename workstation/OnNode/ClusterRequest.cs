@@ -47,6 +47,9 @@ internal sealed record ClusterResponse(
     /// <summary>Whether the operator chooses the nodes' roles, by spec.controlPlane.</summary>
     public bool HasSpares { get; init; }
 
+    /// <summary>The change that waits for spec.rollout.allowOutage or a third control-plane node; null if there is none.</summary>
+    public string? Deadlock { get; init; }
+
     /// <summary>The newest backup; null if the cluster does not back up to a directory.</summary>
     public NewestBackup? Backup { get; init; }
 

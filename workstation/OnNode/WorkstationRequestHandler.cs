@@ -37,6 +37,14 @@ public static class WorkstationRequestHandler
             )
         );
 
+    /// <summary>Finds <see cref="ClusterResponse.Deadlock"/>. The status may be older than the spec and the nodes. Pure.</summary>
+    internal static string? DeadlockOf(ControlPlane cluster, int controlPlaneNodes) =>
+        cluster
+            .Status?.Gate?.Waiting.Where(_ => controlPlaneNodes == 2 && !cluster.Spec.Rollout.AllowOutage)
+            .Where(entry => entry.WaitsFor?.Contains("spec.rollout.allowOutage", StringComparison.Ordinal) == true)
+            .Select(entry => $"{entry.Operation} of {entry.Node}: {entry.WaitsFor}")
+            .FirstOrDefault();
+
     private static async Task<ClusterResponse> AnswerAsync(
         KubernetesClient api,
         ClusterRequest request,
@@ -96,6 +104,7 @@ public static class WorkstationRequestHandler
                 cluster.Endpoint is { } endpoint && address == EndpointSans.Host(endpoint)
             ),
             HasSpares = cluster.Spec.ControlPlane is not null,
+            Deadlock = DeadlockOf(cluster, nodes.Count(node => node.Spec.Role == NodeRoles.ControlPlane)),
             Backup = await NewestBackup.ReadAsync(api, cluster, cancellationToken),
         };
     }

@@ -68,6 +68,19 @@ public sealed class HostDecisionTests
         Assert.Equal(lacks, UpgradeStaging.Lacks(listed, [(name, digest)]));
     }
 
+    [Theory]
+    [InlineData("writes would stop (set spec.rollout.allowOutage to accept that)", 2, false, true)]
+    [InlineData("writes would stop (set spec.rollout.allowOutage to accept that)", 2, true, false)]
+    [InlineData("writes would stop (set spec.rollout.allowOutage to accept that)", 3, false, false)]
+    [InlineData("cp2 is not healthy", 2, false, false)]
+    public void Rollout_WaitsForAnOutage_IsADeadlockUntilItIsAllowedOrANodeJoins(string reason, int nodes, bool allows, bool isDeadlock)
+    {
+        var cluster = new ControlPlane { Status = new() { Gate = new() { Waiting = [new() { Node = "cp1", WaitsFor = reason }] } } };
+        cluster.Spec.Rollout.AllowOutage = allows;
+
+        Assert.Equal(isDeadlock, WorkstationRequestHandler.DeadlockOf(cluster, nodes) is not null);
+    }
+
     [Fact]
     public void Roles_TwoNodesSwap_ThePromotionComesFirstAndAnUnprovenClaimChangesNothing()
     {
