@@ -14,6 +14,9 @@ namespace Cpctl.Workstation.Apply;
 /// <summary>The control-plane host through which a workstation command reaches the cluster's API.</summary>
 internal sealed class ApiHost(RemoteHost host, TimeProvider time)
 {
+    /// <summary>The script that succeeds if the API answers. The command's exit code would also tell of a failed rollout.</summary>
+    private const string ApiAnswers = "cpctl rollout status --output=json | grep -q .";
+
     /// <summary>How long to retry a refused node removal: etcd's status may not yet show a recovery or an earlier removal.</summary>
     private static readonly TimeSpan RemovalLimit = TimeSpan.FromMinutes(1);
 
@@ -24,6 +27,9 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
 
     /// <summary>The host. Another one takes its place before it is demoted.</summary>
     public RemoteHost Host { get; set; } = host;
+
+    /// <summary>Reconnects the host, which a pool of the file may reboot; null if a dropped connection ends the command.</summary>
+    public Fleet? Fleet { get; set; }
 
     /// <summary>Returns the first of the nodes on which the API answers.</summary>
     /// <exception cref="CpctlException">Unreachable (4): the API answers on none of them.</exception>
@@ -61,7 +67,7 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
         var script = RemoteScript
             .Cpctl("for-workstation", "cluster")
             .With(JsonSerializer.Serialize(request, RequestJson.Default.ClusterRequest));
-        var result = await Host.RunAsync(script, cancellationToken);
+        var result = await RunAsync(script, cancellationToken);
         if (request.IsDryRun && result.ExitCode != 0 && Host.Changes.Contains("cpctl", StringComparer.Ordinal) && IsUnknown(result))
         {
             throw new CpctlException(
@@ -89,7 +95,7 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
             .. role,
             .. pool,
         ]);
-        var created = StrictJson.Parse((await Host.RunAsync(create, cancellationToken)).OrThrow($"creating a token on {Host.Label}"))!;
+        var created = StrictJson.Parse((await RunAsync(create, cancellationToken)).OrThrow($"creating a token on {Host.Label}"))!;
         var (token, line) = ((string)created["token"]!, ((string)created["command"]!).Split(' '));
         var (endpoint, pin) = (line[2].Trim('\''), line[Array.IndexOf(line, "--ca-cert-hash") + 1]);
         string[] arguments = ["--token-file=-", $"--ca-cert-hash={pin}", .. role, .. joiner.Naming, .. options];
@@ -107,7 +113,7 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
 
         // Delete only worker tokens: the operator deletes a control-plane token when it is used. If deleting fails, the token expires.
         if (!joiner.IsControlPlane)
-            await Host.RunAsync(RemoteScript.Cpctl("token", "delete", token.Split('.')[0]), cancellationToken);
+            await RunAsync(RemoteScript.Cpctl("token", "delete", token.Split('.')[0]), cancellationToken);
     }
 
     /// <summary>Cordons a node and evicts its pods, unless the node is not ready.</summary>
@@ -142,13 +148,13 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
     public async Task ChangeRoleAsync(RemoteHost node, string verb, CancellationToken cancellationToken)
     {
         node.Report(verb);
-        (await Host.RunAsync(RemoteScript.Cpctl("node", verb, node.Name!), cancellationToken)).OrThrow($"cpctl node {verb}");
+        (await RunAsync(RemoteScript.Cpctl("node", verb, node.Name!), cancellationToken)).OrThrow($"cpctl node {verb}");
     }
 
     /// <summary>Returns the report of <c>cpctl rollout status</c>. It is pending while the API does not answer.</summary>
     public async Task<RolloutReport> RolloutAsync(CancellationToken cancellationToken)
     {
-        var result = await Host.RunAsync(RemoteScript.Cpctl("rollout", "status", "--output=json"), cancellationToken);
+        var result = await RunAsync(RemoteScript.Cpctl("rollout", "status", "--output=json"), cancellationToken);
         return result.Output.Length == 0
             ? new RolloutReport(null, RolloutPhase.Pending, result.Failure("cpctl rollout status").What, Paused: false, [])
             : JsonSerializer.Deserialize(result.Output, RequestJson.Default.RolloutReport)!;
@@ -181,19 +187,33 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
         async Task<string?> CheckAsync(CancellationToken token)
         {
             // Run `cpctl verify` with a timeout that is long enough for nodes to pull the DNS images.
-            result = await Host.RunAsync(RemoteScript.Cpctl("verify", "--timeout=3m"), token);
+            result = await RunAsync(RemoteScript.Cpctl("verify", "--timeout=3m"), token);
             return result.ExitCode == 0 ? null : "verifying the cluster again, because its components may still be reconnecting";
         }
     }
 
     public async Task<string> KubeconfigAsync(CancellationToken cancellationToken) =>
-        (await Host.RunAsync(new RemoteScript("cat /etc/kubernetes/admin.conf"), cancellationToken)).OrThrow("reading admin.conf");
+        (await RunAsync(new RemoteScript("cat /etc/kubernetes/admin.conf"), cancellationToken)).OrThrow("reading admin.conf");
+
+    /// <summary>Runs a script. If the connection drops, it runs again once the API answers on the host.</summary>
+    private async Task<RemoteScriptResult> RunAsync(RemoteScript script, CancellationToken cancellationToken, int retries = 2)
+    {
+        try
+        {
+            return await Host.RunAsync(script, cancellationToken);
+        }
+        catch (CpctlException e) when (e.Code == ExitCode.Unreachable && Fleet is not null && retries > 0)
+        {
+            await Fleet.ReconnectAsync(Host, new RemoteScript(ApiAnswers), cancellationToken);
+            return await RunAsync(script, cancellationToken, retries - 1);
+        }
+    }
 
     /// <summary>Runs a script, and shows each line of its output as the host's progress.</summary>
     private async Task FollowAsync(string work, RemoteScript script, CancellationToken cancellationToken)
     {
         Host.Report(work);
-        var result = await Host.RunAsync(script with { OnOutput = line => Host.Report($"{work}: {line}") }, cancellationToken);
+        var result = await RunAsync(script with { OnOutput = line => Host.Report($"{work}: {line}") }, cancellationToken);
         if (result.ExitCode != 0)
             throw result.Failure(work);
     }
@@ -206,7 +226,7 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
             async token =>
             {
                 Host.Report(work);
-                var result = await Host.RunAsync(script, token);
+                var result = await RunAsync(script, token);
                 return (ExitCode)result.ExitCode switch
                 {
                     ExitCode.Done => null,

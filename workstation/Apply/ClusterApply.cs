@@ -44,6 +44,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
 
             var request = run.Request(file.Objects, isDryRun: true);
             var (apiHost, found) = await ApiHost.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
+            apiHost.Fleet = IsDryRun ? null : run.Fleet;
             var spec = new SpecConvergence(file, run, apiHost, IsDryRun, RolloutLimit, time);
             found = await spec.ApplyAsync(found, cancellationToken);
             await run.RunAsync(apiHost, found, member => Prunes && member.WasListed, cancellationToken);

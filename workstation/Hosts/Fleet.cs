@@ -38,6 +38,8 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
     /// <summary>How long a new machine may take for its first boot. One whose services never settle is used afterwards anyway.</summary>
     private static readonly TimeSpan BootLimit = TimeSpan.FromMinutes(10);
 
+    private readonly string _run = RandomNumberGenerator.GetHexString(16);
+
     public IReadOnlyList<RemoteHost> Hosts { get; } = [.. entries.Select(entry => new RemoteHost(entry, progress))];
 
     /// <summary>The hosts that have not failed.</summary>
@@ -51,13 +53,12 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
         await EachAsync(Hosts, LoginsAtOnce, ConnectAsync, cancellationToken);
 
         // Every command locks the hosts in the same order, so that two commands can't deadlock.
-        var run = RandomNumberGenerator.GetHexString(16);
         var guarded = Working.Where(host => locks && host.Entry.Role == NodeRole.ControlPlane);
         foreach (var host in guarded.OrderBy(host => host.Label, StringComparer.Ordinal).ToList())
         {
             try
             {
-                await LockAsync(host, run, cancellationToken);
+                await LockAsync(host, cancellationToken);
             }
             catch (CpctlException e) when (e.Code == ExitCode.Unreachable)
             {
@@ -84,11 +85,36 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
         {
             // Wait for the worker's lock: after a dropped connection, an earlier command holds it until the host has finished its work.
             if (locks && host.Entry.Role == NodeRole.Worker)
-                await LockAsync(host, run, cancellationToken);
+                await LockAsync(host, cancellationToken);
             await boot.TryUntilAsync(BootLimit, token => ExamineAsync(host, token), host.Report, cancellationToken);
             host.Rest(host.IsNode ? $"node {host.Name}" : "not a node yet");
         }
     }
+
+    /// <summary>Logs in and locks a host again whose connection has dropped, as in a reboot, and waits until a script succeeds.</summary>
+    public Task ReconnectAsync(RemoteHost host, RemoteScript probe, CancellationToken cancellationToken) =>
+        new Polling(time, TimeSpan.FromSeconds(2)).UntilAsync(
+            $"{host.Label} to return",
+            BootLimit,
+            async token =>
+            {
+                try
+                {
+                    var session = await SshSession.OpenAsync(host.Entry.Target, ssh, time, token);
+                    host.Session!.Dispose();
+                    host.Session = session;
+                    await LockAsync(host, token);
+                    return (await host.RunAsync(probe, token)).ExitCode == 0 ? null : "the host is not ready yet";
+                }
+                catch (CpctlException e) when (e.Code == ExitCode.Unreachable)
+                {
+                    return e.What;
+                }
+            },
+            why => host.Report($"reconnecting: {why}"),
+            "Look at the host's console, and run the same command again.",
+            cancellationToken
+        );
 
     /// <summary>Runs work on hosts concurrently, and records each host's error in its <see cref="RemoteHost.Failure"/>.</summary>
     public static Task EachAsync(IEnumerable<RemoteHost> hosts, Func<RemoteHost, Task> work, CancellationToken cancellationToken) =>
@@ -136,7 +162,7 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
         }
     }
 
-    private Task LockAsync(RemoteHost host, string run, CancellationToken cancellationToken)
+    private Task LockAsync(RemoteHost host, CancellationToken cancellationToken)
     {
         var owner = $"{Environment.UserName}@{Environment.MachineName} since {ReadableTime.Seconds(time.GetUtcNow())}";
         return new Polling(time, TimeSpan.FromSeconds(1)).UntilAsync(
@@ -144,7 +170,7 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
             LockLimit,
             async token =>
             {
-                var result = await host.Session!.RunHoldingAsync(LockFile, new RemoteScript(TakeLock, run, owner), token);
+                var result = await host.Session!.RunHoldingAsync(LockFile, new RemoteScript(TakeLock, _run, owner), token);
                 return result.OrThrow($"locking {host.Label}").Trim() is { Length: > 0 } holder ? holder : null;
             },
             holder => host.Report($"waiting: {holder}"),
