@@ -8,7 +8,8 @@ using Cpctl.DevCluster.Workstations;
 namespace Cpctl.Dev.Benchmarks.Installs;
 
 /// <summary>
-/// Three control-plane hosts and two workers, which have their packages and images, by <c>cpctl apply</c> and by kubeadm.
+/// Three control-plane hosts and two workers, which have their packages and images, by <c>cpctl apply</c> and by kubeadm. Only cpctl
+/// installs a pod network and add-ons, and verifies the cluster.
 /// </summary>
 internal sealed class ApplyGroup(SuiteOptions options) : IBenchmarkGroup
 {
@@ -16,9 +17,9 @@ internal sealed class ApplyGroup(SuiteOptions options) : IBenchmarkGroup
 
     private static readonly Row First = new(
         "apply-five",
-        "five machines by cpctl apply, verified",
+        "five machines by cpctl apply, with pod network and verification",
         Unit.Seconds,
-        Goal.TimesRival(0.6),
+        Goal.TimesRival(0.9),
         "kubeadm init and four joins"
     );
 
@@ -44,9 +45,13 @@ internal sealed class ApplyGroup(SuiteOptions options) : IBenchmarkGroup
             nodes = await AddAsync(workstation, cancellationToken);
             await workstation.WriteAsync(nodes);
             var ours = await TimelineRecording.OfAsync(nodes, () => ApplyAsync(workstation, cancellationToken), cancellationToken);
-            measured.Add(First, ours.Result, theirs.Result.Total.TotalSeconds);
+
+            // cpctl apply skips the verification, and still succeeds, if no node has a network plugin.
+            if (!ours.Result.Output.Contains("passed `cpctl verify`", StringComparison.Ordinal))
+                throw new InvalidOperationException($"cpctl apply did not verify the cluster: {ours.Result.Output}");
+            measured.Add(First, ours.Result.Seconds, theirs.Result.Total.TotalSeconds);
             measured.Add(First, ours.Timeline, theirs.Timeline);
-            measured.Add(Second, await ApplyAsync(workstation, cancellationToken));
+            measured.Add(Second, (await ApplyAsync(workstation, cancellationToken)).Seconds);
         }
     }
 
@@ -58,10 +63,10 @@ internal sealed class ApplyGroup(SuiteOptions options) : IBenchmarkGroup
         return nodes;
     }
 
-    private static async Task<double> ApplyAsync(SshWorkstation workstation, CancellationToken cancellationToken)
+    private static async Task<(double Seconds, string Output)> ApplyAsync(SshWorkstation workstation, CancellationToken cancellationToken)
     {
         var watch = Stopwatch.StartNew();
-        (await workstation.RunAsync(["apply", "-f", workstation.FilePath], onLine: null, cancellationToken)).EnsureSuccess();
-        return watch.Elapsed.TotalSeconds;
+        var result = (await workstation.RunAsync(["apply", "-f", workstation.FilePath], onLine: null, cancellationToken)).EnsureSuccess();
+        return (watch.Elapsed.TotalSeconds, result.Output + result.Error);
     }
 }

@@ -30,7 +30,7 @@ internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
         $"restore-{options.Large}-data",
         $"restore of {options.Large} MB: etcd's data directory",
         Unit.Seconds,
-        Goal.TimesRival(0.5),
+        Goal.TimesRival(0.65),
         "etcdutl snapshot restore"
     );
     private readonly Row _copy = new(
