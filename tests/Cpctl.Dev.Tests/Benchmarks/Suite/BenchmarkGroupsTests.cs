@@ -26,7 +26,7 @@ public sealed class BenchmarkGroupsTests
     [InlineData("restore rollout-one", "rollout-one restore")]
     [InlineData(
         "",
-        "install-one status rollout-one join apply failover install-three idle rollout-three upgrade defrag "
+        "install-one status rollout-one join apply pods failover install-three idle rollout-three upgrade defrag "
             + "past writer-latency writer-idle backup fold restore"
     )]
     public void Chosen_Names_KeepTheOrderThatSharesClusters(string names, string expected) =>

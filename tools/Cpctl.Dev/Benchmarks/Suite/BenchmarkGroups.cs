@@ -2,6 +2,7 @@ using Cpctl.Dev.Benchmarks.Backups;
 using Cpctl.Dev.Benchmarks.Continuous;
 using Cpctl.Dev.Benchmarks.Endpoints;
 using Cpctl.Dev.Benchmarks.Installs;
+using Cpctl.Dev.Benchmarks.Pods;
 using Cpctl.Dev.Benchmarks.Reconciles;
 using Cpctl.Dev.Benchmarks.Restores;
 using Cpctl.Dev.Benchmarks.Rollouts;
@@ -22,6 +23,7 @@ internal static class BenchmarkGroups
             OneNodeChangeGroup.Setting(options),
             new JoinGroup(options),
             new ApplyGroup(options),
+            new PodNetworkGroup(options),
             new FailoverGroup(options),
             InstallGroup.ThreeNodes(options),
             new IdleGroup(options),
