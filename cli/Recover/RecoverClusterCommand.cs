@@ -81,7 +81,7 @@ internal static class RecoverClusterCommand
                     parsed.GetValue(pin)
                 );
                 var cluster = await ClusterFile.ReadAsync(path, cancellationToken);
-                using var recovery = new ClusterRecovery(cluster, ssh.Of(parsed), source, isDryRun, services.Time, lines);
+                using var recovery = new ClusterRecovery(cluster, ssh.Of(parsed), source, services.Backups, isDryRun, services.Time, lines);
                 var proposal = await lines.ShowAsync(recovery.ProposeAsync(cancellationToken), cancellationToken);
                 Write(console.Out, proposal);
                 if (isDryRun)

@@ -6,4 +6,8 @@ namespace Cpctl.Recovery.Destinations;
 /// <summary>The dependencies with which a command opens a backup from a file, a bucket or standard input.</summary>
 /// <param name="Connect">Connects to the cluster's API, whose spec.backup may hold the settings of a bucket.</param>
 /// <param name="OpenInput">Standard input as bytes; null when it is a terminal.</param>
-public sealed record BackupOpenServices(NodeServices Services, Func<KubernetesClient> Connect, Func<Stream>? OpenInput);
+public sealed record BackupOpenServices(NodeServices Services, Func<KubernetesClient> Connect, Func<Stream>? OpenInput)
+{
+    /// <summary>Opens s3://BUCKET[/PREFIX]; null to use the settings of this machine or of the cluster.</summary>
+    public Func<string, CancellationToken, Task<BundleStore>>? OpenBucket { get; init; }
+}

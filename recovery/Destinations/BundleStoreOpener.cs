@@ -28,6 +28,8 @@ public sealed class BundleStoreOpener(BackupOpenServices access)
     {
         if (!IsBucket(place))
             return new BundleStore(new DirectoryDestination(place));
+        if (access.OpenBucket is { } open)
+            return await open(place, cancellationToken);
         var parts = place[Scheme.Length..].Split('/', 2);
         var (bucket, prefix) = (parts[0], parts.Length == 1 ? "" : parts[1].Trim('/'));
         if (bucket.Length == 0)

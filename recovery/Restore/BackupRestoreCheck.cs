@@ -44,6 +44,30 @@ public static class BackupRestoreCheck
             );
     }
 
+    /// <summary>
+    /// Replaces what a listing claims by what the opened backup has. A backup that does not open has no time, so it outranks no disk.
+    /// </summary>
+    /// <param name="report">Receives why the backup does not open.</param>
+    public static async Task<InventoryBackup> VerifyAsync(InventoryBackup listed, Func<Task<InventoryBackup>> open, Action<string> report)
+    {
+        try
+        {
+            var opened = await open();
+            return new(listed.Location, listed.At, opened.LastWrite) { Version = opened.Version };
+        }
+        catch (CpctlException e)
+        {
+            var why = $"{e.Message}. {e.Remedy}";
+            var claim = listed.LastWrite?.Time is { } time ? $" claims writes until {ReadableTime.Seconds(time)}, but" : "";
+            report($"{listed.Location}{claim} can't be verified: {why}");
+            return new(listed.Location, listed.At, null)
+            {
+                Damage = listed.Damage is null ? null : why,
+                Objection = listed.Objection is null && e.Code != ExitCode.Refused ? null : why,
+            };
+        }
+    }
+
     /// <summary>Warns if there are newer backups than the one that is restored. The user's choice is not changed.</summary>
     internal static async Task WarnOfNewerAsync(
         BackupOpenServices access,

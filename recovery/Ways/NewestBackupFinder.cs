@@ -9,8 +9,8 @@ using Cpctl.Recovery.Moments;
 namespace Cpctl.Recovery.Ways;
 
 /// <summary>
-/// Finds the newest backup at a location from its listing, without a key. Anybody with write access can forge a listing, so the backup is
-/// opened and verified before a recovery discards anything in its favour.
+/// Finds the newest backup at a location from its listing, without a key. Anybody with write access can forge a listing, so
+/// <c>recover -f</c> opens a bucket's backup before it ranks it, and any backup before it discards anything in its favour.
 /// </summary>
 /// <param name="at">The point in time as the user wrote it; null for the newest.</param>
 /// <param name="cluster">The cluster whose backups count; null for that of the newest bundle.</param>

@@ -44,7 +44,10 @@ internal sealed class BackupSearch
     /// <summary>The requested point in time as an absolute value, the same on all hosts; null if none was requested.</summary>
     public string? At { get; }
 
-    /// <summary>The errors from backup locations that could not be listed.</summary>
+    /// <summary>The services with which this machine opens a bucket's backup; null to leave that to a host.</summary>
+    public BackupOpenServices? Access { get; init; }
+
+    /// <summary>The errors from backup locations that could not be listed or verified.</summary>
     public ConcurrentQueue<string> Problems { get; } = [];
 
     private string? Pin => _given.AuthorityPin ?? KubeconfigFile.AuthorityOf(_file.Kubeconfig);
@@ -114,7 +117,7 @@ internal sealed class BackupSearch
     {
         _ = RequireKey();
         if (!BundleStoreOpener.IsBucket(named))
-            return await OpenAsync(Path.GetFullPath(named), cluster, cancellationToken);
+            return await OpenAsync(null, Path.GetFullPath(named), null, cluster, cancellationToken);
         return await BucketAsync(named, At, hosts, cluster, cancellationToken) switch
         {
             [{ Damage: { } why }, ..] => throw Unusable("--at", why, "Choose another point in time."),
@@ -123,11 +126,10 @@ internal sealed class BackupSearch
         };
     }
 
-    private async Task<InventoryBackup> OpenAsync(string path, Guid? cluster, CancellationToken cancellationToken)
+    private Task<InventoryBackup> OpenAsync(BackupOpenServices? access, string location, string? at, Guid? cluster, CancellationToken token)
     {
-        var pin = AuthorityPin.ParseOrNull(Pin);
-        var source = new BackupSource(path, null, _given.Identity is { } key ? [key] : []);
-        return await BackupRestoreCheck.OpenAsync(access: null, source, pin, cluster, cancellationToken);
+        var source = new BackupSource(location, at, RequireKey().Identity is { } key ? [key] : []);
+        return BackupRestoreCheck.OpenAsync(access, source, AuthorityPin.ParseOrNull(Pin), cluster, token);
     }
 
     /// <summary>Returns the newest valid bundle that <c>cpctl apply</c> has downloaded, and any newer ones that were rejected.</summary>
@@ -140,7 +142,7 @@ internal sealed class BackupSearch
             var unopened = new InventoryBackup(path, null, new LastWrite(NewestBackupFinder.TimeInName(Path.GetFileName(path))));
             try
             {
-                found.Add(CanOpen ? await OpenAsync(path, cluster, cancellationToken) : unopened);
+                found.Add(CanOpen ? await OpenAsync(null, path, null, cluster, cancellationToken) : unopened);
                 break;
             }
             catch (CpctlException e)
@@ -175,7 +177,8 @@ internal sealed class BackupSearch
     }
 
     /// <summary>
-    /// Lists a bucket with this machine's access key, or else with a host's IAM role. If both fail, its backup time is unknown.
+    /// Lists a bucket and verifies its backup, with this machine's access key or else with a host's IAM role. If both fail, the backup's
+    /// time is unknown.
     /// </summary>
     private async Task<IReadOnlyList<InventoryBackup>> BucketAsync(
         string location,
@@ -191,15 +194,25 @@ internal sealed class BackupSearch
             null
         );
         List<Func<Task<IReadOnlyList<InventoryBackup>>>> attempts = [];
-        if (NewestBackupFinder.HasAccessKey)
+        if (NewestBackupFinder.HasAccessKey && Access is not null)
         {
             var store = RemoteRestore.StoreOf(_file, location);
-            attempts.Add(() => new NewestBackupFinder(at, cluster, _time).OfBucketAsync(location, store, cancellationToken));
+            var access = Access with { OpenBucket = (place, token) => NewestBackupFinder.OpenBucketAsync(place, store, _time, token) };
+            AddAttempt(
+                () => new NewestBackupFinder(at, cluster, _time).OfBucketAsync(location, store, cancellationToken),
+                () => OpenAsync(access, location, unlisted.At, cluster, cancellationToken)
+            );
         }
 
         var able = hosts.Where(host => host.Entry.Role == NodeRole.ControlPlane && host.Facts!.Has("cpctl"));
         if (able.OrderByDescending(host => host.IsNode).FirstOrDefault() is { } asked)
-            attempts.Add(() => new RemoteRestore(_file, _given, asked, unlisted, _time).ListAsync(cluster, cancellationToken));
+        {
+            AddAttempt(
+                () => new RemoteRestore(_file, _given, asked, unlisted, _time).ListAsync(cluster, cancellationToken),
+                () => new RemoteRestore(_file, RequireKey(), asked, unlisted, _time).VerifyAsync(cluster, cancellationToken)
+            );
+        }
+
         var why = "AWS_ACCESS_KEY_ID is not set, and no control-plane host has cpctl yet";
         foreach (var attempt in attempts)
         {
@@ -215,5 +228,10 @@ internal sealed class BackupSearch
 
         Problems.Enqueue($"{location} can't be listed: {why}");
         return [unlisted];
+
+        void AddAttempt(Func<Task<IReadOnlyList<InventoryBackup>>> list, Func<Task<InventoryBackup>> open) =>
+            attempts.Add(async () =>
+                await list() is [var listed, ..] ? [await BackupRestoreCheck.VerifyAsync(listed, open, Problems.Enqueue)] : []
+            );
     }
 }

@@ -4,6 +4,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient.Resilience;
 using Cpctl.NodeLocal;
+using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Ways;
 using Cpctl.Workstation.Apply;
 using Cpctl.Workstation.Files;
@@ -20,6 +21,7 @@ public sealed class ClusterRecovery(
     ClusterFile file,
     SshOptions ssh,
     RestoreSource source,
+    BackupOpenServices access,
     bool isDryRun,
     TimeProvider time,
     IHostProgress progress
@@ -33,7 +35,7 @@ public sealed class ClusterRecovery(
     /// </summary>
     private static readonly TimeSpan ReconnectLimit = TimeSpan.FromSeconds(150);
 
-    private readonly BackupSearch _search = new(file, source, time);
+    private readonly BackupSearch _search = new(file, source, time) { Access = access };
     private readonly ApplyAndRecoverSteps _run = new(file, ssh, isDryRun, time, progress)
     {
         GivenPin = source.AuthorityPin,

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Moments;
 using Cpctl.Recovery.Restore;
 using Cpctl.Recovery.Tests.Moments;
@@ -61,6 +62,57 @@ public sealed class NewestBackupFinderTests
             BackupRestoreCheck.OpenAsync(null, source, null, Guid.AllBitsSet, Cancellation)
         );
         Assert.Equal(ExitCode.Refused, error.Code);
+    }
+
+    [Theory]
+    [InlineData(14, 3600)]
+    [InlineData(14, -3600)]
+    [InlineData(20, 3600)]
+    public async Task Verify_ASegmentWasCopiedToAnotherName_HasTheLastGenuineWrite(int after, int seconds)
+    {
+        using var chain = await StoredChain.CreateAsync();
+        var (last, genuine) = (chain.Segments[^1], Assert.Single(await SurveyAsync(chain, null)));
+        var name = last.Name with { After = after, Last = 99, Until = last.Name.Until.AddSeconds(seconds), Previous = last.Name.Hash };
+        chain.Write(chain.History, name, last.Content);
+
+        var (listed, verified, problems) = await VerifyAsBucketAsync(chain);
+
+        Assert.True(listed.LastWrite != genuine.LastWrite || listed.Objection is not null);
+        Assert.Equal(genuine.LastWrite, verified.LastWrite);
+        Assert.Null(verified.Objection);
+        Assert.Empty(problems);
+    }
+
+    [Fact]
+    public async Task Verify_TheBackupDoesNotOpen_HasNoTimeAndSaysWhy()
+    {
+        using var chain = await StoredChain.CreateAsync();
+        File.Delete(chain.FileOf(chain.Segments[1]));
+
+        var (_, verified, problems) = await VerifyAsBucketAsync(chain);
+
+        Assert.Null(verified.LastWrite);
+        Assert.Contains("--at 10", verified.Objection, StringComparison.Ordinal);
+        Assert.StartsWith("s3://backups/prod claims writes until", Assert.Single(problems), StringComparison.Ordinal);
+    }
+
+    /// <summary>Lists and verifies the chain's directory as if it were a bucket.</summary>
+    private static async Task<(InventoryBackup Listed, InventoryBackup Verified, List<string> Problems)> VerifyAsBucketAsync(
+        StoredChain chain
+    )
+    {
+        var listed = Assert.Single(await SurveyAsync(chain, "latest")) with { Location = "s3://backups/prod" };
+        var access = StoredChain.Access with
+        {
+            OpenBucket = (_, _) => Task.FromResult(new BundleStore(new DirectoryDestination(chain.Place))),
+        };
+        var (source, problems) = (new BackupSource(listed.Location, listed.At, [chain.KeyFile]), new List<string>());
+        var verified = await BackupRestoreCheck.VerifyAsync(
+            listed,
+            () => BackupRestoreCheck.OpenAsync(access, source, null, null, Cancellation),
+            problems.Add
+        );
+        return (listed, verified, problems);
     }
 
     private static Task<IReadOnlyList<InventoryBackup>> SurveyAsync(StoredChain chain, string? at) =>
