@@ -16,6 +16,15 @@ public sealed class RemoteJobRelay(NodeServices services, RemoteJobPaths run)
 
     private string Unit => $"cpctl-run-{run.Id}";
 
+    /// <summary>Builds the error for a copy of cpctl that the node refuses to execute.</summary>
+    public static CpctlException NotExecutable(string detail) =>
+        new(
+            ExitCode.Failed,
+            "the node can't execute the copy of cpctl in /var/lib",
+            $"that file system is probably mounted with noexec ({detail})",
+            "Install this version of cpctl in /usr/local/bin there and use --cluster-file, or remount the file system with exec."
+        );
+
     /// <param name="isInPod">Whether this process runs in a pod, which it then leaves for the host's file system.</param>
     /// <exception cref="CpctlException">Failed (1): the job does not start.</exception>
     public async Task RunAsync(bool isInPod, Stream input, Stream output, CancellationToken cancellationToken)
@@ -67,13 +76,18 @@ public sealed class RemoteJobRelay(NodeServices services, RemoteJobPaths run)
 
     /// <summary>Starts the job in a transient unit, which depends on no connection, kubelet or container runtime.</summary>
     /// <param name="image">The files of the pod's program, which the host needs a copy of; null outside a pod.</param>
-    private async Task StartUnitAsync(IReadOnlyDictionary<string, string>? image, CancellationToken cancellationToken)
+    internal async Task StartUnitAsync(IReadOnlyDictionary<string, string>? image, CancellationToken cancellationToken)
     {
         var bin = Path.Combine(run.Work, "bin");
         if (image is not null)
         {
             run.CreateWork();
             new CpctlHostInstaller(bin).Publish(image);
+            if (await services.Host.ErrorAsync("test", ["-x", $"{bin}/cpctl"], cancellationToken) is not null)
+            {
+                Directory.Delete(run.Work, recursive: true);
+                throw NotExecutable($"{bin}/cpctl");
+            }
         }
 
         // Load /etc/environment for its proxies, but unset KUBECONFIG, which may name another cluster. ExecStopPost cleans up after a

@@ -16,16 +16,19 @@ internal static class NodeSelection
     /// </param>
     /// <param name="running">The nodes that have a pod of the same command. Such a node is chosen even if it is not ready.</param>
     /// <param name="preferred">The nodes that have the command's backup.</param>
+    /// <param name="avoided">The nodes on which the command has failed to start.</param>
     /// <exception cref="CpctlException">Unreachable (4): no node fits.</exception>
     public static string Choose(
         IReadOnlyList<KubeNode> labelled,
         IReadOnlyList<string?> members,
         IReadOnlyList<string?> running,
-        IReadOnlyList<string?> preferred
+        IReadOnlyList<string?> preferred,
+        IReadOnlyList<string?>? avoided = null
     )
     {
         var nodes = labelled
             .OrderByDescending(node => preferred.Contains(node.Metadata.Name))
+            .ThenBy(node => avoided?.Contains(node.Metadata.Name) == true)
             .ThenBy(IsUnfit)
             .ThenBy(node => node.Metadata.Name, StringComparer.Ordinal)
             .ToList();

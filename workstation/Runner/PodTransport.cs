@@ -33,6 +33,9 @@ public sealed class PodTransport(KubernetesClient api, string? image, TimeProvid
     private string? _image;
     private bool _hasPod;
 
+    /// <summary>The command's pods from before this run, on whose nodes it may still be running.</summary>
+    private List<Pod>? _earlier;
+
     public string Description => "through the API";
 
     public Task<string> ChooseAsync(string id, RemoteCommand command, CancellationToken cancellationToken) =>
@@ -93,12 +96,13 @@ public sealed class PodTransport(KubernetesClient api, string? image, TimeProvid
         var members = isManaged
             ? await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, $"!{WellKnownNames.WorkerLabel}", cancellationToken)
             : [];
-        var pods = await PodsAsync(id, cancellationToken);
+        _earlier ??= await PodsAsync(id, cancellationToken);
         return NodeSelection.Choose(
             labelled,
             [.. members.Where(node => node.Spec.Role == NodeRoles.ControlPlane).Select(node => node.Metadata.Name)],
-            [.. pods.Select(pod => pod.Spec?.NodeName)],
-            command.Preferred
+            [.. _earlier.Where(pod => pod.Metadata.DeletionTimestamp is null).Select(pod => pod.Spec?.NodeName)],
+            command.Preferred,
+            command.Avoided
         );
     }
 

@@ -16,6 +16,9 @@ public sealed record RemoteCommand(IReadOnlyList<string> Arguments)
     /// <summary>The nodes that have the command's backup, and are chosen before others.</summary>
     public IReadOnlyList<string> Preferred { get; init; } = [];
 
+    /// <summary>The nodes on which the command has failed to start. They are chosen after the others.</summary>
+    internal IReadOnlyList<string> Avoided { get; init; } = [];
+
     /// <summary>Whether the named node may be a worker.</summary>
     public bool AllowsWorker { get; init; }
 

@@ -84,23 +84,48 @@ public sealed class RemoteCommandRun(
     {
         for (var index = 0; ; index++)
         {
-            var transport = transports[index];
             try
             {
-                _node = await transport.ChooseAsync(_id, command, interruption);
-                await streams.Error.WriteLineAsync($"node: {_node} ({transport.Description})");
-
-                // Tell the user how to reattach: a restore deletes the relay pod and changes the backup status, from which the node is
-                // chosen.
-                if (command is { Continues: true, Node: null })
-                    await streams.Error.WriteLineAsync($"note: to attach again or to resume, add --node {_node}");
-                var end = await AttachAsync(client, transport, interruption, cancellationToken);
-                return client.IsStarted ? index : throw end;
+                await StartOnAnyNodeAsync(client, transports[index], interruption, cancellationToken);
+                return index;
             }
             catch (CpctlException e) when (client.AttachCount == 0 && index + 1 < transports.Count)
             {
                 await streams.Error.WriteLineAsync($"note: {e.Message}; the command goes {transports[index + 1].Description}");
             }
+        }
+    }
+
+    /// <summary>Tries the nodes that a transport chooses, until one answers or the transport chooses a failed one again.</summary>
+    private async Task StartOnAnyNodeAsync(
+        RunnerJobClient client,
+        INodeTransport transport,
+        CancellationToken interruption,
+        CancellationToken cancellationToken
+    )
+    {
+        var failed = new List<string>();
+        _node = await transport.ChooseAsync(_id, command, interruption);
+        while (true)
+        {
+            await streams.Error.WriteLineAsync($"node: {_node} ({transport.Description})");
+
+            // Tell the user how to reattach: a restore deletes the relay pod and changes the backup status, from which the node is chosen.
+            if (command is { Continues: true, Node: null })
+                await streams.Error.WriteLineAsync($"note: to attach again or to resume, add --node {_node}");
+            var end = await AttachAsync(client, transport, interruption, cancellationToken);
+            if (client.IsStarted)
+                return;
+            if (client.AttachCount > 0 || command.Node is not null || end.Code is ExitCode.Refused or ExitCode.BadInput)
+                throw end;
+            failed.Add(_node);
+            _node = await transport.ChooseAsync(_id, command with { Avoided = failed }, interruption);
+            if (failed.Contains(_node, StringComparer.Ordinal))
+                throw end;
+            await streams.Error.WriteLineAsync($"note: {end.Message}; trying another node");
+
+            // Delete the failed node's pod, which would lead a repeated command there.
+            await CleanUpAsync();
         }
     }
 

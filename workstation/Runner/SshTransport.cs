@@ -35,6 +35,8 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
         done
         """;
 
+    private const int ShellCannotExecute = 126;
+
     private HostEntry? _host;
 
     public string Description => "over ssh";
@@ -66,7 +68,10 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
         }
 
         var relay = new RemoteScript("exec \"$@\"", facts["cpctl"] ?? CopyOfCpctl(id), "machine", "relay", RemoteJobRelay.Protocol, id);
-        (await session.StreamAsync(relay, input, output, cancellationToken)).OrThrow($"reaching {node}");
+        var end = await session.StreamAsync(relay, input, output, cancellationToken);
+        if (end.ExitCode == ShellCannotExecute)
+            throw RemoteJobRelay.NotExecutable(end.Error.Trim());
+        end.OrThrow($"reaching {node}");
     }
 
     /// <summary>Does nothing: the job on the node removes the uploaded cpctl with its other files.</summary>
@@ -93,7 +98,7 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
         var node = command.Node;
         var named = file.Hosts.FirstOrDefault(host => node is not null && (host.Name == node || host.Address == node));
         var failures = new List<(HostEntry Host, CpctlException Error)>();
-        var fitting = new List<(HostEntry Host, string Name, bool IsPreferred)>();
+        var fitting = new List<(HostEntry Host, string Name, bool IsPreferred, bool IsAvoided)>();
         foreach (var host in file.Hosts.Where(host => named is null ? host.Role == NodeRole.ControlPlane : host == named))
         {
             try
@@ -111,9 +116,10 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
 
                 // For a command that survives disconnects, search all hosts: it may already be running on a later one.
                 var isPreferred = command.Preferred.Count == 0 || command.Preferred.Contains(name, StringComparer.Ordinal);
-                if (node is not null || facts.Has("running") || (isPreferred && !command.Continues))
+                var isAvoided = command.Avoided.Contains(name, StringComparer.Ordinal);
+                if (node is not null || facts.Has("running") || (isPreferred && !isAvoided && !command.Continues))
                     return (host, name);
-                fitting.Add((host, name, isPreferred));
+                fitting.Add((host, name, isPreferred, isAvoided));
             }
             catch (CpctlException e)
             {
@@ -121,7 +127,7 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
             }
         }
 
-        var best = fitting.Count > 0 ? fitting.OrderByDescending(one => one.IsPreferred).First() : throw NoHost(node, failures);
+        var best = fitting.Count > 0 ? fitting.MinBy(one => (!one.IsPreferred, one.IsAvoided)) : throw NoHost(node, failures);
         return (best.Host, best.Name);
     }
 

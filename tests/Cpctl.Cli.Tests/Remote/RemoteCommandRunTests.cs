@@ -168,6 +168,22 @@ public sealed class RemoteCommandRunTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Run_TheChosenNodeCantBeReached_TriesEachOtherNodeOnce()
+    {
+        _way.Nodes = ["cp3", "cp2"];
+        Assert.Equal("the way is down", (await Assert.ThrowsAsync<CpctlException>(() => RunAsync(new(["x"])))).What);
+
+        _way.Nodes = ["cp2", "cp1"];
+        var run = await RunAsync(new(["x"]));
+
+        Assert.Equal(
+            "node: cp2 (in this process)\nnote: the way is down: the test says so; trying another node\nnode: cp1 (in this process)\n",
+            run.Error
+        );
+        Assert.Equal((0, 1), (run.ExitCode, _node.Starts));
+    }
+
+    [Fact]
     public async Task Run_AfterTheWorkstationDied_TheSameCommandAttaches()
     {
         _node.Command = WaitAsync;

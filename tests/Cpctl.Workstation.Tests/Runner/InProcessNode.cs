@@ -90,16 +90,23 @@ internal sealed class InProcessNode : IAsyncDisposable
         /// <summary>What the transport throws, after a cut and for every new connection; null while it works.</summary>
         public Exception? Failure { get; set; }
 
+        /// <summary>The nodes in the order in which they are chosen. Only cp1 can be reached.</summary>
+        public IReadOnlyList<string> Nodes { get; set; } = ["cp1"];
+
         public static CpctlException Down => new(ExitCode.Unreachable, "the way is down", "the test says so", "Use another.");
 
         /// <summary>Ends the present connection.</summary>
         public void Cut() => Interlocked.Exchange(ref _cut, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
 
         public Task<string> ChooseAsync(string id, RemoteCommand command, CancellationToken cancellationToken) =>
-            Failure is null ? Task.FromResult("cp1") : Task.FromException<string>(Failure);
+            Failure is null
+                ? Task.FromResult(Nodes.FirstOrDefault(node => !command.Avoided.Contains(node, StringComparer.Ordinal)) ?? Nodes[0])
+                : Task.FromException<string>(Failure);
 
         public async Task RelayAsync(string id, string node, Stream input, Stream output, CancellationToken cancellationToken)
         {
+            if (node != "cp1")
+                throw Down;
             if (Failure is null)
             {
                 using var connection = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

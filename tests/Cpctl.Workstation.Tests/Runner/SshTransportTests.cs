@@ -118,6 +118,28 @@ public sealed class SshTransportTests : IDisposable
         Assert.Equal(isCopied, File.Exists(_host.Paths.At($"{RemoteJobPaths.WorkPrefix}{Id}/cpctl")));
     }
 
+    [Theory]
+    [InlineData(null, "second")]
+    [InlineData("cp1", "cp1")]
+    public async Task Choose_ANodeHasFailed_TakesAnother_UnlessOnlyItHasTheBackup(string? holder, string name)
+    {
+        var command = new RemoteCommand(["x"]) { Avoided = ["cp1"], Preferred = holder is null ? [] : [holder] };
+
+        Assert.Equal(name, await (await TransportAsync()).ChooseAsync(Id, command, Cancel));
+    }
+
+    [Fact]
+    public async Task Relay_TheShellCantExecuteCpctl_NamesNoexec()
+    {
+        var transport = await TransportAsync();
+        Directory.CreateDirectory(_host.Paths.At("usr/bin"));
+        await TestScript.WriteAsync(_host.Paths.At("usr/bin/cpctl"), "[ $# = 3 ] || exit 126");
+
+        var error = await Assert.ThrowsAsync<CpctlException>(() => transport.RelayAsync(Id, "cp1", Stream.Null, Stream.Null, Cancel));
+
+        Assert.Contains("noexec", error.Why, StringComparison.Ordinal);
+    }
+
     /// <summary>Every host that answers says that it is the control-plane node cp1. The workstation's cpctl is the program true.</summary>
     private async Task<SshTransport> TransportAsync(ClusterConnectionConfig? cluster = null)
     {
