@@ -4,13 +4,14 @@ using Cpctl.Cli.Progress;
 using Cpctl.Cli.Services;
 using Cpctl.Cluster.Dns;
 using Cpctl.Cluster.Drains;
+using Cpctl.NodeLocal.Cri;
 using Cpctl.Recovery.Handover;
 using Cpctl.Recovery.Quorum;
 using Cpctl.Workstation.OnNode;
 
 namespace Cpctl.Cli.Apply;
 
-/// <summary>The internal commands that <c>cpctl apply</c> and <c>cpctl recover</c> run on a control-plane node.</summary>
+/// <summary>The internal commands that <c>cpctl apply</c> and <c>cpctl recover</c> run on a node.</summary>
 internal static class WorkstationHelperCommand
 {
     public static Command Create(CliServices services)
@@ -58,6 +59,14 @@ internal static class WorkstationHelperCommand
                 await services.Console.Out.WriteLineAsync(WorkstationRequestHandler.Describe(found));
             }
         );
+        var proxy = new Command("restart-kube-proxy", "Restarts this node's kube-proxy after a quorum recovery.");
+        proxy.SetAction(
+            async (_, cancellationToken) =>
+            {
+                using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
+                await KubeProxyRestart.RunAsync(cri, cancellationToken);
+            }
+        );
         var request = new Argument<string>("request");
         var backup = new Command("backup", "Lists a bucket, or opens a backup, and reports its last write.") { request };
         backup.SetAction(
@@ -90,6 +99,7 @@ internal static class WorkstationHelperCommand
             dns,
             ready,
             survivor,
+            proxy,
             backup,
             files,
             abandon,

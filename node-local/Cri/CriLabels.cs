@@ -4,5 +4,6 @@ namespace Cpctl.NodeLocal.Cri;
 public static class CriLabels
 {
     public const string PodName = "io.kubernetes.pod.name";
+    public const string PodNamespace = "io.kubernetes.pod.namespace";
     public const string ContainerName = "io.kubernetes.container.name";
 }

@@ -38,6 +38,7 @@ internal sealed class RecoverSequence(NodeServices services, ICri cri, QuorumFac
             ],
             cancellationToken
         );
+        await KubeProxyRestart.RunAsync(cri, cancellationToken);
         return Result(node, record, journal) + (record.PausesBackups ? "Backups are paused until `cpctl backup resume`.\n" : "");
 
         Task CheckAsync(CancellationToken cancellationToken) => reader.CheckAsync(record, cancellationToken);

@@ -233,6 +233,11 @@ public sealed class ClusterRecovery(
             await host.DoAsync("recover quorum", script, cancellationToken);
             _run.Notes.AddRange(said.TakeWhile(line => !line.StartsWith('[')).Select(line => $"{host.Name}: {line}"));
             host.Changes.Add("recover quorum");
+
+            // Ignore the exit code: a worker's cpctl may be too old for this command, and its kube-proxy then reconnects by itself.
+            var restart = RemoteScript.Cpctl("for-workstation", "restart-kube-proxy");
+            var workers = _run.Fleet.Working.Where(one => one is { IsNode: true, IsControlPlane: false });
+            await Fleet.EachAsync(workers, one => one.RunAsync(restart, cancellationToken), cancellationToken);
             return;
         }
 

@@ -12,6 +12,9 @@ internal sealed class FakeCri : ICri
     /// <summary>Names of the pods that run, as the runtime knows them (with the node's name); each with one container.</summary>
     public List<string> Pods { get; } = [];
 
+    /// <summary>The namespace and the container's name for some of the <see cref="Pods"/>.</summary>
+    public Dictionary<string, (string Namespace, string Name)> Containers { get; } = [];
+
     public string Version { get; set; } = "1.6.20";
 
     /// <summary>Called with a pod's name just before it ends.</summary>
@@ -83,7 +86,15 @@ internal sealed class FakeCri : ICri
 
     private static Dictionary<string, string> Nothing { get; } = [];
 
-    private static Dictionary<string, string> Labels(string pod) => new() { ["io.kubernetes.pod.name"] = pod };
+    private Dictionary<string, string> Labels(string pod) =>
+        Containers.TryGetValue(pod, out var container)
+            ? new()
+            {
+                [CriLabels.PodName] = pod,
+                [CriLabels.PodNamespace] = container.Namespace,
+                [CriLabels.ContainerName] = container.Name,
+            }
+            : new() { [CriLabels.PodName] = pod };
 
     private CriContainerState StateOf(string pod) => Statuses.GetValueOrDefault(pod)?.State ?? CriContainerState.Running;
 

@@ -1,0 +1,30 @@
+using Cpctl.NodeLocal.Cri;
+
+namespace Cpctl.Recovery.Quorum;
+
+/// <summary>
+/// Ends this node's kube-proxy after a quorum recovery, so that the kubelet starts it again. It would otherwise back off for about 90 s,
+/// first from the outage and then from its compacted resourceVersion. Its rules stay in the kernel meanwhile. Deleting its pod would not
+/// help, because the kubelet's watch backs off in the same way.
+/// </summary>
+public static class KubeProxyRestart
+{
+    public static async Task RunAsync(ICri cri, CancellationToken cancellationToken)
+    {
+        var labels = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            [CriLabels.PodNamespace] = "kube-system",
+            [CriLabels.ContainerName] = "kube-proxy",
+        };
+        try
+        {
+            var containers = await cri.ListContainersAsync(null, labels, cancellationToken);
+            foreach (var container in containers.Where(one => one.State == CriContainerState.Running))
+                await cri.StopContainerAsync(container.Id, TimeSpan.FromSeconds(2), cancellationToken);
+        }
+        catch (CriException)
+        {
+            // Ignore the error, because kube-proxy reconnects by itself.
+        }
+    }
+}
