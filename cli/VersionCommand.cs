@@ -12,8 +12,8 @@ internal static class VersionCommand
 {
     public static Command Create(CliServices services)
     {
-        var output = CommonOptions.Output();
-        var command = new Command("version", "Show the version of cpctl.") { output };
+        var command = new Command("version", "Show the version of cpctl.");
+        var output = command.AddOption(CommonOptions.Output());
         command.SetAction(parsed =>
         {
             var format = output.Of(parsed);

@@ -19,7 +19,6 @@ internal static class AdoptCommand
 
     private static DetailedCommand Plan(CliServices services)
     {
-        var output = CommonOptions.Output();
         var command = new DetailedCommand(
             "plan",
             "Show what an adoption would change, what it would lose, and why it would be refused. Changes nothing.",
@@ -32,10 +31,8 @@ internal static class AdoptCommand
               cpctl adopt plan
               cpctl adopt plan --patch changes.yaml -o json | jq .controlPlane
             """
-        )
-        {
-            output,
-        };
+        );
+        var output = command.AddOption(CommonOptions.Output());
         var options = AddOptions(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
@@ -46,12 +43,6 @@ internal static class AdoptCommand
 
     private static DetailedCommand Start(CliServices services)
     {
-        var yes = CommonOptions.Yes();
-        var dryRun = CommonOptions.DryRun("Do what `cpctl adopt plan` does.");
-        var accept = new Option<bool>("--accept-losses")
-        {
-            Description = "Go on although nodes have settings that the ControlPlane lacks. Without it, the command lists them and stops.",
-        };
         var command = new DetailedCommand(
             "start",
             "Take the cluster over without downtime: control-plane nodes one at a time, then workers in batches.",
@@ -66,12 +57,13 @@ internal static class AdoptCommand
               cpctl adopt start
               cpctl adopt start --skip-workers --yes
             """
-        )
-        {
-            yes,
-            accept,
-            dryRun,
-        };
+        );
+        var yes = command.AddOption(CommonOptions.Yes());
+        var accept = command.AddFlag(
+            "--accept-losses",
+            "Go on although nodes have settings that the ControlPlane lacks. Without it, the command lists them and stops."
+        );
+        var dryRun = command.AddOption(CommonOptions.DryRun("Do what `cpctl adopt plan` does."));
         var options = AddOptions(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
@@ -94,8 +86,6 @@ internal static class AdoptCommand
 
     private static DetailedCommand Abort(CliServices services)
     {
-        var yes = CommonOptions.Yes();
-        var dryRun = CommonOptions.DryRun("Show what would be done and whether it would be refused. Changes nothing.");
         var command = new DetailedCommand(
             "abort",
             "Give every node the files back that it had before the adoption.",
@@ -106,11 +96,9 @@ internal static class AdoptCommand
             Example:
               cpctl adopt abort --yes
             """
-        )
-        {
-            yes,
-            dryRun,
-        };
+        );
+        var yes = command.AddOption(CommonOptions.Yes());
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be done and whether it would be refused. Changes nothing."));
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -126,16 +114,13 @@ internal static class AdoptCommand
     /// <returns>A function that reads the added options' values from the parsed command line.</returns>
     private static Func<ParseResult, CancellationToken, Task<AdoptionOptions>> AddOptions(Command command)
     {
-        var image = CommonOptions.Image();
-        var patch = new Option<string?>("--patch")
-        {
-            Description = "Change the derived spec: a merge patch of the ControlPlane in YAML or JSON, in which null removes a field.",
-            HelpName = "FILE",
-        };
-        var skip = new Option<bool>("--skip-workers") { Description = "Leave the workers without agents for now." };
-        command.Add(patch);
-        command.Add(image);
-        command.Add(skip);
+        var patch = command.AddText(
+            "--patch",
+            "FILE",
+            "Change the derived spec: a merge patch of the ControlPlane in YAML or JSON, in which null removes a field."
+        );
+        var image = command.AddOption(CommonOptions.Image());
+        var skip = command.AddFlag("--skip-workers", "Leave the workers without agents for now.");
         return async (parsed, cancellationToken) =>
             new(
                 parsed.GetValue(patch) is { } file ? await ConfigFile.ReadPatchAsync(file, cancellationToken) : null,

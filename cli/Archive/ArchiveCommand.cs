@@ -14,7 +14,6 @@ internal static class ArchiveCommand
 
     private static DetailedCommand CreateList(CliServices services)
     {
-        var output = CommonOptions.Output();
         var command = new DetailedCommand(
             "list",
             "List the archive of this node.",
@@ -28,44 +27,14 @@ internal static class ArchiveCommand
               cpctl archive list
               cpctl archive list -o json | jq '[.items[].bytes] | add'
             """
-        )
-        {
-            output,
-        };
+        );
+        var output = command.AddOption(CommonOptions.Output());
         command.SetAction(parsed => new ArchiveHandler(services).List(output.Of(parsed)));
         return command;
     }
 
     private static DetailedCommand CreatePrune(CliServices services)
     {
-        var last = new Option<int>("--last")
-        {
-            Description = "Number of newest entries of each kind to keep, whatever their age.",
-            HelpName = "N",
-            DefaultValueFactory = _ => 3,
-        };
-        last.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() < 1)
-                result.AddError("--last must be 1 or more: the newest entry of each kind is always kept.");
-        });
-        var age = new Option<string>("--older-than")
-        {
-            Description = "Keep entries that are younger than this, unless the total size is exceeded.",
-            HelpName = "DURATION",
-            DefaultValueFactory = _ => "720h",
-        };
-        age.Validators.Add(result =>
-        {
-            if (!GoDuration.TryParse(result.GetValueOrDefault<string>(), out var value) || value < TimeSpan.Zero)
-                result.AddError("--older-than must be a duration such as 720h.");
-        });
-        var size = new Option<long>("--max-total-bytes")
-        {
-            Description = "Remove the oldest entries above this total size, except the newest of each kind.",
-            HelpName = "BYTES",
-        };
-        var dryRun = CommonOptions.DryRun("Show what would be removed. Changes nothing.");
         var command = new DetailedCommand(
             "prune",
             "Remove old archive entries.",
@@ -83,13 +52,41 @@ internal static class ArchiveCommand
               cpctl archive prune --dry-run
               cpctl archive prune --last 1 --older-than 168h
             """
-        )
+        );
+        var last = command.AddOption(
+            new Option<int>("--last")
+            {
+                Description = "Number of newest entries of each kind to keep, whatever their age.",
+                HelpName = "N",
+                DefaultValueFactory = _ => 3,
+            }
+        );
+        last.Validators.Add(result =>
         {
-            last,
-            age,
-            size,
-            dryRun,
-        };
+            if (result.GetValueOrDefault<int>() < 1)
+                result.AddError("--last must be 1 or more: the newest entry of each kind is always kept.");
+        });
+        var age = command.AddOption(
+            new Option<string>("--older-than")
+            {
+                Description = "Keep entries that are younger than this, unless the total size is exceeded.",
+                HelpName = "DURATION",
+                DefaultValueFactory = _ => "720h",
+            }
+        );
+        age.Validators.Add(result =>
+        {
+            if (!GoDuration.TryParse(result.GetValueOrDefault<string>(), out var value) || value < TimeSpan.Zero)
+                result.AddError("--older-than must be a duration such as 720h.");
+        });
+        var size = command.AddOption(
+            new Option<long>("--max-total-bytes")
+            {
+                Description = "Remove the oldest entries above this total size, except the newest of each kind.",
+                HelpName = "BYTES",
+            }
+        );
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be removed. Changes nothing."));
         command.SetAction(parsed =>
             new ArchiveHandler(services).Prune(
                 new ArchiveRetention(parsed.GetValue(last), GoDuration.Parse(parsed.GetValue(age)!), parsed.GetValue(size)),

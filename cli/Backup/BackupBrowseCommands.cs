@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
@@ -39,8 +38,7 @@ internal static class BackupBrowseCommands
             """
         );
         var past = new BackupBrowseOptions(command);
-        var duration = DurationOption.Create("--ttl", "How long the backup stays open, at most 24h. [default: 30m]");
-        command.Add(duration);
+        var duration = command.AddOption(DurationOption.Create("--ttl", "How long the backup stays open, at most 24h. [default: 30m]"));
         command.SetAction(
             async (parsed, cancellationToken) =>
                 await OpenAsync(
@@ -73,17 +71,13 @@ internal static class BackupBrowseCommands
             """
         );
         var (past, objects) = (new BackupBrowseOptions(command), new ObjectFilterOptions(command));
-        var other = new Argument<string?>("other")
-        {
-            Description = "Second backup. [default: the running cluster; with --to, the first location]",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var to = new Option<string?>("--to") { Description = "Moment to compare with, written as for --at.", HelpName = "MOMENT" };
-        var summary = new Option<bool>("--summary") { Description = "List the objects that differ, without their diffs." };
-        var output = CommonOptions.Output();
-        command.Add(other);
-        foreach (var option in (Option[])[to, summary, output])
-            command.Add(option);
+        var other = command.AddOptionalArgument<string?>(
+            "other",
+            "Second backup. [default: the running cluster; with --to, the first location]"
+        );
+        var to = command.AddText("--to", "MOMENT", "Moment to compare with, written as for --at.");
+        var summary = command.AddFlag("--summary", "List the objects that differ, without their diffs.");
+        var output = command.AddOption(CommonOptions.Output());
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

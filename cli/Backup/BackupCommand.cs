@@ -27,23 +27,6 @@ internal static class BackupCommand
 
     private static DetailedCommand CreateCreate(CliServices services)
     {
-        var recipients = new Option<string[]>("--recipient", "-r")
-        {
-            Description = "Recipient (age1…) whose key can open the backup. Repeatable. [default: those of spec.backup]",
-            HelpName = "RECIPIENT",
-            DefaultValueFactory = _ => [],
-        };
-        var output = new Option<string?>("--output", "-o")
-        {
-            Description = "File to write. [default: cpctl-<time>.tar.age in the current directory]",
-            HelpName = "FILE",
-        };
-        var plaintext = new Option<bool>("--plaintext")
-        {
-            Description = "Do not encrypt the backup. Whoever reads the file controls the cluster.",
-        };
-        var compress = new Option<bool>("--compress") { Description = "Compress the backup with zstd." };
-        var dryRun = CommonOptions.DryRun("Show which member would be read and what would be written. Changes nothing.");
         var command = new DetailedCommand(
             "create",
             "Create an encrypted backup of the cluster. Runs on a control-plane node; works without the API server.",
@@ -62,14 +45,17 @@ internal static class BackupCommand
               cpctl backup create -r age1… -r age1… --dry-run
               cpctl backup create --host admin@10.0.0.1 -o today.tar.age
             """
-        )
-        {
-            recipients,
-            output,
-            plaintext,
-            compress,
-            dryRun,
-        };
+        );
+        var recipients = command.AddList(
+            "--recipient",
+            "RECIPIENT",
+            "Recipient (age1…) whose key can open the backup. Repeatable. [default: those of spec.backup]",
+            "-r"
+        );
+        var output = command.AddText("--output", "FILE", "File to write. [default: cpctl-<time>.tar.age in the current directory]", "-o");
+        var plaintext = command.AddFlag("--plaintext", "Do not encrypt the backup. Whoever reads the file controls the cluster.");
+        var compress = command.AddFlag("--compress", "Compress the backup with zstd.");
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show which member would be read and what would be written. Changes nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
                 new BackupCreateHandler(services).RunAsync(
@@ -86,8 +72,6 @@ internal static class BackupCommand
 
     private static DetailedCommand CreateInspect(CliServices services)
     {
-        var (file, identity) = (File(), PointInTimeOptions.Identity());
-        var output = CommonOptions.Output();
         var command = new DetailedCommand(
             "inspect",
             "Check a backup and summarise its contents. Needs neither a cluster nor etcd.",
@@ -101,12 +85,10 @@ internal static class BackupCommand
               cpctl backup inspect today.tar.age --identity recovery.key
               cpctl backup inspect snapshot.db -o json | jq '.types[0]'
             """
-        )
-        {
-            file,
-            identity,
-            output,
-        };
+        );
+        var file = command.AddArgument(File());
+        var identity = command.AddOption(PointInTimeOptions.Identity());
+        var output = command.AddOption(CommonOptions.Output());
         command.SetAction(
             async (parsed, cancellationToken) =>
                 await new OfflineInspectHandler(services).BackupAsync(
@@ -121,12 +103,6 @@ internal static class BackupCommand
 
     private static DetailedCommand CreateVerify(CliServices services)
     {
-        var (file, identity) = (File(), PointInTimeOptions.Identity());
-        var at = PointInTimeOptions.At();
-        var drill = new Option<bool>("--drill")
-        {
-            Description = "Also restore the backup beside the running cluster and compare the result. Runs on a control-plane node.",
-        };
         var command = new DetailedCommand(
             "verify",
             "Check a backup and print the result in one line; optionally test its restore.",
@@ -143,13 +119,14 @@ internal static class BackupCommand
               cpctl backup verify today.tar.age --identity recovery.key
               cpctl backup verify /srv/backups/cpctl-20261123T101509Z-cp1.tar.age --identity recovery.key --drill
             """
-        )
-        {
-            file,
-            identity,
-            drill,
-            at,
-        };
+        );
+        var file = command.AddArgument(File());
+        var identity = command.AddOption(PointInTimeOptions.Identity());
+        var drill = command.AddFlag(
+            "--drill",
+            "Also restore the backup beside the running cluster and compare the result. Runs on a control-plane node."
+        );
+        var at = command.AddOption(PointInTimeOptions.At());
         command.Validators.Add(parsed =>
         {
             if (parsed.GetValue(at) is not null && !parsed.GetValue(drill))
@@ -170,12 +147,6 @@ internal static class BackupCommand
 
     private static DetailedCommand CreateKeygen(CliServices services)
     {
-        var output = new Option<string>("--output", "-o")
-        {
-            Description = "File to write the key to. It must not exist.",
-            HelpName = "FILE",
-            Required = true,
-        };
         var command = new DetailedCommand(
             "keygen",
             "Create a recovery key.",
@@ -186,10 +157,8 @@ internal static class BackupCommand
             Examples:
               cpctl backup keygen -o recovery.key
             """
-        )
-        {
-            output,
-        };
+        );
+        var output = command.AddRequired("--output", "FILE", "File to write the key to. It must not exist.", "-o");
         command.SetAction((parsed, _) => new KeygenHandler(services).RunAsync(parsed.GetValue(output)!));
         return command;
     }

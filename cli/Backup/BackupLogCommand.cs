@@ -1,4 +1,3 @@
-using System.CommandLine;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
@@ -12,20 +11,6 @@ internal static class BackupLogCommand
 {
     public static DetailedCommand Create(CliServices services)
     {
-        var (location, identity, output) = (PointInTimeOptions.Location(), PointInTimeOptions.Identity(), CommonOptions.Output());
-        var since = new Option<string?>("--since")
-        {
-            Description = "First moment to list: a time, as for --until, or a revision.",
-            HelpName = "MOMENT",
-        };
-        var until = new Option<string?>("--until")
-        {
-            Description = "Last moment to list: a time (14:02, \"10m ago\", RFC 3339) or an etcd revision.",
-            HelpName = "MOMENT",
-        };
-        var namespaces = Filter("--namespace", "NAME", "Only this namespace and the objects in it.", "-n");
-        var types = Filter("--kind", "KIND", "Only this kind, such as deployments or widgets.example.com.");
-        var names = Filter("--name", "NAME", "Only objects with this name.");
         var command = new DetailedCommand(
             "log",
             "List which object was created, changed or deleted when. Needs no cluster.",
@@ -43,17 +28,15 @@ internal static class BackupLogCommand
               cpctl backup log /srv/backups --identity recovery.key --namespace shop --since "1h ago"
               cpctl backup log s3://backups/blue -i recovery.key --kind secret --name tls -o json
             """
-        )
-        {
-            location,
-            identity,
-            since,
-            until,
-            namespaces,
-            types,
-            names,
-            output,
-        };
+        );
+        var location = command.AddArgument(PointInTimeOptions.Location());
+        var identity = command.AddOption(PointInTimeOptions.Identity());
+        var since = command.AddText("--since", "MOMENT", "First moment to list: a time, as for --until, or a revision.");
+        var until = command.AddText("--until", "MOMENT", "Last moment to list: a time (14:02, \"10m ago\", RFC 3339) or an etcd revision.");
+        var namespaces = command.AddList("--namespace", "NAME", "Only this namespace and the objects in it. Repeatable.", "-n");
+        var types = command.AddList("--kind", "KIND", "Only this kind, such as deployments or widgets.example.com. Repeatable.");
+        var names = command.AddList("--name", "NAME", "Only objects with this name. Repeatable.");
+        var output = command.AddOption(CommonOptions.Output());
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -70,12 +53,4 @@ internal static class BackupLogCommand
         );
         return command;
     }
-
-    private static Option<string[]> Filter(string name, string value, string description, params string[] aliases) =>
-        new(name, aliases)
-        {
-            Description = $"{description} Repeatable.",
-            HelpName = value,
-            DefaultValueFactory = _ => [],
-        };
 }

@@ -44,9 +44,9 @@ internal static class BackupScheduleCommands
 
     private static DetailedCommand Create(CliServices services, string name, string description, bool paused, string details)
     {
-        var dryRun = CommonOptions.DryRun("Show what would change and where backups are written. Changes nothing.");
-        var kubeconfig = CommonOptions.Kubeconfig();
-        var command = new DetailedCommand(name, description, details) { dryRun, kubeconfig };
+        var command = new DetailedCommand(name, description, details);
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show what would change and where backups are written. Changes nothing."));
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

@@ -11,12 +11,6 @@ internal static class BackupStoreCommands
 {
     public static DetailedCommand CreateList(CliServices services)
     {
-        var place = new Argument<string?>("place")
-        {
-            Description = "Directory with bundles, or s3://BUCKET[/PREFIX]. [default: the cluster's EtcdBackup objects]",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var (kubeconfig, output) = (CommonOptions.Kubeconfig(), CommonOptions.Output());
         var command = new DetailedCommand(
             "list",
             "List backups.",
@@ -34,12 +28,13 @@ internal static class BackupStoreCommands
               cpctl backup list /srv/backups -o json | jq -r '.items[0].file'
               cpctl backup list s3://backups/blue
             """
-        )
-        {
-            place,
-            kubeconfig,
-            output,
-        };
+        );
+        var place = command.AddOptionalArgument<string?>(
+            "place",
+            "Directory with bundles, or s3://BUCKET[/PREFIX]. [default: the cluster's EtcdBackup objects]"
+        );
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
+        var output = command.AddOption(CommonOptions.Output());
         command.SetAction(
             (parsed, cancellationToken) =>
                 parsed.GetValue(place) is { } where
@@ -51,36 +46,6 @@ internal static class BackupStoreCommands
 
     public static DetailedCommand CreatePrune(CliServices services)
     {
-        var place = new Argument<string?>("place")
-        {
-            Description = "Directory with bundles, or s3://BUCKET[/PREFIX]. [default: spec.backup.destination]",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var (last, hourly, daily, weekly) = (
-            Count("--last", "Number of newest bundles to keep."),
-            Count("--hourly", "Number of hours for which to keep the newest bundle."),
-            Count("--daily", "Number of days for which to keep the newest bundle."),
-            Count("--weekly", "Number of weeks for which to keep the newest bundle.")
-        );
-        var size = new Option<long?>("--max-total-bytes")
-        {
-            Description = "Remove the oldest bundles above this total size.",
-            HelpName = "BYTES",
-        };
-        var keepFor = new Option<TimeSpan?>("--keep-for")
-        {
-            Description = "How far back every moment of a continuous backup stays restorable, such as 24h.",
-            HelpName = "DURATION",
-            CustomParser = result =>
-            {
-                if (GoDuration.TryParse(result.Tokens[0].Value, out var window))
-                    return window;
-
-                result.AddError("--keep-for must be a duration such as 90m or 24h.");
-                return null;
-            },
-        };
-        var dryRun = CommonOptions.DryRun("Show which bundles would be removed. Changes nothing.");
         var command = new DetailedCommand(
             "prune",
             "Remove bundles that no retention rule keeps.",
@@ -99,17 +64,34 @@ internal static class BackupStoreCommands
               cpctl backup prune --dry-run
               cpctl backup prune /mnt/copies --daily 30 --weekly 52
             """
-        )
-        {
-            place,
-            last,
-            hourly,
-            daily,
-            weekly,
-            size,
-            keepFor,
-            dryRun,
-        };
+        );
+        var place = command.AddOptionalArgument<string?>(
+            "place",
+            "Directory with bundles, or s3://BUCKET[/PREFIX]. [default: spec.backup.destination]"
+        );
+        var last = command.AddOption(Count("--last", "Number of newest bundles to keep."));
+        var hourly = command.AddOption(Count("--hourly", "Number of hours for which to keep the newest bundle."));
+        var daily = command.AddOption(Count("--daily", "Number of days for which to keep the newest bundle."));
+        var weekly = command.AddOption(Count("--weekly", "Number of weeks for which to keep the newest bundle."));
+        var size = command.AddOption(
+            new Option<long?>("--max-total-bytes") { Description = "Remove the oldest bundles above this total size.", HelpName = "BYTES" }
+        );
+        var keepFor = command.AddOption(
+            new Option<TimeSpan?>("--keep-for")
+            {
+                Description = "How far back every moment of a continuous backup stays restorable, such as 24h.",
+                HelpName = "DURATION",
+                CustomParser = result =>
+                {
+                    if (GoDuration.TryParse(result.Tokens[0].Value, out var window))
+                        return window;
+
+                    result.AddError("--keep-for must be a duration such as 90m or 24h.");
+                    return null;
+                },
+            }
+        );
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show which bundles would be removed. Changes nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
             {
@@ -139,12 +121,6 @@ internal static class BackupStoreCommands
 
     public static DetailedCommand CreateCopy(CliServices services)
     {
-        var file = new Argument<string>("file") { Description = "Bundle with its record beside it; also s3://BUCKET/NAME." };
-        var place = new Argument<string>("place")
-        {
-            Description = "Destination: a directory, created if it does not exist, or s3://BUCKET[/PREFIX].",
-        };
-        var dryRun = CommonOptions.DryRun("Show what would be copied. Changes nothing.");
         var command = new DetailedCommand(
             "copy",
             "Copy a bundle and verify the copy.",
@@ -160,12 +136,13 @@ internal static class BackupStoreCommands
               cpctl backup copy /srv/backups/cpctl-20261123T070000Z-cp2.tar.age /mnt/copies
               cpctl backup copy s3://backups/blue/cpctl-20261123T070000Z-cp2.tar.age /root
             """
-        )
-        {
-            file,
-            place,
-            dryRun,
-        };
+        );
+        var file = command.AddArgument<string>("file", "Bundle with its record beside it; also s3://BUCKET/NAME.");
+        var place = command.AddArgument<string>(
+            "place",
+            "Destination: a directory, created if it does not exist, or s3://BUCKET[/PREFIX]."
+        );
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be copied. Changes nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
                 new BackupCopyHandler(services).RunAsync(

@@ -10,41 +10,6 @@ internal static class BootstrapCommand
 {
     public static Command Create(CliServices services)
     {
-        var config = new Option<string?>("--filename", "-f")
-        {
-            Description = "File with a ControlPlane object. [default: default settings, in the version of the installed kubelet]",
-            HelpName = "FILE",
-        };
-        var name = CommonOptions.NodeName();
-        var ip = CommonOptions.NodeIp();
-        var image = CommonOptions.Image();
-        var authorities = new Option<string?>("--pki")
-        {
-            Description =
-                "Directory with your own CAs in kubeadm's layout: ca.crt and ca.key, etcd/ca.*, front-proxy-ca.*. "
-                + "[default: missing CAs are generated]",
-            HelpName = "DIRECTORY",
-        };
-        var socket = CommonOptions.CriSocket();
-        var ignore = CommonOptions.Ignore();
-        var credentials = CommonOptions.RegistryCredentials("Other nodes get them when they join.");
-        var manifest = new Option<string[]>("--manifest")
-        {
-            Description =
-                "File with manifests that the cluster needs from the start, such as a network plugin; "
-                + "adds them to spec.manifests. Repeatable.",
-            HelpName = "FILE",
-            DefaultValueFactory = _ => [],
-        };
-        var objects = new Option<string[]>("--objects")
-        {
-            Description =
-                "File with the Secrets and ConfigMaps that extraFilesFrom names in the configuration; "
-                + "creates them in the cluster. Repeatable.",
-            HelpName = "FILE",
-            DefaultValueFactory = _ => [],
-        };
-        var dryRun = CommonOptions.DryRun("Check this machine and the configuration, and show what would be done. Changes nothing.");
         var command = new DetailedCommand(
             "bootstrap",
             "Create a control plane with this machine as its first node.",
@@ -65,20 +30,40 @@ internal static class BootstrapCommand
               cpctl bootstrap --image registry.example.org/fork/cpctl:0.3.0
               cpctl bootstrap -f cluster.yaml --dry-run
             """
-        )
-        {
-            config,
-            name,
-            ip,
-            image,
-            authorities,
-            socket,
-            credentials,
-            manifest,
-            objects,
-            ignore,
-            dryRun,
-        };
+        );
+        var config = command.AddText(
+            "--filename",
+            "FILE",
+            "File with a ControlPlane object. [default: default settings, in the version of the installed kubelet]",
+            "-f"
+        );
+        var name = command.AddOption(CommonOptions.NodeName());
+        var ip = command.AddOption(CommonOptions.NodeIp());
+        var image = command.AddOption(CommonOptions.Image());
+        var authorities = command.AddText(
+            "--pki",
+            "DIRECTORY",
+            "Directory with your own CAs in kubeadm's layout: ca.crt and ca.key, etcd/ca.*, front-proxy-ca.*. "
+                + "[default: missing CAs are generated]"
+        );
+        var socket = command.AddOption(CommonOptions.CriSocket());
+        var credentials = command.AddOption(CommonOptions.RegistryCredentials("Other nodes get them when they join."));
+        var manifest = command.AddList(
+            "--manifest",
+            "FILE",
+            "File with manifests that the cluster needs from the start, such as a network plugin; "
+                + "adds them to spec.manifests. Repeatable."
+        );
+        var objects = command.AddList(
+            "--objects",
+            "FILE",
+            "File with the Secrets and ConfigMaps that extraFilesFrom names in the configuration; "
+                + "creates them in the cluster. Repeatable."
+        );
+        var ignore = command.AddOption(CommonOptions.Ignore());
+        var dryRun = command.AddOption(
+            CommonOptions.DryRun("Check this machine and the configuration, and show what would be done. Changes nothing.")
+        );
         command.SetAction(
             (parsed, cancellationToken) =>
                 new BootstrapHandler(services.WithRuntime(parsed.GetValue(socket))).RunAsync(

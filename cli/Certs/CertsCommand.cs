@@ -20,9 +20,6 @@ internal static class CertsCommand
 
     private static DetailedCommand CreateList(CliServices services)
     {
-        var node = new Option<string?>("--node") { Description = "Show only the certificates of this node.", HelpName = "NAME" };
-        var output = CommonOptions.Output();
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "list",
             "List the certificates of all nodes, including workers.",
@@ -36,12 +33,10 @@ internal static class CertsCommand
               cpctl certs list
               cpctl certs list -o json | jq -r '.items[] | select(.secondsLeft < 30*86400) | "\(.node) \(.name)"'
             """
-        )
-        {
-            node,
-            output,
-            kubeconfig,
-        };
+        );
+        var node = command.AddText("--node", "NAME", "Show only the certificates of this node.");
+        var output = command.AddOption(CommonOptions.Output());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 new CertificateListHandler(services, kubeconfig.Of(parsed)).RunAsync(
@@ -55,23 +50,6 @@ internal static class CertsCommand
 
     private static DetailedCommand CreateBreakGlass(CliServices services)
     {
-        var output = new Option<string?>("--output", "-o")
-        {
-            Description = "File to write the kubeconfig to, with mode 0600. [default: standard output]",
-            HelpName = "FILE",
-        };
-        var validFor = new Option<string>("--ttl")
-        {
-            Description = "Lifetime of the certificate, at most 24h.",
-            HelpName = "DURATION",
-            DefaultValueFactory = _ => "1h",
-        };
-        var server = new Option<string?>("--server")
-        {
-            Description = "API server URL in the kubeconfig. [default: the cluster's endpoint]",
-            HelpName = "URL",
-        };
-        var dryRun = CommonOptions.DryRun("Check that this node's CA can sign. Issues and records nothing.");
         var command = new DetailedCommand(
             "break-glass",
             "Issue a short-lived kubeconfig with group system:masters, for use when RBAC is broken.",
@@ -87,13 +65,23 @@ internal static class CertsCommand
               cpctl certs break-glass -o /root/masters.conf
               cpctl certs break-glass --ttl 10m --server https://127.0.0.1:6443 > /run/masters.conf
             """
-        )
-        {
-            output,
-            validFor,
-            server,
-            dryRun,
-        };
+        );
+        var output = command.AddText(
+            "--output",
+            "FILE",
+            "File to write the kubeconfig to, with mode 0600. [default: standard output]",
+            "-o"
+        );
+        var validFor = command.AddOption(
+            new Option<string>("--ttl")
+            {
+                Description = "Lifetime of the certificate, at most 24h.",
+                HelpName = "DURATION",
+                DefaultValueFactory = _ => "1h",
+            }
+        );
+        var server = command.AddText("--server", "URL", "API server URL in the kubeconfig. [default: the cluster's endpoint]");
+        var dryRun = command.AddOption(CommonOptions.DryRun("Check that this node's CA can sign. Issues and records nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
                 new BreakGlassHandler(services).RunAsync(
@@ -109,19 +97,6 @@ internal static class CertsCommand
 
     private static DetailedCommand CreateRenew(CliServices services)
     {
-        var node = new Option<string?>("--node")
-        {
-            Description = "Renew only on this node. [default: all nodes at the same time]",
-            HelpName = "NAME",
-        };
-        var name = new Option<string?>("--name")
-        {
-            Description = "Renew only this certificate, by its name in `cpctl certs list`. [default: all that agents renew]",
-            HelpName = "NAME",
-        };
-        var dryRun = CommonOptions.DryRun("Show what would be renewed. Changes nothing.");
-        var noWait = new Option<bool>("--no-wait") { Description = "Return at once instead of waiting for completion." };
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "renew",
             "Renew certificates now, with new keys.",
@@ -135,14 +110,16 @@ internal static class CertsCommand
               cpctl certs renew --dry-run
               cpctl certs renew --node cp2 --name apiserver
             """
-        )
-        {
-            node,
-            name,
-            dryRun,
-            noWait,
-            kubeconfig,
-        };
+        );
+        var node = command.AddText("--node", "NAME", "Renew only on this node. [default: all nodes at the same time]");
+        var name = command.AddText(
+            "--name",
+            "NAME",
+            "Renew only this certificate, by its name in `cpctl certs list`. [default: all that agents renew]"
+        );
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be renewed. Changes nothing."));
+        var noWait = command.AddOption(CommonOptions.NoWait());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 new CertificateRenewHandler(services, kubeconfig.Of(parsed)).RunAsync(
@@ -158,18 +135,6 @@ internal static class CertsCommand
 
     private static DetailedCommand CreateRotate(CliServices services)
     {
-        var name = new Argument<string>("name") { Description = $"What to rotate: {string.Join(", ", RotationName.All)}." };
-        var authorities = new Option<string?>("--pki")
-        {
-            Description =
-                "Directory with your own CA in kubeadm's layout, for example etcd/ca.crt and etcd/ca.key; "
-                + "an intermediate is followed by its issuers. [default: a new CA is generated]",
-            HelpName = "DIRECTORY",
-        };
-        var dryRun = CommonOptions.DryRun("Show what would be rotated. Changes nothing.");
-        var noWait = new Option<bool>("--no-wait") { Description = "Return at once instead of waiting for completion." };
-        var output = CommonOptions.Output();
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "rotate",
             "Replace a CA or key, and everything that depends on it.",
@@ -194,15 +159,18 @@ internal static class CertsCommand
               cpctl certs rotate encryption
               cpctl certs rotate service-account --no-wait
             """
-        )
-        {
-            name,
-            authorities,
-            dryRun,
-            noWait,
-            output,
-            kubeconfig,
-        };
+        );
+        var name = command.AddArgument<string>("name", $"What to rotate: {string.Join(", ", RotationName.All)}.");
+        var authorities = command.AddText(
+            "--pki",
+            "DIRECTORY",
+            "Directory with your own CA in kubeadm's layout, for example etcd/ca.crt and etcd/ca.key; "
+                + "an intermediate is followed by its issuers. [default: a new CA is generated]"
+        );
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be rotated. Changes nothing."));
+        var noWait = command.AddOption(CommonOptions.NoWait());
+        var output = command.AddOption(CommonOptions.Output());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 new CertificateRotateHandler(services, kubeconfig.Of(parsed)).RunAsync(
@@ -219,13 +187,6 @@ internal static class CertsCommand
 
     private static DetailedCommand CreateInspect(CliServices services)
     {
-        var files = new Argument<string[]>("files") { Description = "PEM files or kubeconfig files.", Arity = ArgumentArity.OneOrMore };
-        var authority = new Option<string?>("--ca-file")
-        {
-            Description = "PEM file with the CAs, one of which must have signed the certificate.",
-            HelpName = "FILE",
-        };
-        var output = CommonOptions.Output();
         var command = new DetailedCommand(
             "inspect",
             "Describe certificates, keys and kubeconfigs, and check them for problems.",
@@ -238,12 +199,12 @@ internal static class CertsCommand
               cpctl certs inspect /etc/kubernetes/pki/apiserver.crt --ca-file /etc/kubernetes/pki/ca.crt
               cpctl certs inspect ~/.kube/config
             """
-        )
-        {
-            files,
-            authority,
-            output,
-        };
+        );
+        var files = command.AddArgument(
+            new Argument<string[]>("files") { Description = "PEM files or kubeconfig files.", Arity = ArgumentArity.OneOrMore }
+        );
+        var authority = command.AddText("--ca-file", "FILE", "PEM file with the CAs, one of which must have signed the certificate.");
+        var output = command.AddOption(CommonOptions.Output());
         command.SetAction(parsed =>
             new CertificateInspectHandler(services).Run(parsed.GetRequiredValue(files), parsed.GetValue(authority), output.Of(parsed))
         );

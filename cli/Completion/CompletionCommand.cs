@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
 
 namespace Cpctl.Cli.Completion;
@@ -8,8 +9,6 @@ internal static class CompletionCommand
 {
     public static Command Create(CliServices services)
     {
-        var shell = new Argument<string>("shell") { Description = "Shell: bash, zsh or fish." };
-        shell.AcceptOnlyFromAmong("bash", "zsh", "fish");
         var command = new DetailedCommand(
             "completion",
             "Print a shell completion script.",
@@ -18,10 +17,9 @@ internal static class CompletionCommand
             zsh:   source <(cpctl completion zsh)
             fish:  cpctl completion fish | source
             """
-        )
-        {
-            shell,
-        };
+        );
+        var shell = command.AddArgument<string>("shell", "Shell: bash, zsh or fish.");
+        shell.AcceptOnlyFromAmong("bash", "zsh", "fish");
         command.SetAction(parsed => services.Console.Out.Write(CompletionScripts.For(parsed.GetRequiredValue(shell))));
         return command;
     }

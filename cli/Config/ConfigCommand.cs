@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Cpctl.Cli.Help;
+using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
 
 namespace Cpctl.Cli.Config;
@@ -17,7 +18,6 @@ internal static class ConfigCommand
 
     private static DetailedCommand CreateValidate(CliServices services)
     {
-        var file = new ConfigFileInput("File with a ControlPlane object");
         var command = new DetailedCommand(
             "validate",
             "Check a configuration for a new cluster.",
@@ -32,19 +32,13 @@ internal static class ConfigCommand
               helm template . | cpctl config validate -f -
             """
         );
-        file.AddTo(command);
+        var file = new ConfigFileInput(command, "File with a ControlPlane object");
         command.SetAction((parsed, cancellationToken) => new ConfigHandler(services).ValidateAsync(file.Of(parsed), cancellationToken));
         return command;
     }
 
     private static DetailedCommand CreatePrint(CliServices services)
     {
-        var file = new ConfigFileInput("File with a ControlPlane object");
-        var ip = new Option<string?>("--node-ip")
-        {
-            Description = "Address of the first node, for spec.controlPlaneEndpoint. [default: this machine's]",
-            HelpName = "IP",
-        };
         var command = new DetailedCommand(
             "print",
             "Print a configuration with every default, as bootstrap would create it.",
@@ -58,8 +52,8 @@ internal static class ConfigCommand
               cpctl config print -f cluster.yaml --node-ip 10.0.0.1 > complete.yaml
             """
         );
-        file.AddTo(command);
-        command.Add(ip);
+        var file = new ConfigFileInput(command, "File with a ControlPlane object");
+        var ip = command.AddText("--node-ip", "IP", "Address of the first node, for spec.controlPlaneEndpoint. [default: this machine's]");
         command.SetAction(
             (parsed, cancellationToken) => new ConfigHandler(services).PrintAsync(file.Of(parsed), parsed.GetValue(ip), cancellationToken)
         );
@@ -68,7 +62,6 @@ internal static class ConfigCommand
 
     private static DetailedCommand CreateMigrate(CliServices services)
     {
-        var file = new ConfigFileInput("File with objects of cpctl");
         var command = new DetailedCommand(
             "migrate",
             "Print a file with cpctl's objects in the current API version.",
@@ -82,7 +75,7 @@ internal static class ConfigCommand
               cpctl config migrate -f cluster.yaml | kubectl diff -f -
             """
         );
-        file.AddTo(command);
+        var file = new ConfigFileInput(command, "File with objects of cpctl");
         command.SetAction((parsed, cancellationToken) => new ConfigHandler(services).MigrateAsync(file.Of(parsed), cancellationToken));
         return command;
     }

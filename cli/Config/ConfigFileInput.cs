@@ -1,27 +1,19 @@
 using System.CommandLine;
+using Cpctl.Cli.Options;
 
 namespace Cpctl.Cli.Config;
 
 /// <summary>The option -f of <c>cpctl config</c>. Earlier releases took the file as an argument, which still works.</summary>
-internal sealed class ConfigFileInput(string what)
+internal sealed class ConfigFileInput
 {
-    private readonly Option<string?> _option = new("--filename", "-f")
-    {
-        Description = $"{what}; - for standard input. Required.",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _option;
+    private readonly Argument<string?> _argument;
 
-    private readonly Argument<string?> _argument = new("file")
+    public ConfigFileInput(Command command, string what)
     {
-        Description = "The same as --filename.",
-        Arity = ArgumentArity.ZeroOrOne,
-        Hidden = true,
-    };
-
-    public void AddTo(Command command)
-    {
-        command.Add(_option);
-        command.Add(_argument);
+        _option = command.AddText("--filename", "FILE", $"{what}; - for standard input. Required.", "-f");
+        _argument = command.AddOptionalArgument<string?>("file", "The same as --filename.");
+        _argument.Hidden = true;
         command.Validators.Add(result =>
         {
             if ((result.GetResult(_option) is null) == (result.GetResult(_argument) is null))

@@ -9,15 +9,6 @@ internal static class DiffCommand
 {
     public static Command Create(CliServices services)
     {
-        var file = new Option<string>("--filename", "-f")
-        {
-            Description = "File with the ControlPlane, NodePools or ConfigMaps of manifest sets; - for standard input.",
-            HelpName = "FILE",
-            Required = true,
-        };
-        var files = new Option<bool>("--files") { Description = "Also show how the files on the nodes change, as a unified diff." };
-        var output = CommonOptions.Output();
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "diff",
             "Show what a changed configuration would do, before you apply it.",
@@ -33,13 +24,16 @@ internal static class DiffCommand
               cpctl diff -f cluster.yaml --files
               cpctl diff -f cluster.yaml && kubectl apply -f cluster.yaml
             """
-        )
-        {
-            file,
-            files,
-            output,
-            kubeconfig,
-        };
+        );
+        var file = command.AddRequired(
+            "--filename",
+            "FILE",
+            "File with the ControlPlane, NodePools or ConfigMaps of manifest sets; - for standard input.",
+            "-f"
+        );
+        var files = command.AddFlag("--files", "Also show how the files on the nodes change, as a unified diff.");
+        var output = command.AddOption(CommonOptions.Output());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 new DiffHandler(services, kubeconfig.Of(parsed)).RunAsync(

@@ -10,13 +10,6 @@ internal static class DoctorCommand
 {
     public static Command Create(CliServices services)
     {
-        var output = CommonOptions.Output();
-        var ignore = new Option<string[]>("--ignore")
-        {
-            Description = "Show the findings of a check as notices, which do not change the exit code. Can be repeated.",
-            HelpName = "CHECK",
-        };
-        ignore.AcceptOnlyFromAmong([.. DoctorChecks.All]);
         var command = new DetailedCommand(
             "doctor",
             "Examine a control plane of kubeadm or cpctl, and list its faults with their remedies. Changes nothing.",
@@ -33,11 +26,16 @@ internal static class DoctorCommand
               cpctl doctor
               cpctl doctor --ignore backup -o json | jq -r '.findings[].message'
             """
-        )
-        {
-            output,
-            ignore,
-        };
+        );
+        var output = command.AddOption(CommonOptions.Output());
+        var ignore = command.AddOption(
+            new Option<string[]>("--ignore")
+            {
+                Description = "Show the findings of a check as notices, which do not change the exit code. Can be repeated.",
+                HelpName = "CHECK",
+            }
+        );
+        ignore.AcceptOnlyFromAmong([.. DoctorChecks.All]);
         command.SetAction(
             (parsed, cancellationToken) =>
                 new DoctorHandler(services).RunAsync(parsed.GetValue(ignore) ?? [], output.Of(parsed), cancellationToken)

@@ -11,8 +11,6 @@ internal static class EjectCommand
 {
     public static Command Create(CliServices services)
     {
-        var yes = CommonOptions.Yes();
-        var dryRun = CommonOptions.DryRun("Show what kubeadm can't express, and the configuration that it would get. Changes nothing.");
         var command = new DetailedCommand(
             "eject",
             "Hand the cluster to kubeadm, with its present settings and keys and without downtime.",
@@ -26,11 +24,11 @@ internal static class EjectCommand
               cpctl eject --dry-run
               cpctl eject --yes
             """
-        )
-        {
-            yes,
-            dryRun,
-        };
+        );
+        var yes = command.AddOption(CommonOptions.Yes());
+        var dryRun = command.AddOption(
+            CommonOptions.DryRun("Show what kubeadm can't express, and the configuration that it would get. Changes nothing.")
+        );
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

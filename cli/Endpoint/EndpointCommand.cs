@@ -18,14 +18,6 @@ internal static class EndpointCommand
 
     private static DetailedCommand CreateMove(CliServices services)
     {
-        var endpoint = new Argument<string>("endpoint") { Description = "The new endpoint, HOST:PORT. Without a port, 6443." };
-        var partial = new Option<bool>("--partial")
-        {
-            Description = "Move although this machine or some nodes can't reach the endpoint. At least one node must.",
-        };
-        var dryRun = CommonOptions.DryRun("Check the endpoint from this machine and show what would be set. Changes nothing.");
-        var limit = DurationOption.Create("--timeout", "Stop waiting after this time. [default: 10m]");
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "move",
             "Move the cluster to another endpoint without downtime.",
@@ -40,14 +32,17 @@ internal static class EndpointCommand
               cpctl endpoint move api.example.org:6443 --dry-run
               cpctl endpoint move 10.0.0.10
             """
-        )
-        {
-            endpoint,
-            partial,
-            dryRun,
-            limit,
-            kubeconfig,
-        };
+        );
+        var endpoint = command.AddArgument<string>("endpoint", "The new endpoint, HOST:PORT. Without a port, 6443.");
+        var partial = command.AddFlag(
+            "--partial",
+            "Move although this machine or some nodes can't reach the endpoint. At least one node must."
+        );
+        var dryRun = command.AddOption(
+            CommonOptions.DryRun("Check the endpoint from this machine and show what would be set. Changes nothing.")
+        );
+        var limit = command.AddOption(DurationOption.Create("--timeout", "Stop waiting after this time. [default: 10m]"));
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

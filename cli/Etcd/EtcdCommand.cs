@@ -23,7 +23,6 @@ internal static class EtcdCommand
 
     private static DetailedCommand CreateStatus(CliServices services)
     {
-        var output = CommonOptions.Output();
         var command = new DetailedCommand(
             "status",
             "Show the health, database size and raft index of every member.",
@@ -36,30 +35,22 @@ internal static class EtcdCommand
               cpctl etcd status
               cpctl etcd status -o json | jq '.items[] | {name, dbSizeBytes}'
             """
-        )
-        {
-            output,
-        };
+        );
+        var output = command.AddOption(CommonOptions.Output());
         command.SetAction((parsed, cancellationToken) => new MembersHandler(services).StatusAsync(output.Of(parsed), cancellationToken));
         return command;
     }
 
     private static Command CreateMembers(CliServices services)
     {
-        var output = CommonOptions.Output();
-        var command = new Command("members", "List the members. Without a quorum, the list comes from a single member.") { output };
+        var command = new Command("members", "List the members. Without a quorum, the list comes from a single member.");
+        var output = command.AddOption(CommonOptions.Output());
         command.SetAction((parsed, cancellationToken) => new MembersHandler(services).ListAsync(output.Of(parsed), cancellationToken));
         return command;
     }
 
     private static DetailedCommand CreateDefragment(CliServices services)
     {
-        var names = new Argument<string[]>("members")
-        {
-            Description = "Names or ids of members. [default: all]",
-            Arity = ArgumentArity.ZeroOrMore,
-        };
-        var dryRun = CommonOptions.DryRun("Show what would be done, in order. Changes nothing.");
         var command = new DetailedCommand(
             "defrag",
             "Defragment the databases of members, one at a time.",
@@ -72,11 +63,11 @@ internal static class EtcdCommand
               cpctl etcd defrag --dry-run
               cpctl etcd defrag cp2
             """
-        )
-        {
-            names,
-            dryRun,
-        };
+        );
+        var names = command.AddArgument(
+            new Argument<string[]>("members") { Description = "Names or ids of members. [default: all]", Arity = ArgumentArity.ZeroOrMore }
+        );
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be done, in order. Changes nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
                 new MemberMaintenance(services, services.Console.Out.WriteLineAsync).DefragmentAsync(
@@ -90,13 +81,12 @@ internal static class EtcdCommand
 
     private static Command CreateMoveLeader(CliServices services)
     {
-        var name = new Argument<string?>("member")
-        {
-            Description = "Member that becomes the leader. [default: the healthy voter with the newest data]",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var dryRun = CommonOptions.DryRun("Show which member would lead. Changes nothing.");
-        var command = new Command("move-leader", "Move etcd's leadership to another member.") { name, dryRun };
+        var command = new Command("move-leader", "Move etcd's leadership to another member.");
+        var name = command.AddOptionalArgument<string?>(
+            "member",
+            "Member that becomes the leader. [default: the healthy voter with the newest data]"
+        );
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show which member would lead. Changes nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
                 new MemberMaintenance(services, services.Console.Out.WriteLineAsync).MoveLeaderAsync(
@@ -116,7 +106,6 @@ internal static class EtcdCommand
             (parsed, cancellationToken) =>
                 new MemberMaintenance(services, services.Console.Out.WriteLineAsync).DisarmAsync(parsed.GetValue(dryRun), cancellationToken)
         );
-        var output = CommonOptions.Output();
         var command = new DetailedCommand(
             "alarms",
             "List or disarm the alarms that members have raised.",
@@ -129,24 +118,15 @@ internal static class EtcdCommand
               cpctl etcd alarms
               cpctl etcd alarms disarm
             """
-        )
-        {
-            output,
-            disarm,
-        };
+        );
+        var output = command.AddOption(CommonOptions.Output());
+        command.Add(disarm);
         command.SetAction((parsed, cancellationToken) => new MembersHandler(services).AlarmsAsync(output.Of(parsed), cancellationToken));
         return command;
     }
 
     private static DetailedCommand CreateRepair(CliServices services)
     {
-        var member = new Argument<string?>("member")
-        {
-            Description = "Name or id of the member to replace. Required if no majority of members agrees.",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var noWait = new Option<bool>("--no-wait") { Description = "Return at once instead of waiting until the member votes again." };
-        var dryRun = CommonOptions.DryRun("Compare the members and show the first step. Changes nothing.");
         var command = new DetailedCommand(
             "repair",
             "Replace a member whose keys differ from the others, and disarm the CORRUPT alarm.",
@@ -162,12 +142,13 @@ internal static class EtcdCommand
               cpctl etcd repair
               cpctl etcd repair cp2
             """
-        )
-        {
-            member,
-            noWait,
-            dryRun,
-        };
+        );
+        var member = command.AddOptionalArgument<string?>(
+            "member",
+            "Name or id of the member to replace. Required if no majority of members agrees."
+        );
+        var noWait = command.AddFlag("--no-wait", "Return at once instead of waiting until the member votes again.");
+        var dryRun = command.AddOption(CommonOptions.DryRun("Compare the members and show the first step. Changes nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
                 new MemberRepair(services, services.Console.Out.WriteLineAsync).RunAsync(
@@ -182,8 +163,6 @@ internal static class EtcdCommand
 
     private static DetailedCommand CreateInspect(CliServices services)
     {
-        var directory = new Argument<string>("directory") { Description = "Data directory (--data-dir) of a stopped member." };
-        var output = CommonOptions.Output();
         var command = new DetailedCommand(
             "inspect",
             "Check the database of a stopped member and summarise its contents.",
@@ -195,11 +174,9 @@ internal static class EtcdCommand
               cpctl etcd inspect /var/lib/etcd
               cpctl etcd inspect /var/lib/cpctl/archive/20260102T030405Z-etcd -o json
             """
-        )
-        {
-            directory,
-            output,
-        };
+        );
+        var directory = command.AddArgument<string>("directory", "Data directory (--data-dir) of a stopped member.");
+        var output = command.AddOption(CommonOptions.Output());
         command.SetAction(
             (parsed, cancellationToken) =>
                 new OfflineInspectHandler(services).DataDirectoryAsync(parsed.GetValue(directory)!, output.Of(parsed), cancellationToken)

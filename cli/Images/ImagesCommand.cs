@@ -19,9 +19,6 @@ internal static class ImagesCommand
 
     private static DetailedCommand CreateList(CliServices services)
     {
-        var selection = new ImageSelectionOptions();
-        var output = CommonOptions.Output();
-        var socket = CommonOptions.CriSocket();
         var command = new DetailedCommand(
             "list",
             "Show every image that a configuration needs, and whether this machine has it.",
@@ -37,9 +34,9 @@ internal static class ImagesCommand
               cpctl images list -f cluster.yaml -o json | jq -r '.items[].image'
             """
         );
-        selection.AddTo(command);
-        command.Add(output);
-        command.Add(socket);
+        var selection = new ImageSelectionOptions(command);
+        var output = command.AddOption(CommonOptions.Output());
+        var socket = command.AddOption(CommonOptions.CriSocket());
         command.SetAction(
             (parsed, cancellationToken) =>
                 new ImagesHandler(services.WithRuntime(parsed.GetValue(socket))).ListAsync(
@@ -53,16 +50,6 @@ internal static class ImagesCommand
 
     private static DetailedCommand CreatePull(CliServices services)
     {
-        var selection = new ImageSelectionOptions();
-        var credentials = new Option<string?>("--registry-credentials")
-        {
-            Description =
-                "Credentials for registries, in the format of Docker's config.json. "
-                + "[default: /var/lib/kubelet/config.json, when it is there]",
-            HelpName = "FILE",
-        };
-        var socket = CommonOptions.CriSocket();
-        var dryRun = CommonOptions.DryRun("Show which images would be pulled. Changes nothing.");
         var command = new DetailedCommand(
             "pull",
             "Have this machine's container runtime pull the images that it lacks.",
@@ -76,10 +63,15 @@ internal static class ImagesCommand
               cpctl images pull -f cluster.yaml --registry-credentials ~/.docker/config.json
             """
         );
-        selection.AddTo(command);
-        command.Add(credentials);
-        command.Add(socket);
-        command.Add(dryRun);
+        var selection = new ImageSelectionOptions(command);
+        var credentials = command.AddText(
+            "--registry-credentials",
+            "FILE",
+            "Credentials for registries, in the format of Docker's config.json. "
+                + "[default: /var/lib/kubelet/config.json, when it is there]"
+        );
+        var socket = command.AddOption(CommonOptions.CriSocket());
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show which images would be pulled. Changes nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
                 new ImagesHandler(services.WithRuntime(parsed.GetValue(socket)), parsed.GetValue(dryRun)).PullAsync(
@@ -93,15 +85,6 @@ internal static class ImagesCommand
 
     private static DetailedCommand CreateSave(CliServices services)
     {
-        var file = new Argument<string>("file") { Description = "The archive to write." };
-        var with = new Option<string[]>("--with")
-        {
-            Description = "A .deb, an .rpm or a kubelet for `cpctl apply` to install on hosts. Repeatable.",
-            HelpName = "FILE",
-        };
-        var selection = new ImageSelectionOptions();
-        var socket = CommonOptions.CriSocket();
-        var dryRun = CommonOptions.DryRun("Check that the archive would be complete. Writes nothing.");
         var command = new DetailedCommand(
             "save",
             "Write the images into one archive, for machines without a registry.",
@@ -114,14 +97,18 @@ internal static class ImagesCommand
             Example:
               cpctl images save -f cluster.yaml images.tar
             """
-        )
-        {
-            file,
-            with,
-        };
-        selection.AddTo(command);
-        command.Add(socket);
-        command.Add(dryRun);
+        );
+        var file = command.AddArgument<string>("file", "The archive to write.");
+        var with = command.AddOption(
+            new Option<string[]>("--with")
+            {
+                Description = "A .deb, an .rpm or a kubelet for `cpctl apply` to install on hosts. Repeatable.",
+                HelpName = "FILE",
+            }
+        );
+        var selection = new ImageSelectionOptions(command);
+        var socket = command.AddOption(CommonOptions.CriSocket());
+        var dryRun = command.AddOption(CommonOptions.DryRun("Check that the archive would be complete. Writes nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
                 new ImagesHandler(services.WithRuntime(parsed.GetValue(socket)), parsed.GetValue(dryRun)).SaveAsync(
@@ -136,9 +123,6 @@ internal static class ImagesCommand
 
     private static DetailedCommand CreateLoad(CliServices services)
     {
-        var file = new Argument<string>("file") { Description = "An archive that `cpctl images save` wrote, or the image of a release." };
-        var socket = CommonOptions.CriSocket();
-        var dryRun = CommonOptions.DryRun("Check the archive and the runtime, and list the images. Changes nothing.");
         var command = new DetailedCommand(
             "load",
             "Bring the images of an archive into this machine's container runtime.",
@@ -150,12 +134,10 @@ internal static class ImagesCommand
               cpctl images load images.tar
               cpctl images load cpctl-0.3.0-image.tar
             """
-        )
-        {
-            file,
-        };
-        command.Add(socket);
-        command.Add(dryRun);
+        );
+        var file = command.AddArgument<string>("file", "An archive that `cpctl images save` wrote, or the image of a release.");
+        var socket = command.AddOption(CommonOptions.CriSocket());
+        var dryRun = command.AddOption(CommonOptions.DryRun("Check the archive and the runtime, and list the images. Changes nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
                 new ImagesHandler(services.WithRuntime(parsed.GetValue(socket)), parsed.GetValue(dryRun)).LoadAsync(
@@ -168,14 +150,6 @@ internal static class ImagesCommand
 
     private static DetailedCommand CreateBuildKubelet(CliServices services)
     {
-        var program = new Argument<string>("program") { Description = "The kubelet, as Kubernetes publishes it." };
-        var file = new Argument<string>("file") { Description = "The archive to write." };
-        var image = new Option<string?>("--image")
-        {
-            Description = "Name of the image; its tag is the kubelet's version. [default: registry.k8s.io/kubelet:VERSION]",
-            HelpName = "NAME",
-        };
-        var dryRun = CommonOptions.DryRun("Check the program and show the image's name. Writes nothing.");
         var command = new DetailedCommand(
             "build-kubelet",
             "Make an image of a kubelet, from which nodes take it.",
@@ -188,13 +162,15 @@ internal static class ImagesCommand
               cpctl images build-kubelet ./kubelet kubelet.tar
               cpctl images build-kubelet --image registry.example.org/kubelet:v1.36.2 ./kubelet kubelet.tar
             """
-        )
-        {
-            program,
-            file,
-            image,
-        };
-        command.Add(dryRun);
+        );
+        var program = command.AddArgument<string>("program", "The kubelet, as Kubernetes publishes it.");
+        var file = command.AddArgument<string>("file", "The archive to write.");
+        var image = command.AddText(
+            "--image",
+            "NAME",
+            "Name of the image; its tag is the kubelet's version. [default: registry.k8s.io/kubelet:VERSION]"
+        );
+        var dryRun = command.AddOption(CommonOptions.DryRun("Check the program and show the image's name. Writes nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
                 new ImagesHandler(services, parsed.GetValue(dryRun)).BuildKubeletAsync(

@@ -10,31 +10,6 @@ internal static class JoinCommand
 {
     public static Command Create(CliServices services)
     {
-        var endpoint = new Argument<string>("endpoint") { Description = "Address of the control plane, HOST:PORT.", HelpName = "ENDPOINT" };
-        var token = new Option<string?>("--token")
-        {
-            Description =
-                "Join token from `cpctl token create`. Other users of this machine can see it in the process list; prefer --token-file.",
-            HelpName = "TOKEN",
-        };
-        var file = new Option<string?>("--token-file")
-        {
-            Description = "File that contains the token; - reads standard input.",
-            HelpName = "FILE",
-        };
-        var hash = new Option<string>("--ca-cert-hash")
-        {
-            Description = "Hash that identifies the cluster: sha256:HEX of the public key of its CA.",
-            HelpName = "HASH",
-            Required = true,
-        };
-        var name = CommonOptions.NodeName();
-        var ip = CommonOptions.NodeIp();
-        var socket = CommonOptions.CriSocket();
-        var worker = new Option<bool>("--worker") { Description = "Join as a worker. Requires a worker token." };
-        var ignore = CommonOptions.Ignore();
-        var credentials = CommonOptions.RegistryCredentials("[default: those of the cluster]");
-        var dryRun = CommonOptions.DryRun("Check this machine, the cluster's identity and the token. Changes nothing.");
         var command = new DetailedCommand(
             "join",
             "Join this machine to a cluster as a control-plane node or a worker.",
@@ -51,20 +26,28 @@ internal static class JoinCommand
               cpctl join lb.example:6443 --token abcdef.0123456789abcdef --ca-cert-hash sha256:...
               cpctl join lb.example:6443 --token-file - --ca-cert-hash sha256:... < token
             """
-        )
-        {
-            endpoint,
-            token,
-            file,
-            hash,
-            name,
-            ip,
-            socket,
-            worker,
-            credentials,
-            ignore,
-            dryRun,
-        };
+        );
+        var endpoint = command.AddArgument(
+            new Argument<string>("endpoint") { Description = "Address of the control plane, HOST:PORT.", HelpName = "ENDPOINT" }
+        );
+        var token = command.AddText(
+            "--token",
+            "TOKEN",
+            "Join token from `cpctl token create`. Other users of this machine can see it in the process list; prefer --token-file."
+        );
+        var file = command.AddText("--token-file", "FILE", "File that contains the token; - reads standard input.");
+        var hash = command.AddRequired(
+            "--ca-cert-hash",
+            "HASH",
+            "Hash that identifies the cluster: sha256:HEX of the public key of its CA."
+        );
+        var name = command.AddOption(CommonOptions.NodeName());
+        var ip = command.AddOption(CommonOptions.NodeIp());
+        var socket = command.AddOption(CommonOptions.CriSocket());
+        var worker = command.AddFlag("--worker", "Join as a worker. Requires a worker token.");
+        var credentials = command.AddOption(CommonOptions.RegistryCredentials("[default: those of the cluster]"));
+        var ignore = command.AddOption(CommonOptions.Ignore());
+        var dryRun = command.AddOption(CommonOptions.DryRun("Check this machine, the cluster's identity and the token. Changes nothing."));
         command.Validators.Add(result =>
         {
             if (result.GetResult(token) is null == result.GetResult(file) is null)

@@ -21,31 +21,6 @@ internal static class KubeconfigCommand
 
     private static DetailedCommand CreateUser(CliServices services)
     {
-        var name = new Argument<string>("name") { Description = "Name of the user, such as jane or jane@example.org." };
-        var groups = new Option<string[]>("--group")
-        {
-            Description = "Group of the user. Repeatable.",
-            HelpName = "GROUP",
-            DefaultValueFactory = _ => [],
-        };
-        var ttl = DurationOption.Create("--ttl", "Lifetime of the certificate, at least 10m. [default: 720h]");
-        var role = new Option<string?>("--cluster-role")
-        {
-            Description = "Also give the user this ClusterRole in all namespaces, for example view.",
-            HelpName = "ROLE",
-        };
-        var output = new Option<string?>("--output", "-o")
-        {
-            Description = "File to write the kubeconfig to, with mode 0600. [default: standard output]",
-            HelpName = "FILE",
-        };
-        var server = new Option<string?>("--server")
-        {
-            Description = "API server URL in the kubeconfig. [default: the one in your kubeconfig]",
-            HelpName = "URL",
-        };
-        var dryRun = CommonOptions.DryRun("Have the cluster check the certificate request and the role binding. Changes nothing.");
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "user",
             "Issue a kubeconfig for a person.",
@@ -64,17 +39,22 @@ internal static class KubeconfigCommand
               cpctl kubeconfig user jane --group developers -o jane.conf
               cpctl kubeconfig user jane@example.org --ttl 8h --cluster-role view > jane.conf
             """
-        )
-        {
-            name,
-            groups,
-            ttl,
-            role,
-            output,
-            server,
-            dryRun,
-            kubeconfig,
-        };
+        );
+        var name = command.AddArgument<string>("name", "Name of the user, such as jane or jane@example.org.");
+        var groups = command.AddList("--group", "GROUP", "Group of the user. Repeatable.");
+        var ttl = command.AddOption(DurationOption.Create("--ttl", "Lifetime of the certificate, at least 10m. [default: 720h]"));
+        var role = command.AddText("--cluster-role", "ROLE", "Also give the user this ClusterRole in all namespaces, for example view.");
+        var output = command.AddText(
+            "--output",
+            "FILE",
+            "File to write the kubeconfig to, with mode 0600. [default: standard output]",
+            "-o"
+        );
+        var server = command.AddText("--server", "URL", "API server URL in the kubeconfig. [default: the one in your kubeconfig]");
+        var dryRun = command.AddOption(
+            CommonOptions.DryRun("Have the cluster check the certificate request and the role binding. Changes nothing.")
+        );
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -102,8 +82,6 @@ internal static class KubeconfigCommand
 
     private static DetailedCommand CreateList(CliServices services)
     {
-        var output = CommonOptions.Output();
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "list",
             "List the users with a kubeconfig that is still valid.",
@@ -113,11 +91,9 @@ internal static class KubeconfigCommand
             Example:
               cpctl kubeconfig list
             """
-        )
-        {
-            output,
-            kubeconfig,
-        };
+        );
+        var output = command.AddOption(CommonOptions.Output());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -132,9 +108,6 @@ internal static class KubeconfigCommand
 
     private static DetailedCommand CreateRevoke(CliServices services)
     {
-        var name = new Argument<string>("name") { Description = "Name of the user." };
-        var dryRun = CommonOptions.DryRun("Show what would be removed. Changes nothing.");
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "revoke",
             "Remove the roles that a user received with a kubeconfig.",
@@ -148,12 +121,10 @@ internal static class KubeconfigCommand
               cpctl kubeconfig revoke jane --dry-run
               cpctl kubeconfig revoke jane
             """
-        )
-        {
-            name,
-            dryRun,
-            kubeconfig,
-        };
+        );
+        var name = command.AddArgument<string>("name", "Name of the user.");
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be removed. Changes nothing."));
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

@@ -25,13 +25,6 @@ internal static class NodeCommand
 
     private static DetailedCommand CreateRemove(CliServices services)
     {
-        var name = Name("Node to remove; it may be down.");
-        var evict = new Option<bool>("--evict")
-        {
-            Description = "The machine may be stolen or compromised: bar it from the cluster and rotate every key that it held.",
-        };
-        var skipDrain = SkipDrain();
-        var (dryRun, noWait, kubeconfig) = Options();
         var command = new DetailedCommand(
             "remove",
             "Remove a node from the cluster.",
@@ -55,18 +48,17 @@ internal static class NodeCommand
               cpctl node remove cp3
               cpctl node remove cp3 --evict
             """
-        )
-        {
-            name,
-            evict,
-            skipDrain,
-            dryRun,
-            noWait,
-            kubeconfig,
-        };
+        );
+        var name = command.AddArgument<string>("name", "Node to remove; it may be down.");
+        var evict = command.AddFlag(
+            "--evict",
+            "The machine may be stolen or compromised: bar it from the cluster and rotate every key that it held."
+        );
+        var skipDrain = command.AddOption(SkipDrain());
+        var handler = AddActionOptions(command, services);
         command.SetAction(
             (parsed, cancellationToken) =>
-                Handler(services, parsed, dryRun, noWait, kubeconfig)
+                handler(parsed)
                     .RemoveAsync(parsed.GetRequiredValue(name), parsed.GetValue(evict), parsed.GetValue(skipDrain), cancellationToken)
         );
         return command;
@@ -74,10 +66,6 @@ internal static class NodeCommand
 
     private static DetailedCommand CreateReplace(CliServices services)
     {
-        var old = Name("Node to remove.", "old");
-        var next = Name("Node that replaces it; it has joined, or waits to become an etcd member.", "new");
-        var skipDrain = SkipDrain();
-        var (dryRun, noWait, kubeconfig) = Options();
         var command = new DetailedCommand(
             "replace",
             "Replace a control-plane node by another one.",
@@ -88,18 +76,14 @@ internal static class NodeCommand
             Example:
               cpctl node replace cp3 cp4
             """
-        )
-        {
-            old,
-            next,
-            skipDrain,
-            dryRun,
-            noWait,
-            kubeconfig,
-        };
+        );
+        var old = command.AddArgument<string>("old", "Node to remove.");
+        var next = command.AddArgument<string>("new", "Node that replaces it; it has joined, or waits to become an etcd member.");
+        var skipDrain = command.AddOption(SkipDrain());
+        var handler = AddActionOptions(command, services);
         command.SetAction(
             (parsed, cancellationToken) =>
-                Handler(services, parsed, dryRun, noWait, kubeconfig)
+                handler(parsed)
                     .ReplaceAsync(
                         parsed.GetRequiredValue(old),
                         parsed.GetRequiredValue(next),
@@ -114,7 +98,7 @@ internal static class NodeCommand
         WithRole(
             services,
             NodeRoles.ControlPlane,
-            Name("Worker to promote."),
+            "Worker to promote.",
             new DetailedCommand(
                 "promote",
                 "Make a running worker a control-plane node.",
@@ -132,7 +116,7 @@ internal static class NodeCommand
         WithRole(
             services,
             NodeRoles.Worker,
-            Name("Control-plane node to demote; it may be down."),
+            "Control-plane node to demote; it may be down.",
             new DetailedCommand(
                 "demote",
                 "Make a control-plane node a worker.",
@@ -147,33 +131,18 @@ internal static class NodeCommand
             )
         );
 
-    private static DetailedCommand WithRole(CliServices services, string role, Argument<string> name, DetailedCommand command)
+    private static DetailedCommand WithRole(CliServices services, string role, string nodeDescription, DetailedCommand command)
     {
-        var (dryRun, noWait, kubeconfig) = Options();
-        command.Add(name);
-        command.Add(dryRun);
-        command.Add(noWait);
-        command.Add(kubeconfig);
+        var name = command.AddArgument<string>("name", nodeDescription);
+        var handler = AddActionOptions(command, services);
         command.SetAction(
-            (parsed, cancellationToken) =>
-                Handler(services, parsed, dryRun, noWait, kubeconfig)
-                    .ChangeRoleAsync(parsed.GetRequiredValue(name), role, cancellationToken)
+            (parsed, cancellationToken) => handler(parsed).ChangeRoleAsync(parsed.GetRequiredValue(name), role, cancellationToken)
         );
         return command;
     }
 
     private static DetailedCommand CreateRestart(CliServices services)
     {
-        var name = Name("Node whose components to restart.");
-        var component = new Argument<string?>("component")
-        {
-            Description = "Component to restart: etcd, kube-apiserver, … [default: all, one after the other]",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        component.CompletionSources.Add(_ =>
-            StaticPod.RestartOrder.Select(known => new System.CommandLine.Completions.CompletionItem(known))
-        );
-        var (dryRun, noWait, kubeconfig) = Options();
         var command = new DetailedCommand(
             "restart",
             "Restart components of a control-plane node.",
@@ -185,28 +154,25 @@ internal static class NodeCommand
               cpctl node restart cp2 kube-scheduler
               cpctl node restart cp2
             """
-        )
-        {
-            name,
-            component,
-            dryRun,
-            noWait,
-            kubeconfig,
-        };
+        );
+        var name = command.AddArgument<string>("name", "Node whose components to restart.");
+        var component = command.AddOptionalArgument<string?>(
+            "component",
+            "Component to restart: etcd, kube-apiserver, … [default: all, one after the other]"
+        );
+        component.CompletionSources.Add(_ =>
+            StaticPod.RestartOrder.Select(known => new System.CommandLine.Completions.CompletionItem(known))
+        );
+        var handler = AddActionOptions(command, services);
         command.SetAction(
             (parsed, cancellationToken) =>
-                Handler(services, parsed, dryRun, noWait, kubeconfig)
-                    .RestartAsync(parsed.GetRequiredValue(name), parsed.GetValue(component), cancellationToken)
+                handler(parsed).RestartAsync(parsed.GetRequiredValue(name), parsed.GetValue(component), cancellationToken)
         );
         return command;
     }
 
     private static DetailedCommand CreateReboot(CliServices services)
     {
-        var names = new Argument<string[]>("name") { Description = "Nodes to reboot.", Arity = ArgumentArity.OneOrMore };
-        var skipDrain = SkipDrain();
-        var cancel = new Option<bool>("--cancel") { Description = "Withdraw the request, and uncordon the nodes." };
-        var (dryRun, noWait, kubeconfig) = Options();
         var command = new DetailedCommand(
             "reboot",
             "Drain and reboot machines.",
@@ -220,18 +186,16 @@ internal static class NodeCommand
               cpctl node reboot cp1 cp2 cp3
               cpctl node reboot w1 --cancel
             """
-        )
-        {
-            names,
-            skipDrain,
-            cancel,
-            dryRun,
-            noWait,
-            kubeconfig,
-        };
+        );
+        var names = command.AddArgument(
+            new Argument<string[]>("name") { Description = "Nodes to reboot.", Arity = ArgumentArity.OneOrMore }
+        );
+        var skipDrain = command.AddOption(SkipDrain());
+        var cancel = command.AddFlag("--cancel", "Withdraw the request, and uncordon the nodes.");
+        var handler = AddActionOptions(command, services);
         command.SetAction(
             (parsed, cancellationToken) =>
-                Handler(services, parsed, dryRun, noWait, kubeconfig)
+                handler(parsed)
                     .RebootAsync(parsed.GetRequiredValue(names), parsed.GetValue(skipDrain), parsed.GetValue(cancel), cancellationToken)
         );
         return command;
@@ -239,15 +203,6 @@ internal static class NodeCommand
 
     private static DetailedCommand CreatePool(CliServices services)
     {
-        var name = Name("Node to assign.");
-        var pool = new Argument<string?>("pool")
-        {
-            Description = "NodePool to which the node shall belong.",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var none = new Option<bool>("--none") { Description = "Take the node out of its pool." };
-        var dryRun = CommonOptions.DryRun("Show what would be done and whether it would be refused. Changes nothing.");
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "pool",
             "Assign a node to a NodePool.",
@@ -260,14 +215,12 @@ internal static class NodeCommand
               cpctl node pool w1 gpu
               cpctl node pool w1 --none
             """
-        )
-        {
-            name,
-            pool,
-            none,
-            dryRun,
-            kubeconfig,
-        };
+        );
+        var name = command.AddArgument<string>("name", "Node to assign.");
+        var pool = command.AddOptionalArgument<string?>("pool", "NodePool to which the node shall belong.");
+        var none = command.AddFlag("--none", "Take the node out of its pool.");
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be done and whether it would be refused. Changes nothing."));
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.Validators.Add(result =>
         {
             if ((result.GetValue(pool) is null) != result.GetValue(none))
@@ -287,9 +240,6 @@ internal static class NodeCommand
 
     private static DetailedCommand CreateDescribe(CliServices services)
     {
-        var name = Name("Node to describe.");
-        var output = CommonOptions.Output();
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "describe",
             "Show the pool of a node, and which settings of kubelet, registries and machine it has from where.",
@@ -300,12 +250,10 @@ internal static class NodeCommand
             Example:
               cpctl node describe w1
             """
-        )
-        {
-            name,
-            output,
-            kubeconfig,
-        };
+        );
+        var name = command.AddArgument<string>("name", "Node to describe.");
+        var output = command.AddOption(CommonOptions.Output());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 new NodePoolHandler(services, kubeconfig.Of(parsed)).DescribeAsync(
@@ -317,22 +265,14 @@ internal static class NodeCommand
         return command;
     }
 
-    private static Argument<string> Name(string description, string name = "name") => new(name) { Description = description };
-
     private static Option<bool> SkipDrain() => new("--skip-drain") { Description = "Evict no pod, whatever PodDisruptionBudgets say." };
 
-    private static (Option<bool> DryRun, Option<bool> NoWait, KubeconfigOption Kubeconfig) Options() =>
-        (
-            CommonOptions.DryRun("Show what would be done and whether it would be refused. Changes nothing."),
-            new Option<bool>("--no-wait") { Description = "Return at once instead of waiting for completion." },
-            CommonOptions.Kubeconfig()
-        );
-
-    private static NodeActionHandler Handler(
-        CliServices services,
-        ParseResult parsed,
-        Option<bool> dryRun,
-        Option<bool> noWait,
-        KubeconfigOption kubeconfig
-    ) => new(services, kubeconfig.Of(parsed), parsed.GetValue(dryRun), wait: !parsed.GetValue(noWait));
+    /// <returns>A function that creates the handler from the added options' values.</returns>
+    private static Func<ParseResult, NodeActionHandler> AddActionOptions(Command command, CliServices services)
+    {
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be done and whether it would be refused. Changes nothing."));
+        var noWait = command.AddOption(CommonOptions.NoWait());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
+        return parsed => new(services, kubeconfig.Of(parsed), parsed.GetValue(dryRun), wait: !parsed.GetValue(noWait));
+    }
 }

@@ -19,22 +19,6 @@ internal static class UserDataCommand
 
     public static DetailedCommand Create(CliServices services)
     {
-        var pool = new Option<string>("--pool")
-        {
-            Description = "NodePool of the machines.",
-            HelpName = "NAME",
-            Required = true,
-        };
-        var format = new Option<string>("--format")
-        {
-            Description = "Program that reads the user data.",
-            DefaultValueFactory = _ => CloudInit,
-        };
-        format.AcceptOnlyFromAmong(CloudInit, "ignition");
-        var count = CommonOptions.WorkerCount("Number of machines that can join with it. [default: 1]");
-        var ttl = DurationOption.Create("--ttl", "How long machines can join with it. [default: 24h]");
-        var dryRun = CommonOptions.DryRun("Print user data with a token that admits nobody. Changes nothing.");
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "userdata",
             "Print user data with which new machines join as workers at their first boot.",
@@ -46,15 +30,16 @@ internal static class UserDataCommand
               cpctl node userdata --pool gpu > user-data
               cpctl node userdata --pool gpu --count 20 --ttl 2h --format ignition > worker.ign
             """
-        )
-        {
-            pool,
-            format,
-            count,
-            ttl,
-            dryRun,
-            kubeconfig,
-        };
+        );
+        var pool = command.AddRequired("--pool", "NAME", "NodePool of the machines.");
+        var format = command.AddOption(
+            new Option<string>("--format") { Description = "Program that reads the user data.", DefaultValueFactory = _ => CloudInit }
+        );
+        format.AcceptOnlyFromAmong(CloudInit, "ignition");
+        var count = command.AddOption(CommonOptions.WorkerCount("Number of machines that can join with it. [default: 1]"));
+        var ttl = command.AddOption(DurationOption.Create("--ttl", "How long machines can join with it. [default: 24h]"));
+        var dryRun = command.AddOption(CommonOptions.DryRun("Print user data with a token that admits nobody. Changes nothing."));
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

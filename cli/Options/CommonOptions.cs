@@ -70,6 +70,8 @@ internal static class CommonOptions
 
     public static Option<bool> Yes() => new("--yes", "-y") { Description = "Do not ask for confirmation." };
 
+    public static Option<bool> NoWait() => new("--no-wait") { Description = "Return at once instead of waiting for completion." };
+
     public static Option<int?> WorkerCount(string description) =>
         new("--count")
         {

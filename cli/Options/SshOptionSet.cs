@@ -4,24 +4,18 @@ using Cpctl.Workstation.Ssh;
 namespace Cpctl.Cli.Options;
 
 /// <summary>The command-line options shared by all commands that use ssh.</summary>
-internal sealed class SshOptionSet
+internal sealed class SshOptionSet(Command command)
 {
-    private readonly Option<string?> _config = new("--ssh-config")
-    {
-        Description = "Configuration file of ssh. [default: ~/.ssh/config]",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _config = command.AddText(
+        "--ssh-config",
+        "FILE",
+        "Configuration file of ssh. [default: ~/.ssh/config]"
+    );
 
-    private readonly Option<bool> _acceptNew = new("--accept-new-host-keys")
-    {
-        Description = "Accept and remember the keys of hosts that ssh does not know yet. A changed key is still refused.",
-    };
-
-    public SshOptionSet(Command command)
-    {
-        command.Options.Add(_config);
-        command.Options.Add(_acceptNew);
-    }
+    private readonly Option<bool> _acceptNew = command.AddFlag(
+        "--accept-new-host-keys",
+        "Accept and remember the keys of hosts that ssh does not know yet. A changed key is still refused."
+    );
 
     public IEnumerable<Option> All => [_config, _acceptNew];
 

@@ -11,8 +11,6 @@ internal static class UiCommand
 {
     public static DetailedCommand Create(CliServices services)
     {
-        var port = new Option<ushort>("--port") { Description = "Port on 127.0.0.1. [default: any free one]", HelpName = "PORT" };
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "ui",
             "Show the control plane live in a browser.",
@@ -24,11 +22,11 @@ internal static class UiCommand
               cpctl ui --kubeconfig cluster.kubeconfig
               cpctl ui --port 8080
             """
-        )
-        {
-            port,
-            kubeconfig,
-        };
+        );
+        var port = command.AddOption(
+            new Option<ushort>("--port") { Description = "Port on 127.0.0.1. [default: any free one]", HelpName = "PORT" }
+        );
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 LiveView.RunAsync(

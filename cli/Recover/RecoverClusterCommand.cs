@@ -1,4 +1,3 @@
-using System.CommandLine;
 using Cpctl.Api.Contract;
 using Cpctl.Cli.Apply;
 using Cpctl.Cli.Help;
@@ -16,25 +15,6 @@ internal static class RecoverClusterCommand
 {
     public static DetailedCommand Create(CliServices services)
     {
-        var file = Text("--filename", "FILE", "The file of `cpctl apply`.", "-f");
-        var backup = Text(
-            "--backup",
-            "BUNDLE",
-            "The backup to restore unless a disk is newer: a bundle on this machine, or s3://BUCKET/NAME. [default: the newest found]"
-        );
-        var at = Text(
-            "--at",
-            "MOMENT",
-            "For a restore: the moment of a continuous backup, as for `cpctl restore`. Refused if a disk is newer."
-        );
-        var identity = Text("--identity", "KEYFILE", "For a restore: the recovery key. [default: recovery.key beside the file]", "-i");
-        var pin = Text(
-            "--ca-cert-hash",
-            "sha256:HEX",
-            "For a restore: accept only a bundle of this cluster CA. [default: the CA in the kubeconfig beside the file]"
-        );
-        var yes = CommonOptions.Yes();
-        var dryRun = CommonOptions.DryRun("Show what is left and what would be done. Changes nothing.");
         var command = new DetailedCommand(
             "recover",
             "Recover the control plane: with -f from your own machine, or with a subcommand on a surviving node.",
@@ -51,16 +31,31 @@ internal static class RecoverClusterCommand
               cpctl recover -f cluster.yaml --dry-run
               cpctl recover -f cluster.yaml --backup today.tar.age
             """
-        )
-        {
-            file,
-            backup,
-            at,
-            identity,
-            pin,
-            yes,
-            dryRun,
-        };
+        );
+        var file = command.AddText("--filename", "FILE", "The file of `cpctl apply`.", "-f");
+        var backup = command.AddText(
+            "--backup",
+            "BUNDLE",
+            "The backup to restore unless a disk is newer: a bundle on this machine, or s3://BUCKET/NAME. [default: the newest found]"
+        );
+        var at = command.AddText(
+            "--at",
+            "MOMENT",
+            "For a restore: the moment of a continuous backup, as for `cpctl restore`. Refused if a disk is newer."
+        );
+        var identity = command.AddText(
+            "--identity",
+            "KEYFILE",
+            "For a restore: the recovery key. [default: recovery.key beside the file]",
+            "-i"
+        );
+        var pin = command.AddText(
+            "--ca-cert-hash",
+            "sha256:HEX",
+            "For a restore: accept only a bundle of this cluster CA. [default: the CA in the kubeconfig beside the file]"
+        );
+        var yes = command.AddOption(CommonOptions.Yes());
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show what is left and what would be done. Changes nothing."));
         var ssh = new SshOptionSet(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
@@ -117,7 +112,4 @@ internal static class RecoverClusterCommand
             output.WriteLine($"  {option}");
         output.WriteLine();
     }
-
-    private static Option<string?> Text(string name, string helpName, string description, params string[] aliases) =>
-        new(name, aliases) { Description = description, HelpName = helpName };
 }

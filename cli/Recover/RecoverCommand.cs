@@ -26,18 +26,6 @@ internal static class RecoverCommand
 
     private static DetailedCommand CreateQuorum(CliServices services)
     {
-        var yes = new Option<bool>("--yes", "-y") { Description = "Start the recovery. Without it, the command only shows the plan." };
-        var off = new Option<string[]>("--absent-are-off")
-        {
-            Description = "Names of all voters that do not answer. You confirm that they are switched off.",
-            HelpName = "NODE,NODE",
-            DefaultValueFactory = _ => [],
-        };
-        var abort = new Option<bool>("--abort")
-        {
-            Description = "Abort an unfinished recovery and restart what it stopped. Refused once the old data is archived.",
-        };
-        var dryRun = CommonOptions.DryRun("Show the situation and what would be done. Changes nothing. [default without --yes]");
         var command = new DetailedCommand(
             "quorum",
             "Recover from a lost etcd quorum: make this node the only member.",
@@ -63,13 +51,20 @@ internal static class RecoverCommand
               cpctl recover quorum --yes --absent-are-off cp2,cp3
               cpctl recover quorum --abort
             """
-        )
-        {
-            yes,
-            off,
-            abort,
-            dryRun,
-        };
+        );
+        var yes = command.AddFlag("--yes", "Start the recovery. Without it, the command only shows the plan.", "-y");
+        var off = command.AddList(
+            "--absent-are-off",
+            "NODE,NODE",
+            "Names of all voters that do not answer. You confirm that they are switched off."
+        );
+        var abort = command.AddFlag(
+            "--abort",
+            "Abort an unfinished recovery and restart what it stopped. Refused once the old data is archived."
+        );
+        var dryRun = command.AddOption(
+            CommonOptions.DryRun("Show the situation and what would be done. Changes nothing. [default without --yes]")
+        );
         command.SetAction(
             (parsed, cancellationToken) =>
                 new RecoverHandler(services).RunAsync(

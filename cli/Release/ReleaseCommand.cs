@@ -22,16 +22,6 @@ internal static class ReleaseCommand
 
     private static DetailedCommand CreateBuild(CliServices services)
     {
-        var file = new Argument<string>("file") { Description = "The index. It is made if it does not exist." };
-        var (options, access) = (new ReleaseOptions(), new RegistryAuthOptions());
-        var withdraw = new Option<string?>("--withdraw")
-        {
-            Description = "Withdraw this release: nobody installs it any more.",
-            HelpName = "NAME",
-        };
-        var reason = new Option<string?>("--reason") { Description = "Why it is withdrawn.", HelpName = "TEXT" };
-        var validFor = DurationOption.Create("--ttl", "How long clusters may act on the index. [default: 720h]");
-        var dryRun = CommonOptions.DryRun("Check the change and look up the images. Writes nothing.");
         var command = new DetailedCommand(
             "build",
             "Make an index of releases, or change one.",
@@ -47,16 +37,14 @@ internal static class ReleaseCommand
               cpctl release build index.json --kubernetes v1.36.4 --etcd 3.6.11-0 --security-fix CVE-2026-1234
               cpctl release build index.json --withdraw v1.36.4 --reason "the scheduler loses pods"
             """
-        )
-        {
-            file,
-        };
-        options.AddTo(command);
-        command.Add(withdraw);
-        command.Add(reason);
-        command.Add(validFor);
-        command.Add(dryRun);
-        access.AddTo(command);
+        );
+        var file = command.AddArgument<string>("file", "The index. It is made if it does not exist.");
+        var options = new ReleaseOptions(command);
+        var withdraw = command.AddText("--withdraw", "NAME", "Withdraw this release: nobody installs it any more.");
+        var reason = command.AddText("--reason", "TEXT", "Why it is withdrawn.");
+        var validFor = command.AddOption(DurationOption.Create("--ttl", "How long clusters may act on the index. [default: 720h]"));
+        var dryRun = command.AddOption(CommonOptions.DryRun("Check the change and look up the images. Writes nothing."));
+        var access = new RegistryAuthOptions(command);
         command.Validators.Add(result =>
         {
             if (result.GetValue(withdraw) is null != result.GetValue(reason) is null)
@@ -85,22 +73,6 @@ internal static class ReleaseCommand
 
     private static DetailedCommand CreateSign(CliServices services)
     {
-        var file = new Argument<string>("file")
-        {
-            Description = "The index. Its signature goes into the file with .minisig after the name.",
-        };
-        var key = new Option<string>("--key")
-        {
-            Description = "Secret key, as `minisign -G` makes it.",
-            HelpName = "FILE",
-            Required = true,
-        };
-        var password = new Option<string?>("--password-file")
-        {
-            Description = $"File with the key's password in its first line. [default: ${KeyPassword.Variable}, then the terminal]",
-            HelpName = "FILE",
-        };
-        var dryRun = CommonOptions.DryRun("Check the index, the key and its password. Writes nothing.");
         var command = new DetailedCommand(
             "sign",
             "Sign an index of releases, in the format of minisign.",
@@ -111,13 +83,15 @@ internal static class ReleaseCommand
             Example:
               cpctl release sign index.json --key releases.key
             """
-        )
-        {
-            file,
-            key,
-            password,
-            dryRun,
-        };
+        );
+        var file = command.AddArgument<string>("file", "The index. Its signature goes into the file with .minisig after the name.");
+        var key = command.AddRequired("--key", "FILE", "Secret key, as `minisign -G` makes it.");
+        var password = command.AddText(
+            "--password-file",
+            "FILE",
+            $"File with the key's password in its first line. [default: ${KeyPassword.Variable}, then the terminal]"
+        );
+        var dryRun = command.AddOption(CommonOptions.DryRun("Check the index, the key and its password. Writes nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
                 new ReleaseHandler(services).SignAsync(
@@ -133,7 +107,6 @@ internal static class ReleaseCommand
 
     private static DetailedCommand CreateVerify(CliServices services)
     {
-        var (source, keys, output, access) = (Source(), PublicKeys(), CommonOptions.Output(), new RegistryAuthOptions());
         var command = new DetailedCommand(
             "verify",
             "Check an index of releases and its signature, as operators do.",
@@ -147,13 +120,11 @@ internal static class ReleaseCommand
               cpctl release verify index.json --public-key "$(tail -n 1 releases.pub)"
               cpctl release verify oci://registry.example.org/releases:stable --public-key "$KEY"
             """
-        )
-        {
-            source,
-            keys,
-            output,
-        };
-        access.AddTo(command);
+        );
+        var source = command.AddArgument(Source());
+        var keys = command.AddOption(PublicKeys());
+        var output = command.AddOption(CommonOptions.Output());
+        var access = new RegistryAuthOptions(command);
         command.SetAction(
             (parsed, cancellationToken) =>
                 access
@@ -165,27 +136,6 @@ internal static class ReleaseCommand
 
     private static DetailedCommand CreatePublish(CliServices services)
     {
-        var (source, keys, access) = (Source(), PublicKeys(), new RegistryAuthOptions());
-        var target = new Argument<string>("target")
-        {
-            Description = "A directory or a file NAME.json for a web server, oci://REGISTRY/REPOSITORY:TAG, or an archive NAME.tar.",
-        };
-        var from = new Option<string?>("--images-from")
-        {
-            Description = "Copy images from here, as in spec.imageRepository. [default: from the source, if it is an archive]",
-            HelpName = "REPOSITORY",
-        };
-        var to = new Option<string?>("--images-to")
-        {
-            Description = "Copy images to here, as in spec.imageRepository. If the target is an archive, they get this name in it.",
-            HelpName = "REPOSITORY",
-        };
-        var releases = new Option<string[]>("--release")
-        {
-            Description = "Copy the images of this release. Repeatable. [default: those of the archive, else all that are not withdrawn]",
-            HelpName = "NAME",
-        };
-        var dryRun = CommonOptions.DryRun("Check the index and the target, list the images, and write nothing.");
         var command = new DetailedCommand(
             "publish",
             "Copy a signed index, and images of its releases, to where clusters or mirrors get them.",
@@ -201,17 +151,33 @@ internal static class ReleaseCommand
               cpctl release publish https://releases.example.org/index.json site.tar --public-key "$KEY" --images-from registry.k8s.io
               cpctl release publish site.tar oci://registry.internal/releases:stable --public-key "$KEY" --images-to registry.internal/k8s
             """
-        )
-        {
-            source,
-            target,
-            keys,
-            from,
-            to,
-            releases,
-            dryRun,
-        };
-        access.AddTo(command);
+        );
+        var source = command.AddArgument(Source());
+        var target = command.AddArgument<string>(
+            "target",
+            "A directory or a file NAME.json for a web server, oci://REGISTRY/REPOSITORY:TAG, or an archive NAME.tar."
+        );
+        var keys = command.AddOption(PublicKeys());
+        var from = command.AddText(
+            "--images-from",
+            "REPOSITORY",
+            "Copy images from here, as in spec.imageRepository. [default: from the source, if it is an archive]"
+        );
+        var to = command.AddText(
+            "--images-to",
+            "REPOSITORY",
+            "Copy images to here, as in spec.imageRepository. If the target is an archive, they get this name in it."
+        );
+        var releases = command.AddOption(
+            new Option<string[]>("--release")
+            {
+                Description =
+                    "Copy the images of this release. Repeatable. [default: those of the archive, else all that are not withdrawn]",
+                HelpName = "NAME",
+            }
+        );
+        var dryRun = command.AddOption(CommonOptions.DryRun("Check the index and the target, list the images, and write nothing."));
+        var access = new RegistryAuthOptions(command);
         command.SetAction(
             (parsed, cancellationToken) =>
                 access

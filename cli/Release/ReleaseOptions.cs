@@ -1,60 +1,46 @@
 using System.CommandLine;
+using Cpctl.Cli.Options;
 
 namespace Cpctl.Cli.Release;
 
 /// <summary>The command-line options that describe one release.</summary>
 internal sealed class ReleaseOptions
 {
-    private readonly Option<string?> _kubernetes = new("--kubernetes")
+    private readonly Option<string?> _kubernetes;
+    private readonly Option<string?> _etcd;
+    private readonly Option<string?> _cpctl;
+    private readonly Option<string?> _name;
+    private readonly Option<string[]> _channels;
+    private readonly Option<string[]> _from;
+    private readonly Option<string[]> _images;
+    private readonly Option<string[]> _fixes;
+    private readonly Option<string[]> _faults;
+
+    public ReleaseOptions(Command command)
     {
-        Description = "Add a release with this version of Kubernetes.",
-        HelpName = "vX.Y.Z",
-    };
-
-    private readonly Option<string?> _etcd = new("--etcd") { Description = "Its version of etcd.", HelpName = "X.Y.Z" };
-
-    private readonly Option<string?> _cpctl = new("--cpctl")
-    {
-        Description = "Its version of cpctl. [default: none, clusters keep theirs]",
-        HelpName = "X.Y.Z",
-    };
-
-    private readonly Option<string?> _name = new("--name")
-    {
-        Description = "Its name. [default: the version of Kubernetes]",
-        HelpName = "NAME",
-    };
-
-    private readonly Option<string[]> _channels = Repeatable("--channel", "NAME", "Channel that it is in. Repeatable. [default: stable]");
-
-    private readonly Option<string[]> _from = Repeatable(
-        "--from",
-        "vX.Y.Z",
-        "Version of Kubernetes that may be upgraded to it directly. Repeatable. [default: every one]"
-    );
-
-    private readonly Option<string[]> _images = Repeatable(
-        "--image",
-        "COMPONENT@sha256:…",
-        "Digest of etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kube-proxy, kubelet, coredns or cpctl. Repeatable."
-    );
-
-    private readonly Option<string[]> _fixes = Repeatable("--security-fix", "ID", "Vulnerability that earlier releases have. Repeatable.");
-
-    private readonly Option<string[]> _faults = Repeatable("--known-fault", "TEXT", "Fault that people should know of. Repeatable.");
-
-    public Option<string?> ImageRepository { get; } =
-        new("--image-repository")
-        {
-            Description = "Pin its other images to the digests that their tags have here, as in spec.imageRepository.",
-            HelpName = "REPOSITORY",
-        };
-
-    public void AddTo(Command command)
-    {
+        _kubernetes = command.AddText("--kubernetes", "vX.Y.Z", "Add a release with this version of Kubernetes.");
+        _etcd = command.AddText("--etcd", "X.Y.Z", "Its version of etcd.");
+        _cpctl = command.AddText("--cpctl", "X.Y.Z", "Its version of cpctl. [default: none, clusters keep theirs]");
+        _name = command.AddText("--name", "NAME", "Its name. [default: the version of Kubernetes]");
+        _channels = command.AddList("--channel", "NAME", "Channel that it is in. Repeatable. [default: stable]");
+        _from = command.AddList(
+            "--from",
+            "vX.Y.Z",
+            "Version of Kubernetes that may be upgraded to it directly. Repeatable. [default: every one]"
+        );
+        _images = command.AddList(
+            "--image",
+            "COMPONENT@sha256:…",
+            "Digest of etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kube-proxy, kubelet, coredns or cpctl. Repeatable."
+        );
+        ImageRepository = command.AddText(
+            "--image-repository",
+            "REPOSITORY",
+            "Pin its other images to the digests that their tags have here, as in spec.imageRepository."
+        );
+        _fixes = command.AddList("--security-fix", "ID", "Vulnerability that earlier releases have. Repeatable.");
+        _faults = command.AddList("--known-fault", "TEXT", "Fault that people should know of. Repeatable.");
         Option[] details = [_cpctl, _name, _channels, _from, _images, ImageRepository, _fixes, _faults];
-        foreach (var option in details.Prepend(_etcd).Prepend(_kubernetes))
-            command.Add(option);
         command.Validators.Add(result =>
         {
             if (result.GetValue(_kubernetes) is null != result.GetValue(_etcd) is null)
@@ -70,6 +56,8 @@ internal sealed class ReleaseOptions
             }
         });
     }
+
+    public Option<string?> ImageRepository { get; }
 
     /// <summary>The release that the options describe; null without --kubernetes.</summary>
     public Cpctl.Api.Contract.Resources.Release? Of(ParseResult parsed) =>
@@ -87,12 +75,4 @@ internal sealed class ReleaseOptions
                 SecurityFixes = parsed.GetValue(_fixes) ?? [],
                 KnownFaults = parsed.GetValue(_faults) ?? [],
             };
-
-    private static Option<string[]> Repeatable(string name, string value, string description) =>
-        new(name)
-        {
-            Description = description,
-            HelpName = value,
-            DefaultValueFactory = _ => [],
-        };
 }

@@ -9,20 +9,6 @@ internal static class RenderCommand
 {
     public static Command Create(CliServices services)
     {
-        var config = new Option<string>("--filename", "-f")
-        {
-            Description = "File with a ControlPlane object.",
-            HelpName = "FILE",
-            Required = true,
-        };
-        var output = new Option<string>("--output", "-o")
-        {
-            Description = "Directory to write to. It must be empty or not exist.",
-            HelpName = "DIR",
-            Required = true,
-        };
-        var name = CommonOptions.NodeName();
-        var ip = CommonOptions.NodeIp();
         var command = new DetailedCommand(
             "render",
             "Write the files that bootstrap would create to a directory.",
@@ -34,13 +20,11 @@ internal static class RenderCommand
             Example:
               cpctl render -f cluster.yaml --output ./rendered --node-name cp1 --node-ip 10.0.0.1
             """
-        )
-        {
-            config,
-            output,
-            name,
-            ip,
-        };
+        );
+        var config = command.AddRequired("--filename", "FILE", "File with a ControlPlane object.", "-f");
+        var output = command.AddRequired("--output", "DIR", "Directory to write to. It must be empty or not exist.", "-o");
+        var name = command.AddOption(CommonOptions.NodeName());
+        var ip = command.AddOption(CommonOptions.NodeIp());
         command.SetAction(
             (parsed, cancellationToken) =>
                 new RenderHandler(services).RunAsync(

@@ -9,20 +9,6 @@ internal static class ResetCommand
 {
     public static Command Create(CliServices services)
     {
-        var file = new Option<string?>("--filename", "-f")
-        {
-            Description = "Reset all hosts of this file of `cpctl apply`, instead of this node.",
-            HelpName = "FILE",
-        };
-        var identity = new Option<string?>("--identity", "-i")
-        {
-            Description = "With -f: the recovery key for the last backup. [default: recovery.key beside the file]",
-            HelpName = "KEYFILE",
-        };
-        var skipBackup = new Option<bool>("--skip-backup") { Description = "With -f: make no last backup." };
-        var yes = CommonOptions.Yes();
-        var socket = CommonOptions.CriSocket();
-        var dryRun = CommonOptions.DryRun("Show what would be done and whether it would be refused. Changes nothing.");
         var command = new DetailedCommand(
             "reset",
             "Remove this node from its cluster and archive its files, or with -f take a whole cluster down.",
@@ -40,15 +26,18 @@ internal static class ResetCommand
               cpctl reset --yes
               cpctl reset -f cluster.yaml
             """
-        )
-        {
-            file,
-            identity,
-            skipBackup,
-            yes,
-            socket,
-            dryRun,
-        };
+        );
+        var file = command.AddText("--filename", "FILE", "Reset all hosts of this file of `cpctl apply`, instead of this node.", "-f");
+        var identity = command.AddText(
+            "--identity",
+            "KEYFILE",
+            "With -f: the recovery key for the last backup. [default: recovery.key beside the file]",
+            "-i"
+        );
+        var skipBackup = command.AddFlag("--skip-backup", "With -f: make no last backup.");
+        var yes = command.AddOption(CommonOptions.Yes());
+        var socket = command.AddOption(CommonOptions.CriSocket());
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be done and whether it would be refused. Changes nothing."));
         var ssh = new SshOptionSet(command);
         command.Validators.Add(result =>
         {

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Cpctl.Cli.Options;
 using Cpctl.Recovery.Restore.Foreign;
 
 namespace Cpctl.Cli.Restore;
@@ -7,31 +8,24 @@ namespace Cpctl.Cli.Restore;
 /// <summary>The options of <c>cpctl restore</c> for a cluster that cpctl did not make.</summary>
 internal sealed class KubeadmImportOptions
 {
-    private readonly Option<string?> _pki = new("--pki")
+    private readonly Option<string?> _pki;
+    private readonly Option<string?> _config;
+    private readonly Option<string?> _encryption;
+
+    public KubeadmImportOptions(Command command)
     {
-        Description =
+        _pki = command.AddText(
+            "--pki",
+            "DIRECTORY",
             "For an etcd snapshot: PKI directory of the old cluster in kubeadm's layout: "
-            + "ca.crt and ca.key, etcd/ca.*, front-proxy-ca.*, sa.key and sa.pub.",
-        HelpName = "DIRECTORY",
-    };
-
-    private readonly Option<string?> _config = new("--config", "-c")
-    {
-        Description = "With --pki: file with a ControlPlane object that matches the old cluster.",
-        HelpName = "FILE",
-    };
-
-    private readonly Option<string?> _encryption = new("--encryption-config")
-    {
-        Description = "With --pki: EncryptionConfiguration of the old cluster, if its Secrets are encrypted.",
-        HelpName = "FILE",
-    };
-
-    public void AddTo(Command command)
-    {
-        command.Options.Add(_pki);
-        command.Options.Add(_config);
-        command.Options.Add(_encryption);
+                + "ca.crt and ca.key, etcd/ca.*, front-proxy-ca.*, sa.key and sa.pub."
+        );
+        _config = command.AddText("--config", "FILE", "With --pki: file with a ControlPlane object that matches the old cluster.", "-c");
+        _encryption = command.AddText(
+            "--encryption-config",
+            "FILE",
+            "With --pki: EncryptionConfiguration of the old cluster, if its Secrets are encrypted."
+        );
         command.Validators.Add(parsed =>
         {
             var (pki, config) = (parsed.GetValue(_pki), parsed.GetValue(_config));

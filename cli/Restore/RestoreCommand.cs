@@ -13,48 +13,6 @@ internal static class RestoreCommand
 {
     public static Command Create(CliServices services)
     {
-        var file = new Argument<string>("file")
-        {
-            Description =
-                "Bundle from `cpctl backup create`; also s3://BUCKET/NAME. With --at: a directory or a bucket. "
-                + "With --pki: an etcd snapshot. [default with --in-place and --at: spec.backup.destination]",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var (identity, at) = (PointInTimeOptions.Identity(), PointInTimeOptions.At());
-        var (name, ip) = (CommonOptions.NodeName(), CommonOptions.NodeIp());
-        var socket = CommonOptions.CriSocket();
-        var yes = CommonOptions.Yes();
-        var inPlace = new Option<bool>("--in-place")
-        {
-            Description = "Restore the running cluster of this node from one of its own backups.",
-        };
-        var takeOver = new Option<bool>("--take-over")
-        {
-            Description = "If the old cluster still runs: its control-plane nodes yield to the restored cluster and join it.",
-        };
-        var abort = new Option<bool>("--abort")
-        {
-            Description = "Abort an unfinished restore in place. Refused once the backup's data is in place.",
-        };
-        var pin = new Option<string?>("--ca-cert-hash")
-        {
-            Description =
-                "Accept only a bundle of the cluster CA with this pin. "
-                + "With --in-place: the pin of a former CA, for a bundle from before a rotation.",
-            HelpName = "sha256:HEX",
-        };
-        var unsigned = new Option<bool>("--allow-unsigned")
-        {
-            Description = "With --in-place: accept an unsigned bundle, such as those of earlier releases.",
-        };
-        var patch = new Option<string?>("--patch")
-        {
-            Description = "Change the restored spec: a merge patch of the ControlPlane in YAML or JSON, in which null removes a field.",
-            HelpName = "FILE",
-        };
-        var plain = new KubeadmImportOptions();
-        var ignore = CommonOptions.Ignore();
-        var dryRun = CommonOptions.DryRun("Check this machine and the backup, and show what would be done. Changes nothing.");
         var command = new DetailedCommand(
             "restore",
             "Restore a cluster from a backup, on a new machine or in place.",
@@ -110,25 +68,44 @@ internal static class RestoreCommand
               cpctl restore snapshot.db --pki ./pki --config cluster.yaml --dry-run
               cpctl restore snapshot.db --pki ./pki --config cluster.yaml --encryption-config encryption.yaml --yes
             """
-        )
-        {
-            file,
-            identity,
-            at,
-            name,
-            ip,
-            socket,
-            patch,
-            takeOver,
-            inPlace,
-            abort,
-            pin,
-            unsigned,
-            ignore,
-            yes,
-            dryRun,
-        };
-        plain.AddTo(command);
+        );
+        var file = command.AddOptionalArgument<string>(
+            "file",
+            "Bundle from `cpctl backup create`; also s3://BUCKET/NAME. With --at: a directory or a bucket. "
+                + "With --pki: an etcd snapshot. [default with --in-place and --at: spec.backup.destination]"
+        );
+        var identity = command.AddOption(PointInTimeOptions.Identity());
+        var at = command.AddOption(PointInTimeOptions.At());
+        var name = command.AddOption(CommonOptions.NodeName());
+        var ip = command.AddOption(CommonOptions.NodeIp());
+        var socket = command.AddOption(CommonOptions.CriSocket());
+        var patch = command.AddText(
+            "--patch",
+            "FILE",
+            "Change the restored spec: a merge patch of the ControlPlane in YAML or JSON, in which null removes a field."
+        );
+        var takeOver = command.AddFlag(
+            "--take-over",
+            "If the old cluster still runs: its control-plane nodes yield to the restored cluster and join it."
+        );
+        var inPlace = command.AddFlag("--in-place", "Restore the running cluster of this node from one of its own backups.");
+        var abort = command.AddFlag("--abort", "Abort an unfinished restore in place. Refused once the backup's data is in place.");
+        var pin = command.AddText(
+            "--ca-cert-hash",
+            "sha256:HEX",
+            "Accept only a bundle of the cluster CA with this pin. "
+                + "With --in-place: the pin of a former CA, for a bundle from before a rotation."
+        );
+        var unsigned = command.AddFlag(
+            "--allow-unsigned",
+            "With --in-place: accept an unsigned bundle, such as those of earlier releases."
+        );
+        var ignore = command.AddOption(CommonOptions.Ignore());
+        var yes = command.AddOption(CommonOptions.Yes());
+        var dryRun = command.AddOption(
+            CommonOptions.DryRun("Check this machine and the backup, and show what would be done. Changes nothing.")
+        );
+        var plain = new KubeadmImportOptions(command);
         command.Subcommands.Add(RestoreObjectsCommand.Create(services));
         command.Validators.Add(parsed =>
         {

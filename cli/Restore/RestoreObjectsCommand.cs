@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.CommandLine.Parsing;
 using Cpctl.Api.Contract;
 using Cpctl.Cli.Backup;
@@ -34,16 +33,11 @@ internal static class RestoreObjectsCommand
             """
         );
         var (past, objects) = (new BackupBrowseOptions(command), new ObjectFilterOptions(command));
-        var into = new Option<string?>("--into")
-        {
-            Description = "Restore the objects of one --namespace into this namespace instead.",
-            HelpName = "NAME",
-        };
-        var overwrite = new Option<bool>("--overwrite") { Description = "Replace existing objects that differ from the backup." };
-        var created = new Option<bool>("--show-created") { Description = "Include the objects that are created in the diff." };
-        var (yes, dryRun) = (CommonOptions.Yes(), CommonOptions.DryRun("Show the plan and the differences. Changes nothing."));
-        foreach (var option in (Option[])[into, overwrite, created, yes, dryRun])
-            command.Add(option);
+        var into = command.AddText("--into", "NAME", "Restore the objects of one --namespace into this namespace instead.");
+        var overwrite = command.AddFlag("--overwrite", "Replace existing objects that differ from the backup.");
+        var created = command.AddFlag("--show-created", "Include the objects that are created in the diff.");
+        var yes = command.AddOption(CommonOptions.Yes());
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show the plan and the differences. Changes nothing."));
 
         // Reject options placed before "objects": the parser would give a --dry-run there to the parent command, which ignores it.
         command.Validators.Add(result =>

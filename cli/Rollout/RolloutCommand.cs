@@ -22,10 +22,6 @@ internal static class RolloutCommand
 
     private static DetailedCommand CreateStatus(CliServices services)
     {
-        var watch = new Option<bool>("--watch", "-w") { Description = "Follow the rollout until it ends." };
-        var limit = DurationOption.Create("--timeout", "With --watch: stop after this time. [default: no limit]");
-        var output = CommonOptions.Output();
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "status",
             "Show how far a change is on the control plane, workers, pools, kube-proxy and DNS, and what it waits for.",
@@ -37,13 +33,11 @@ internal static class RolloutCommand
               cpctl rollout status
               kubectl apply -f cluster.yaml && cpctl rollout status --watch --timeout 10m
             """
-        )
-        {
-            watch,
-            limit,
-            output,
-            kubeconfig,
-        };
+        );
+        var watch = command.AddFlag("--watch", "Follow the rollout until it ends.", "-w");
+        var limit = command.AddOption(DurationOption.Create("--timeout", "With --watch: stop after this time. [default: no limit]"));
+        var output = command.AddOption(CommonOptions.Output());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction((parsed, cancellationToken) => WithApiAsync(services, kubeconfig.Of(parsed), api =>
                 {
                     var handler = new RolloutStatusHandler(api, services.Console, services.Time);
@@ -56,13 +50,9 @@ internal static class RolloutCommand
 
     private static Command CreateHistory(CliServices services)
     {
-        var output = CommonOptions.Output();
-        var kubeconfig = CommonOptions.Kubeconfig();
-        var command = new Command("history", "List the stored revisions with their changes and the nodes on which they run or failed.")
-        {
-            output,
-            kubeconfig,
-        };
+        var command = new Command("history", "List the stored revisions with their changes and the nodes on which they run or failed.");
+        var output = command.AddOption(CommonOptions.Output());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 WithApiAsync(services, kubeconfig.Of(parsed), api =>
@@ -74,14 +64,6 @@ internal static class RolloutCommand
 
     private static DetailedCommand CreateDiff(CliServices services)
     {
-        var from = new Argument<long>("from") { Description = "Number of a revision." };
-        var to = new Argument<long?>("to")
-        {
-            Description = "Number of the revision to compare with. [default: the latest]",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var output = CommonOptions.Output();
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "diff",
             "Show the differences between the files of two revisions as a unified diff.",
@@ -93,13 +75,11 @@ internal static class RolloutCommand
               cpctl rollout diff 4 5
               cpctl rollout diff 4    # against the latest
             """
-        )
-        {
-            from,
-            to,
-            output,
-            kubeconfig,
-        };
+        );
+        var from = command.AddArgument<long>("from", "Number of a revision.");
+        var to = command.AddOptionalArgument<long?>("to", "Number of the revision to compare with. [default: the latest]");
+        var output = command.AddOption(CommonOptions.Output());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 WithApiAsync(services, kubeconfig.Of(parsed), api =>
@@ -122,9 +102,9 @@ internal static class RolloutCommand
 
     private static Command CreatePausing(CliServices services, string name, string description, bool paused)
     {
-        var dryRun = CommonOptions.DryRun("Show what would change. Changes nothing.");
-        var kubeconfig = CommonOptions.Kubeconfig();
-        var command = new Command(name, description) { dryRun, kubeconfig };
+        var command = new Command(name, description);
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show what would change. Changes nothing."));
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 WithApiAsync(services, kubeconfig.Of(parsed), api =>
@@ -136,8 +116,6 @@ internal static class RolloutCommand
 
     private static DetailedCommand CreateRetry(CliServices services)
     {
-        var dryRun = CommonOptions.DryRun("Show which nodes would retry which revision. Changes nothing.");
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "retry",
             "Retry the revision or the change of workers, kube-proxy or DNS that failed.",
@@ -145,11 +123,9 @@ internal static class RolloutCommand
             Use this when a revision failed for a reason outside of it, for example because an image could not be pulled at that
             time. If the spec is wrong, correct it instead: the new revision supersedes the failed one.
             """
-        )
-        {
-            dryRun,
-            kubeconfig,
-        };
+        );
+        var dryRun = command.AddOption(CommonOptions.DryRun("Show which nodes would retry which revision. Changes nothing."));
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 WithApiAsync(services, kubeconfig.Of(parsed), api =>
@@ -161,7 +137,6 @@ internal static class RolloutCommand
 
     private static DetailedCommand CreateUndo(CliServices services)
     {
-        var dryRun = CommonOptions.DryRun("Ask the agent whether the node could return. Changes nothing.");
         var command = new DetailedCommand(
             "undo",
             "Return this node to its previous revision, without the API server and the operator.",
@@ -175,10 +150,8 @@ internal static class RolloutCommand
             Kubernetes, because these cannot be rolled back. When no operator has led for five minutes after a revision was
             committed, the nodes return to the previous revision by themselves, one by one.
             """
-        )
-        {
-            dryRun,
-        };
+        );
+        var dryRun = command.AddOption(CommonOptions.DryRun("Ask the agent whether the node could return. Changes nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
                 new RolloutUndoHandler(services.Paths, services.Console).UndoAsync(parsed.GetValue(dryRun), cancellationToken)

@@ -12,12 +12,6 @@ internal static class StatusCommand
 {
     public static Command Create(CliServices services)
     {
-        var output = CommonOptions.Output();
-        var kubeconfig = CommonOptions.Kubeconfig();
-        var watch = new Option<bool>("--watch", "-w")
-        {
-            Description = "Keep showing the state until Ctrl+C. Without a terminal, print each change.",
-        };
         var command = new DetailedCommand(
             "status",
             "Show the state of the control plane: nodes, revisions, etcd, conditions and certificate expiry.",
@@ -31,12 +25,10 @@ internal static class StatusCommand
               cpctl status --watch
               cpctl status -o json | jq -r '.problems[]'
             """
-        )
-        {
-            watch,
-            output,
-            kubeconfig,
-        };
+        );
+        var watch = command.AddFlag("--watch", "Keep showing the state until Ctrl+C. Without a terminal, print each change.", "-w");
+        var output = command.AddOption(CommonOptions.Output());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 parsed.GetValue(watch)

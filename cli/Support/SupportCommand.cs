@@ -9,27 +9,6 @@ internal static class SupportCommand
 {
     public static Command Create(CliServices services)
     {
-        var output = new Option<string?>("--output", "-o")
-        {
-            Description = "File to write; - writes to standard output. [default: cpctl-support-<time>.tar.gz in the current directory]",
-            HelpName = "FILE",
-        };
-        var thisNode = new Option<bool>("--this-node")
-        {
-            Description = "Collect from this node only; contact neither the API server nor other nodes.",
-        };
-        var megabytes = new Option<int>("--log-megabytes")
-        {
-            Description = "Maximum size taken from the end of each log file, in megabytes.",
-            HelpName = "N",
-            DefaultValueFactory = _ => 4,
-        };
-        megabytes.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() is < 1 or > 1024)
-                result.AddError("--log-megabytes must be from 1 to 1024.");
-        });
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "support",
             "Collect a diagnostics archive; secrets are redacted.",
@@ -46,13 +25,28 @@ internal static class SupportCommand
               cpctl support
               cpctl support --kubeconfig admin.conf -o problem.tar.gz
             """
-        )
+        );
+        var output = command.AddText(
+            "--output",
+            "FILE",
+            "File to write; - writes to standard output. [default: cpctl-support-<time>.tar.gz in the current directory]",
+            "-o"
+        );
+        var thisNode = command.AddFlag("--this-node", "Collect from this node only; contact neither the API server nor other nodes.");
+        var megabytes = command.AddOption(
+            new Option<int>("--log-megabytes")
+            {
+                Description = "Maximum size taken from the end of each log file, in megabytes.",
+                HelpName = "N",
+                DefaultValueFactory = _ => 4,
+            }
+        );
+        megabytes.Validators.Add(result =>
         {
-            output,
-            thisNode,
-            megabytes,
-            kubeconfig,
-        };
+            if (result.GetValueOrDefault<int>() is < 1 or > 1024)
+                result.AddError("--log-megabytes must be from 1 to 1024.");
+        });
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 new SupportHandler(services).RunAsync(

@@ -12,18 +12,6 @@ internal static class TokenCommand
 
     private static DetailedCommand CreateCreate(CliServices services)
     {
-        var worker = new Option<bool>("--worker") { Description = "Create a token for workers instead of one for a control-plane node." };
-        var ttl = DurationOption.Create("--ttl", "Lifetime of the token. [default: 1h; for workers 24h]");
-        var description = new Option<string?>("--description")
-        {
-            Description = "Purpose of the token, shown by `cpctl token list`.",
-            HelpName = "TEXT",
-        };
-        var pool = new Option<string?>("--pool") { Description = "NodePool of the nodes that join with the token.", HelpName = "NAME" };
-        var count = CommonOptions.WorkerCount("Number of workers that the token admits. Requires --worker. [default: any number]");
-        var dryRun = CommonOptions.DryRun("Have the cluster check the token without storing it. The printed command admits nobody.");
-        var output = CommonOptions.Output();
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "create",
             "Create a join token and print the complete join command.",
@@ -36,17 +24,19 @@ internal static class TokenCommand
               cpctl token create --worker --ttl 8h --description "rack 4"
               cpctl token create --worker --pool gpu
             """
-        )
-        {
-            worker,
-            ttl,
-            description,
-            pool,
-            count,
-            dryRun,
-            output,
-            kubeconfig,
-        };
+        );
+        var worker = command.AddFlag("--worker", "Create a token for workers instead of one for a control-plane node.");
+        var ttl = command.AddOption(DurationOption.Create("--ttl", "Lifetime of the token. [default: 1h; for workers 24h]"));
+        var description = command.AddText("--description", "TEXT", "Purpose of the token, shown by `cpctl token list`.");
+        var pool = command.AddText("--pool", "NAME", "NodePool of the nodes that join with the token.");
+        var count = command.AddOption(
+            CommonOptions.WorkerCount("Number of workers that the token admits. Requires --worker. [default: any number]")
+        );
+        var dryRun = command.AddOption(
+            CommonOptions.DryRun("Have the cluster check the token without storing it. The printed command admits nobody.")
+        );
+        var output = command.AddOption(CommonOptions.Output());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.Validators.Add(result =>
         {
             if (result.GetResult(count) is not null && result.GetResult(worker) is not { Implicit: false })
@@ -69,9 +59,9 @@ internal static class TokenCommand
 
     private static Command CreateList(CliServices services)
     {
-        var output = CommonOptions.Output();
-        var kubeconfig = CommonOptions.Kubeconfig();
-        var command = new Command("list", "List join tokens with their purpose and expiry. Secrets are not shown.") { output, kubeconfig };
+        var command = new Command("list", "List join tokens with their purpose and expiry. Secrets are not shown.");
+        var output = command.AddOption(CommonOptions.Output());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) => new TokenHandler(services, kubeconfig.Of(parsed)).ListAsync(output.Of(parsed), cancellationToken)
         );
@@ -80,10 +70,10 @@ internal static class TokenCommand
 
     private static Command CreateDelete(CliServices services)
     {
-        var id = new Argument<string>("id") { Description = "Id of the token (the part before the dot), or the complete token." };
-        var dryRun = CommonOptions.DryRun("Check that the token exists and that you may delete it. Changes nothing.");
-        var kubeconfig = CommonOptions.Kubeconfig();
-        var command = new Command("delete", "Delete a join token, so that no machine can join with it.") { id, dryRun, kubeconfig };
+        var command = new Command("delete", "Delete a join token, so that no machine can join with it.");
+        var id = command.AddArgument<string>("id", "Id of the token (the part before the dot), or the complete token.");
+        var dryRun = command.AddOption(CommonOptions.DryRun("Check that the token exists and that you may delete it. Changes nothing."));
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 new TokenHandler(services, kubeconfig.Of(parsed) with { IsDryRun = parsed.GetValue(dryRun) }).DeleteAsync(

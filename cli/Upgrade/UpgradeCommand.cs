@@ -11,18 +11,6 @@ internal static class UpgradeCommand
 
     private static DetailedCommand CreatePlan(CliServices services)
     {
-        var version = new Option<string?>("--kubernetes")
-        {
-            Description = "Target version of Kubernetes. [default: spec.version]",
-            HelpName = "vX.Y.Z",
-        };
-        var etcd = new Option<string?>("--etcd")
-        {
-            Description = "Target version of etcd. [default: spec.etcd.version]",
-            HelpName = "X.Y.Z",
-        };
-        var output = CommonOptions.Output();
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "plan",
             "Show what an upgrade changes, what prevents it, and which clients it affects.",
@@ -37,13 +25,11 @@ internal static class UpgradeCommand
               cpctl upgrade plan --etcd 3.6.11-0 -o json | jq -r '.findings[].text'
               kubectl patch controlplane cluster --type merge -p '{"spec":{"etcd":{"version":"3.6.11-0"}}}'
             """
-        )
-        {
-            version,
-            etcd,
-            output,
-            kubeconfig,
-        };
+        );
+        var version = command.AddText("--kubernetes", "vX.Y.Z", "Target version of Kubernetes. [default: spec.version]");
+        var etcd = command.AddText("--etcd", "X.Y.Z", "Target version of etcd. [default: spec.etcd.version]");
+        var output = command.AddOption(CommonOptions.Output());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
                 new UpgradePlanHandler(services, kubeconfig.Of(parsed)).RunAsync(

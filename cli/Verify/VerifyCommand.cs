@@ -10,28 +10,6 @@ internal static class VerifyCommand
 {
     public static Command Create(CliServices services)
     {
-        var timeout = DurationOption.Create("--timeout", "How long each check may wait for the cluster. [default: 30s]");
-        var printRole = new Option<bool>("--print-role")
-        {
-            Description = "Print the ClusterRole that this command needs, and do nothing else.",
-        };
-        var conformance = new Option<bool>("--conformance")
-        {
-            Description = "Run Kubernetes' conformance suite instead, and print its log. It takes about two hours.",
-        };
-        var image = new Option<string?>("--image")
-        {
-            Description = "Image of the suite. [default: conformance of the running version, from spec.imageRepository]",
-            HelpName = "IMAGE",
-        };
-        var focus = new Option<string?>("--focus")
-        {
-            Description = "Run only the tests of the suite whose names match.",
-            HelpName = "REGEX",
-        };
-        var dryRun = CommonOptions.DryRun("Check your permissions, and run no test. Changes nothing.");
-        var output = CommonOptions.Output();
-        var kubeconfig = CommonOptions.Kubeconfig();
         var command = new DetailedCommand(
             "verify",
             "Test the whole cluster: run pods on every node and use them.",
@@ -48,17 +26,22 @@ internal static class VerifyCommand
               cpctl verify --print-role | kubectl apply -f -
               cpctl verify --conformance > e2e.log
             """
-        )
-        {
-            timeout,
-            printRole,
-            conformance,
-            image,
-            focus,
-            dryRun,
-            output,
-            kubeconfig,
-        };
+        );
+        var timeout = command.AddOption(DurationOption.Create("--timeout", "How long each check may wait for the cluster. [default: 30s]"));
+        var printRole = command.AddFlag("--print-role", "Print the ClusterRole that this command needs, and do nothing else.");
+        var conformance = command.AddFlag(
+            "--conformance",
+            "Run Kubernetes' conformance suite instead, and print its log. It takes about two hours."
+        );
+        var image = command.AddText(
+            "--image",
+            "IMAGE",
+            "Image of the suite. [default: conformance of the running version, from spec.imageRepository]"
+        );
+        var focus = command.AddText("--focus", "REGEX", "Run only the tests of the suite whose names match.");
+        var dryRun = command.AddOption(CommonOptions.DryRun("Check your permissions, and run no test. Changes nothing."));
+        var output = command.AddOption(CommonOptions.Output());
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.Validators.Add(result =>
         {
             if (!result.GetValue(conformance) && (result.GetValue(image) ?? result.GetValue(focus)) is not null)
