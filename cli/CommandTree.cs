@@ -85,8 +85,12 @@ internal static class CommandTree
             RunnerCommands.AddTo(MachineCommand.Create(services), services, CommandLine.RunAsync),
             OperatorCommand.Create(services),
             WorkstationHelperCommand.Create(services),
-            EtcdLaunchCommand.Create(),
-            VerifyPodCommand.Create(),
+            // These two only reserve their names: Program runs them before it parses the command line.
+            new Command("etcd-launch", "Checks identity and lock, then executes etcd. Runs in the etcd pod; not for interactive use.")
+            {
+                Hidden = true,
+            },
+            new Command("verify-pod", "Runs in the pods of cpctl verify; not for interactive use.") { Hidden = true },
         };
 
         // Remove the built-in --version: `cpctl version` reports more and supports the usual output formats.

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text.Json;
 using Cpctl.Adoption.Adopt;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
@@ -140,7 +139,7 @@ internal static class AdoptCommand
         if (format == OutputFormat.Table)
             await services.Console.Out.WriteAsync(AdoptionText.Of(plan));
         else
-            ResultWriter.Write(services.Console.Out, format, JsonSerializer.SerializeToNode(plan, AdoptJson.Default.AdoptionPlan)!);
+            ResultWriter.Write(services.Console.Out, format, plan, AdoptJson.Default.AdoptionPlan);
         return (int)(plan.Refusals.Count == 0 ? ExitCode.Done : ExitCode.Refused);
     }
 }

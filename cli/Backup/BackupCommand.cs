@@ -1,7 +1,10 @@
 using System.CommandLine;
+using Cpctl.Api.Contract;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
+using Cpctl.Recovery.Creation;
+using Cpctl.Recovery.Drills;
 using Cpctl.Recovery.Moments;
 
 namespace Cpctl.Cli.Backup;
@@ -57,15 +60,23 @@ internal static class BackupCommand
         var compress = command.AddFlag("--compress", "Compress the backup with zstd.");
         var dryRun = command.AddOption(CommonOptions.DryRun("Show which member would be read and what would be written. Changes nothing."));
         command.SetAction(
-            (parsed, cancellationToken) =>
-                new BackupCreateHandler(services).RunAsync(
+            async (parsed, cancellationToken) =>
+            {
+                // Use this node's admin.conf: $KUBECONFIG may point to another cluster, whose keys must not open this cluster's backup.
+                var backup = new BackupCreateCommand(services, services.Console.Error, BackupBrowseOptions.Live(services))
+                {
+                    Compress = parsed.GetValue(compress),
+                };
+                var file = await backup.RunAsync(
                     parsed.GetValue(output),
                     parsed.GetValue(recipients) ?? [],
                     parsed.GetValue(plaintext),
-                    parsed.GetValue(compress),
                     parsed.GetValue(dryRun),
                     cancellationToken
-                )
+                );
+                if (!parsed.GetValue(dryRun))
+                    await services.Console.Out.WriteLineAsync(file);
+            }
         );
         return command;
     }
@@ -137,9 +148,12 @@ internal static class BackupCommand
             {
                 var location = await LocationAsync(services, parsed.GetValue(file), parsed.GetValue(at), cancellationToken);
                 var source = new BackupSource(location, parsed.GetValue(at), parsed.GetValue(identity) ?? []);
-                return parsed.GetValue(drill)
-                    ? await new TestRestoreHandler(services).RunAsync(source, cancellationToken)
-                    : await new OfflineInspectHandler(services).VerifyAsync(location, source.Identities, cancellationToken);
+                if (!parsed.GetValue(drill))
+                    return await new OfflineInspectHandler(services).VerifyAsync(location, source.Identities, cancellationToken);
+
+                var restore = new BackupDrillCommand(services.Backups, services.Console.Out, services.Console.Error);
+                await restore.RunAsync(source, cancellationToken);
+                return (int)ExitCode.Done;
             }
         );
         return command;

@@ -153,8 +153,7 @@ internal static class BackupListText
             );
         }
 
-        output.WriteLine("");
-        moments.Write(output);
+        moments.WriteSection(output);
     }
 
     private static JsonObject Json(RestorableRange span) =>

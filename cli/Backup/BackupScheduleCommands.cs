@@ -2,7 +2,6 @@ using System.CommandLine;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
-using Cpctl.KubeClient;
 
 namespace Cpctl.Cli.Backup;
 
@@ -48,13 +47,10 @@ internal static class BackupScheduleCommands
         var dryRun = command.AddOption(CommonOptions.DryRun("Show what would change and where backups are written. Changes nothing."));
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
-            async (parsed, cancellationToken) =>
-            {
-                using var api = ClusterConnection.Open(services, kubeconfig.Of(parsed));
-                return await ApiErrorTranslator.ExplainAsync(() =>
+            (parsed, cancellationToken) =>
+                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
                     new BackupPauseHandler(api, services.Console).SetAsync(paused, parsed.GetValue(dryRun), cancellationToken)
-                );
-            }
+                )
         );
         return command;
     }

@@ -3,6 +3,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
+using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Cli.Backup;
 
@@ -144,13 +145,14 @@ internal static class BackupStoreCommands
         );
         var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be copied. Changes nothing."));
         command.SetAction(
-            (parsed, cancellationToken) =>
-                new BackupCopyHandler(services).RunAsync(
-                    parsed.GetValue(file)!,
-                    parsed.GetValue(place)!,
-                    parsed.GetValue(dryRun),
-                    cancellationToken
-                )
+            async (parsed, cancellationToken) =>
+            {
+                var (from, to, isDryRun) = (parsed.GetValue(file)!, parsed.GetValue(place)!, parsed.GetValue(dryRun));
+                var (name, location) = await new BundleCopyCommand(services.Backups).RunAsync(from, to, isDryRun, cancellationToken);
+                await services.Console.Out.WriteLineAsync(
+                    $"{name} {(isDryRun ? "would be copied" : "copied")} to {location}{(isDryRun ? "" : ", read back and verified")}"
+                );
+            }
         );
         return command;
     }

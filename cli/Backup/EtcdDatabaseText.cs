@@ -39,14 +39,14 @@ internal static class EtcdDatabaseText
             database.Fragmentation.ToString("P0", CultureInfo.InvariantCulture).Replace(" ", "", StringComparison.Ordinal),
             database.WrittenFor?.ToString()
         );
-        Section(output, facts);
+        facts.WriteSection(output);
         WriteMembers(output, about, database.Members);
         WriteUses(output, "TYPE", database.Types);
         WriteUses(output, "NAMESPACE", database.Namespaces);
         var largest = new TextTable("LARGEST", "KB", "REVISION");
         foreach (var key in database.Largest)
             largest.Add(key.Key, Kilobytes(key.Bytes), Number(key.ModRevision));
-        Section(output, largest);
+        largest.WriteSection(output);
     }
 
     private static void WriteDamage(TerminalWriter output, SnapshotReport report)
@@ -74,7 +74,7 @@ internal static class EtcdDatabaseText
         var table = new TextTable("MEMBER", "ID", "ROLE", "PEER");
         foreach (var member in members.OrderBy(member => member.Display, StringComparer.Ordinal))
             table.Add(member.Name, MemberId.ToText(member.Id), member.IsLearner ? "learner" : "voter", string.Join(",", member.PeerUrls));
-        Section(output, table);
+        table.WriteSection(output);
     }
 
     private static void WriteUses(TerminalWriter output, string heading, IReadOnlyList<KeySpaceUsage> uses)
@@ -88,13 +88,7 @@ internal static class EtcdDatabaseText
             table.Add($"({rest.Count} more)", Number(rest.Sum(use => use.Keys)), Kilobytes(rest.Sum(use => use.Bytes)));
         }
 
-        Section(output, table);
-    }
-
-    private static void Section(TerminalWriter output, TextTable table)
-    {
-        output.WriteLine();
-        table.Write(output);
+        table.WriteSection(output);
     }
 
     private static string Number(long value) => value.ToString(CultureInfo.InvariantCulture);

@@ -33,12 +33,9 @@ internal sealed class BootstrapHandler(CliServices services)
         using var only = services.Host.IsRoot ? NodeOperationLock.Take(paths) : null;
         if (arguments.DryRun)
             return await DryRunAsync(request, cri, cancellationToken);
-        string? result = null;
-        await ProgressDisplay.RunAsync(
-            services.Console,
-            services.Time,
+        var result = await new ConsoleDialog(services, "bootstrap").ShowAsync(
             PhaseNames.All,
-            async progress => result = await new BootstrapSequence(services, cri).RunAsync(request, progress, cancellationToken),
+            progress => new BootstrapSequence(services, cri).RunAsync(request, progress, cancellationToken),
             cancellationToken
         );
         await services.Console.Out.WriteAsync(result);

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Bootstrap.Install;
@@ -30,11 +29,7 @@ internal sealed class CertificateInspectHandler(CliServices services)
         }
         else
         {
-            ResultWriter.Write(
-                services.Console.Out,
-                format,
-                JsonSerializer.SerializeToNode(list, CertificatesJson.Default.InspectionList)!
-            );
+            ResultWriter.Write(services.Console.Out, format, list, CertificatesJson.Default.InspectionList);
         }
 
         return (int)(list.Items.All(file => file.Defects.Count == 0) ? ExitCode.Done : ExitCode.Failed);

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Services;
@@ -26,17 +25,9 @@ internal sealed class CertificateListHandler(CliServices services, ClusterChoice
         if (node is not null)
             list = Only(node, list);
         if (format == OutputFormat.Table)
-        {
             CertificateTable.Write(services.Console.Out, list);
-        }
         else
-        {
-            ResultWriter.Write(
-                services.Console.Out,
-                format,
-                JsonSerializer.SerializeToNode(list, CertificatesJson.Default.CertificateList)!
-            );
-        }
+            ResultWriter.Write(services.Console.Out, format, list, CertificatesJson.Default.CertificateList);
         return (int)(list.NeedsAttention ? ExitCode.Failed : ExitCode.Done);
     }
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
@@ -65,7 +64,7 @@ internal sealed class CertificateRotateHandler(CliServices services, ClusterChoi
     {
         if (format != OutputFormat.Table)
         {
-            ResultWriter.Write(services.Console.Out, format, JsonSerializer.SerializeToNode(done, ApiJson.Default.KeyRotationStatus)!);
+            ResultWriter.Write(services.Console.Out, format, done, ApiJson.Default.KeyRotationStatus);
             return Task.CompletedTask;
         }
 

@@ -1,7 +1,9 @@
 using System.CommandLine;
+using Cpctl.Bootstrap.Nodes;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
+using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Rotation;
 
 namespace Cpctl.Cli.Certs;
@@ -83,14 +85,13 @@ internal static class CertsCommand
         var server = command.AddText("--server", "URL", "API server URL in the kubeconfig. [default: the cluster's endpoint]");
         var dryRun = command.AddOption(CommonOptions.DryRun("Check that this node's CA can sign. Issues and records nothing."));
         command.SetAction(
-            (parsed, cancellationToken) =>
-                new BreakGlassHandler(services).RunAsync(
-                    parsed.GetValue(output),
-                    parsed.GetValue(validFor)!,
-                    parsed.GetValue(server),
-                    parsed.GetValue(dryRun),
-                    cancellationToken
-                )
+            async (parsed, cancellationToken) =>
+            {
+                var access = new BreakGlassAccess(services, services.Console.Out) { IsDryRun = parsed.GetValue(dryRun) };
+                await services.Console.Error.WriteLineAsync(
+                    await access.IssueAsync(parsed.GetValue(output), parsed.GetValue(validFor)!, parsed.GetValue(server), cancellationToken)
+                );
+            }
         );
         return command;
     }
@@ -121,14 +122,17 @@ internal static class CertsCommand
         var noWait = command.AddOption(CommonOptions.NoWait());
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
-            (parsed, cancellationToken) =>
-                new CertificateRenewHandler(services, kubeconfig.Of(parsed)).RunAsync(
+            async (parsed, cancellationToken) =>
+            {
+                using var api = ClusterConnection.Open(services, kubeconfig.Of(parsed));
+                await new RenewalRequester(api, services.Time, services.Console.Out, services.Console.Error).RunAsync(
                     parsed.GetValue(node),
                     parsed.GetValue(name),
                     parsed.GetValue(dryRun),
-                    wait: !parsed.GetValue(noWait),
+                    !parsed.GetValue(noWait),
                     cancellationToken
-                )
+                );
+            }
         );
         return command;
     }

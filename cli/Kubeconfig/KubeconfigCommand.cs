@@ -95,13 +95,10 @@ internal static class KubeconfigCommand
         var output = command.AddOption(CommonOptions.Output());
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
-            async (parsed, cancellationToken) =>
-            {
-                using var api = ClusterConnection.Open(services, kubeconfig.Of(parsed));
-                return await ApiErrorTranslator.ExplainAsync(() =>
+            (parsed, cancellationToken) =>
+                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
                     new KubeconfigListHandler(api, services.Console, services.Time).RunAsync(output.Of(parsed), cancellationToken)
-                );
-            }
+                )
         );
         return command;
     }
@@ -126,17 +123,14 @@ internal static class KubeconfigCommand
         var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be removed. Changes nothing."));
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
-            async (parsed, cancellationToken) =>
-            {
-                using var api = ClusterConnection.Open(services, kubeconfig.Of(parsed));
-                return await ApiErrorTranslator.ExplainAsync(() =>
+            (parsed, cancellationToken) =>
+                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
                     new KubeconfigRevokeHandler(api, services.Console, services.Time).RunAsync(
                         parsed.GetRequiredValue(name),
                         parsed.GetValue(dryRun),
                         cancellationToken
                     )
-                );
-            }
+                )
         );
         return command;
     }

@@ -27,9 +27,9 @@ internal static class NodeDescriptionText
         else
             Table("KUBELET SETTING", description.Kubelet).Write(output);
         if (description.Machine.Count > 0)
-            Section(output, Table("MACHINE SETTING", description.Machine));
+            Table("MACHINE SETTING", description.Machine).WriteSection(output);
         if (description.Registries.Count > 0)
-            Section(output, Table(description.Registries));
+            Table(description.Registries).WriteSection(output);
         if (node.Status?.RegistryProblem is { } problem)
             output.WriteLine($"warning: {problem}");
     }
@@ -51,12 +51,6 @@ internal static class NodeDescriptionText
             ["machine"] = new JsonArray([.. description.Machine.Select(ToJson)]),
             ["machineNotes"] = new JsonArray([.. description.Notes.Select(note => (JsonNode)note)]),
         };
-    }
-
-    private static void Section(TerminalWriter output, TextTable table)
-    {
-        output.WriteLine();
-        table.Write(output);
     }
 
     private static TextTable Table(string heading, IReadOnlyList<SettingOrigin> settings)

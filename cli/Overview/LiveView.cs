@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract;
 using Cpctl.Cli.Services;
-using Cpctl.KubeClient;
 using Cpctl.Overview.Pictures;
 
 namespace Cpctl.Cli.Overview;
@@ -14,9 +13,8 @@ internal static class LiveView
         Func<LiveClusterOverview, CancellationToken, Task> show,
         CancellationToken cancellationToken
     ) =>
-        ApiErrorTranslator.ExplainAsync(async () =>
+        ClusterConnection.UseAsync(services, kubeconfig, async api =>
         {
-            using var api = ClusterConnection.Open(services, kubeconfig);
             using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             var cluster = new LiveClusterOverview(api, services.Time);
             var following = cluster.RunAsync(end.Token);

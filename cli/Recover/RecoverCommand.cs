@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
+using Cpctl.Cli.Progress;
 using Cpctl.Cli.Services;
 using Cpctl.Recovery.Quorum;
 
@@ -66,11 +67,17 @@ internal static class RecoverCommand
             CommonOptions.DryRun("Show the situation and what would be done. Changes nothing. [default without --yes]")
         );
         command.SetAction(
-            (parsed, cancellationToken) =>
-                new RecoverHandler(services).RunAsync(
-                    new RecoverArguments(parsed.GetValue(yes), parsed.GetValue(off) ?? [], parsed.GetValue(dryRun), parsed.GetValue(abort)),
-                    cancellationToken
-                )
+            async (parsed, cancellationToken) =>
+            {
+                var arguments = new RecoverArguments(
+                    parsed.GetValue(yes),
+                    parsed.GetValue(off) ?? [],
+                    parsed.GetValue(dryRun),
+                    parsed.GetValue(abort)
+                );
+                var recovery = new QuorumRecovery(services, new ConsoleDialog(services, "recover"));
+                await services.Console.Out.WriteAsync(await recovery.RunAsync(arguments, cancellationToken));
+            }
         );
         return command;
     }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
@@ -53,7 +52,7 @@ internal sealed class ReleaseHandler(CliServices services, string? caFile = null
                 if (format == OutputFormat.Table)
                     Write($"{source} is valid: {Summary(report.Index)}", report.Images, report.Index);
                 else
-                    ResultWriter.Write(Out, format, JsonSerializer.SerializeToNode(report.Index, ApiJson.Default.ReleaseIndex)!);
+                    ResultWriter.Write(Out, format, report.Index, ApiJson.Default.ReleaseIndex);
             }
         );
 
@@ -110,8 +109,7 @@ internal sealed class ReleaseHandler(CliServices services, string? caFile = null
                 );
             }
 
-            Out.WriteLine();
-            releases.Write(Out);
+            releases.WriteSection(Out);
         }
 
         if (images.Count == 0)
@@ -125,7 +123,6 @@ internal sealed class ReleaseHandler(CliServices services, string? caFile = null
                 table.Add(image.Name, $"{Math.Ceiling(image.Bytes / 1e6)} MB", image.IsPinned ? "yes" : "no", image.Digest);
         }
 
-        Out.WriteLine();
-        table.Write(Out);
+        table.WriteSection(Out);
     }
 }

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Cpctl.Cli.Backup;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
+using Cpctl.Cli.Progress;
 using Cpctl.Cli.Services;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.InPlace;
@@ -164,7 +165,8 @@ internal static class RestoreCommand
         command.SetAction(
             (parsed, cancellationToken) =>
                 parsed.GetValue(inPlace)
-                    ? new InPlaceRestoreHandler(services).RunAsync(
+                    ? RestoreInPlaceAsync(
+                        services,
                         new InPlaceArguments(
                             parsed.GetValue(file),
                             parsed.GetValue(identity) ?? [],
@@ -179,7 +181,8 @@ internal static class RestoreCommand
                         },
                         cancellationToken
                     )
-                    : new RestoreHandler(services.WithRuntime(parsed.GetValue(socket))).RunAsync(
+                    : RestoreAsync(
+                        services.WithRuntime(parsed.GetValue(socket)),
                         new RestoreArguments(
                             parsed.GetValue(file)!,
                             parsed.GetValue(identity) ?? [],
@@ -200,6 +203,24 @@ internal static class RestoreCommand
                     )
         );
         return command;
+    }
+
+    private static async Task RestoreAsync(CliServices services, RestoreArguments arguments, CancellationToken cancellationToken)
+    {
+        var restore = new NewMachineRestore(services.Backups, new ConsoleDialog(services, "restore"));
+        await services.Console.Out.WriteAsync(await restore.RunAsync(arguments, cancellationToken));
+    }
+
+    private static async Task RestoreInPlaceAsync(CliServices services, InPlaceArguments arguments, CancellationToken cancellationToken)
+    {
+        if (!arguments.Abort)
+        {
+            var location = await BackupBrowseOptions.LocationAsync(services, arguments.File, arguments.At, cancellationToken);
+            arguments = arguments with { File = location };
+        }
+
+        var restore = new InPlaceRestore(services.Backups, new ConsoleDialog(services, "restore"));
+        await services.Console.Out.WriteAsync(await restore.RunAsync(arguments, cancellationToken));
     }
 
     private static string? PatchProblem(string file, bool isInPlace, bool isPlain) =>

@@ -14,8 +14,8 @@ internal static class RolloutCommand
             CreateStatus(services),
             CreateHistory(services),
             CreateDiff(services),
-            CreatePause(services),
-            CreateResume(services),
+            CreatePausing(services, "pause", "Pause the rollout. A node that has started finishes.", paused: true),
+            CreatePausing(services, "resume", "Resume a paused rollout.", paused: false),
             CreateRetry(services),
             CreateUndo(services),
         };
@@ -38,13 +38,16 @@ internal static class RolloutCommand
         var limit = command.AddOption(DurationOption.Create("--timeout", "With --watch: stop after this time. [default: no limit]"));
         var output = command.AddOption(CommonOptions.Output());
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
-        command.SetAction((parsed, cancellationToken) => WithApiAsync(services, kubeconfig.Of(parsed), api =>
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
                 {
                     var handler = new RolloutStatusHandler(api, services.Console, services.Time);
                     return parsed.GetValue(watch)
                         ? handler.WatchAsync(output.Of(parsed), parsed.GetValue(limit), cancellationToken)
                         : handler.ShowAsync(output.Of(parsed), cancellationToken);
-                }));
+                })
+        );
         return command;
     }
 
@@ -55,7 +58,7 @@ internal static class RolloutCommand
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
-                WithApiAsync(services, kubeconfig.Of(parsed), api =>
+                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
                     new RolloutHistoryHandler(api, services.Console).ShowAsync(output.Of(parsed), cancellationToken)
                 )
         );
@@ -82,7 +85,7 @@ internal static class RolloutCommand
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
-                WithApiAsync(services, kubeconfig.Of(parsed), api =>
+                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
                     new RolloutHistoryHandler(api, services.Console).DiffAsync(
                         parsed.GetRequiredValue(from),
                         parsed.GetValue(to),
@@ -94,12 +97,6 @@ internal static class RolloutCommand
         return command;
     }
 
-    private static Command CreatePause(CliServices services) =>
-        CreatePausing(services, "pause", "Pause the rollout. A node that has started finishes.", paused: true);
-
-    private static Command CreateResume(CliServices services) =>
-        CreatePausing(services, "resume", "Resume a paused rollout.", paused: false);
-
     private static Command CreatePausing(CliServices services, string name, string description, bool paused)
     {
         var command = new Command(name, description);
@@ -107,7 +104,7 @@ internal static class RolloutCommand
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
-                WithApiAsync(services, kubeconfig.Of(parsed), api =>
+                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
                     Change(services, api).PauseAsync(paused, parsed.GetValue(dryRun), cancellationToken)
                 )
         );
@@ -128,7 +125,7 @@ internal static class RolloutCommand
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
-                WithApiAsync(services, kubeconfig.Of(parsed), api =>
+                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
                     Change(services, api).RetryAsync(parsed.GetValue(dryRun), cancellationToken)
                 )
         );
@@ -160,10 +157,4 @@ internal static class RolloutCommand
     }
 
     private static RolloutChangeHandler Change(CliServices services, IKubernetesClient api) => new(api, services.Console, services.Time);
-
-    private static async Task<int> WithApiAsync(CliServices services, ClusterChoice kubeconfig, Func<IKubernetesClient, Task<int>> work)
-    {
-        using var api = ClusterConnection.Open(services, kubeconfig);
-        return await ApiErrorTranslator.ExplainAsync(() => work(api));
-    }
 }

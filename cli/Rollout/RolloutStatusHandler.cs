@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Services;
@@ -105,12 +104,11 @@ internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole con
     {
         if (format != OutputFormat.Table)
         {
-            ResultWriter.Write(console.Out, format, JsonSerializer.SerializeToNode(report, RolloutJson.Default.RolloutReport)!);
+            ResultWriter.Write(console.Out, format, report, RolloutJson.Default.RolloutReport);
             return;
         }
 
         console.Out.WriteLine(Headline(report));
-        console.Out.WriteLine();
         var table = new TextTable("NODE", "STATE", "REVISION", "TARGET", "WHY");
         foreach (var node in report.Nodes)
         {
@@ -123,11 +121,10 @@ internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole con
             );
         }
 
-        table.Write(console.Out);
+        table.WriteSection(console.Out);
         if (report.Changes.Count == 0)
             return;
 
-        console.Out.WriteLine();
         var changes = new TextTable("CHANGE", "STATE", "UPDATED", "WHY");
         foreach (var line in report.Changes)
         {
@@ -139,6 +136,6 @@ internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole con
             );
         }
 
-        changes.Write(console.Out);
+        changes.WriteSection(console.Out);
     }
 }

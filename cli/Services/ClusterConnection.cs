@@ -2,6 +2,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.Cli.Terminal;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Access;
 using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Proxies;
@@ -23,6 +24,13 @@ internal static class ClusterConnection
     /// <exception cref="CpctlException">Bad input (2): there is no kubeconfig, or it can't be used.</exception>
     public static KubernetesClient Open(CliServices services, ClusterChoice cluster) =>
         OpenWith(services, cluster, AccessOf(services, cluster));
+
+    /// <summary>Runs the work with a client of the cluster, and translates its API errors.</summary>
+    public static async Task<T> UseAsync<T>(CliServices services, ClusterChoice cluster, Func<KubernetesClient, Task<T>> work)
+    {
+        using var api = Open(services, cluster);
+        return await ApiErrorTranslator.ExplainAsync(() => work(api));
+    }
 
     public static KubernetesClient OpenWith(CliServices services, ClusterChoice cluster, ClusterConnectionConfig access) =>
         new(

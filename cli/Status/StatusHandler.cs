@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
@@ -26,7 +25,7 @@ internal sealed class StatusHandler(CliServices services, ClusterChoice kubeconf
         if (format == OutputFormat.Table)
             StatusTable.Write(services.Console.Out, report);
         else
-            ResultWriter.Write(services.Console.Out, format, JsonSerializer.SerializeToNode(report, StatusJson.Default.StatusReport)!);
+            ResultWriter.Write(services.Console.Out, format, report, StatusJson.Default.StatusReport);
         return (int)(report.Health == Health.Healthy ? ExitCode.Done : ExitCode.Failed);
     }
 

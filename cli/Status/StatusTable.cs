@@ -72,8 +72,7 @@ internal static class StatusTable
         {
             table.Add(condition.Type, condition.Status, condition.Reason, condition.Message);
         }
-        output.WriteLine();
-        table.Write(output);
+        table.WriteSection(output);
     }
 
     private static void WriteNodes(TerminalWriter output, StatusReport report)
@@ -94,8 +93,7 @@ internal static class StatusTable
             );
         }
 
-        output.WriteLine();
-        table.Write(output);
+        table.WriteSection(output);
     }
 
     private static void WriteMembers(TerminalWriter output, StatusReport report)
@@ -118,7 +116,6 @@ internal static class StatusTable
                     : null
             );
         }
-        output.WriteLine();
-        table.Write(output);
+        table.WriteSection(output);
     }
 }

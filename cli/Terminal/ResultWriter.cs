@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
 using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Cli.Terminal;
@@ -8,6 +9,9 @@ namespace Cpctl.Cli.Terminal;
 internal static class ResultWriter
 {
     private static readonly JsonWriterOptions Indented = new() { Indented = true };
+
+    public static void Write<T>(TextWriter output, OutputFormat format, T result, JsonTypeInfo<T> type) =>
+        Write(output, format, JsonSerializer.SerializeToNode(result, type)!);
 
     public static void Write(TextWriter output, OutputFormat format, JsonNode result)
     {

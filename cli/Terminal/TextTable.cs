@@ -18,6 +18,13 @@ internal sealed class TextTable(params string[] headings)
             output.WriteLine((indent + line).TrimEnd());
     }
 
+    /// <summary>Writes the table below an empty line, which separates it from earlier output.</summary>
+    public void WriteSection(TextWriter output)
+    {
+        output.WriteLine();
+        Write(output);
+    }
+
     public IEnumerable<string> Lines()
     {
         var widths = Enumerable.Range(0, headings.Length).Select(column => _rows.Max(row => row[column].Length)).ToArray();

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -23,17 +22,9 @@ internal sealed class UpgradePlanHandler(CliServices services, ClusterChoice kub
             )
         );
         if (format == OutputFormat.Table)
-        {
             UpgradeTable.Write(services.Console.Out, plan);
-        }
         else
-        {
-            ResultWriter.Write(
-                services.Console.Out,
-                format,
-                JsonSerializer.SerializeToNode(UpgradeReport.Of(plan), UpgradeJson.Default.UpgradeReport)!
-            );
-        }
+            ResultWriter.Write(services.Console.Out, format, UpgradeReport.Of(plan), UpgradeJson.Default.UpgradeReport);
         return (int)(plan.IsPossible ? ExitCode.Done : ExitCode.Refused);
     }
 

@@ -49,8 +49,7 @@ internal static class UpgradeTable
                 string.Join(", ", change.Nodes)
             );
         }
-        output.WriteLine();
-        table.Write(output);
+        table.WriteSection(output);
     }
 
     private static void WriteImages(TerminalWriter output, UpgradePlan plan)
@@ -63,8 +62,7 @@ internal static class UpgradeTable
             table.Add(image.Key, Where(true), Where(false), Where(null));
         }
 
-        output.WriteLine();
-        table.Write(output);
+        table.WriteSection(output);
     }
 
     private static void WriteApis(TerminalWriter output, UpgradePlan plan)

@@ -4,7 +4,6 @@ using Cpctl.Api.Contract.Checks;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
-using Cpctl.KubeClient;
 using Cpctl.Updates.Verification;
 
 namespace Cpctl.Cli.Verify;
@@ -13,9 +12,8 @@ namespace Cpctl.Cli.Verify;
 internal sealed class VerifyHandler(CliServices services)
 {
     public Task<int> RunAsync(ClusterChoice kubeconfig, TimeSpan timeout, OutputFormat format, CancellationToken cancellationToken) =>
-        ApiErrorTranslator.ExplainAsync(async () =>
+        ClusterConnection.UseAsync(services, kubeconfig, async api =>
         {
-            using var api = ClusterConnection.Open(services, kubeconfig);
             var results = new List<CheckResult>();
             await foreach (var result in new ClusterVerification(api, api.ExecAsync, services.Time, timeout).RunAsync(cancellationToken))
             {
@@ -31,9 +29,8 @@ internal sealed class VerifyHandler(CliServices services)
         });
 
     public Task<int> ConformanceAsync(ClusterChoice kubeconfig, string? image, string? focus, CancellationToken cancellationToken) =>
-        ApiErrorTranslator.ExplainAsync(async () =>
+        ClusterConnection.UseAsync(services, kubeconfig, async api =>
         {
-            using var api = ClusterConnection.Open(services, kubeconfig);
             var (hasPassed, log) = await new ConformanceRun(api, services.Time, services.Console.Error).RunAsync(
                 image,
                 focus,
@@ -45,9 +42,8 @@ internal sealed class VerifyHandler(CliServices services)
         });
 
     public Task<int> DryRunAsync(ClusterChoice kubeconfig, bool isConformance, string? image, CancellationToken cancellationToken) =>
-        ApiErrorTranslator.ExplainAsync(async () =>
+        ClusterConnection.UseAsync(services, kubeconfig with { IsDryRun = true }, async api =>
         {
-            using var api = ClusterConnection.Open(services, kubeconfig with { IsDryRun = true });
             var limit = ClusterVerification.DefaultLimit;
             var used = isConformance
                 ? await new ConformanceRun(api, services.Time, services.Console.Error).DryRunAsync(image, cancellationToken)
