@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Cli.Services;
-using Cpctl.Overview.Pictures;
+using Cpctl.Overview.Views;
 
 namespace Cpctl.Cli.Overview;
 

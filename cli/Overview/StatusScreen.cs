@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Cli.Terminal;
 using Cpctl.Cluster.History;
 using Cpctl.Cluster.Status;
-using Cpctl.Overview.Pictures;
+using Cpctl.Overview.Views;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rollouts;
 

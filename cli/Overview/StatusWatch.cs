@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract.Text;
 using Cpctl.Cli.Terminal;
-using Cpctl.Overview.Pictures;
+using Cpctl.Overview.Views;
 
 namespace Cpctl.Cli.Overview;
 

@@ -5,7 +5,7 @@ using Cpctl.Cli.Etcd;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.NodeLocal.Cri;
-using Cpctl.Overview.Pictures;
+using Cpctl.Overview.Views;
 using Cpctl.Overview.Web;
 
 namespace Cpctl.Cli.Support;

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Cpctl.Overview.Pictures;
+using Cpctl.Overview.Views;
 
 namespace Cpctl.Overview.Web;
 

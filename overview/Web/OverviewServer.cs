@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Cluster.Redacting;
-using Cpctl.Overview.Pictures;
+using Cpctl.Overview.Views;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;

@@ -3,7 +3,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
-using Cpctl.Overview.Pictures;
+using Cpctl.Overview.Views;
 using Cpctl.Overview.Web;
 using Cpctl.TestSupport;
 using static Cpctl.TestSupport.ReportedCluster;

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Overview;
 using Cpctl.Cluster.History;
 using Cpctl.Cluster.Status;
-using Cpctl.Overview.Pictures;
+using Cpctl.Overview.Views;
 using Cpctl.StaticPods.Rollouts;
 using Cpctl.TestSupport;
 using static Cpctl.TestSupport.ReportedCluster;

@@ -4,7 +4,7 @@ using Cpctl.Cluster.History;
 using Cpctl.Cluster.Status;
 using Cpctl.StaticPods.Rollouts;
 
-namespace Cpctl.Overview.Pictures;
+namespace Cpctl.Overview.Views;
 
 /// <summary>Everything that the terminal view and the web page show about a cluster. page/picture.ts mirrors these types.</summary>
 public sealed record ClusterOverview

@@ -5,7 +5,7 @@ using Cpctl.KubeClient;
 using Cpctl.KubeClient.Resilience;
 using Cpctl.StaticPods.Rollouts;
 
-namespace Cpctl.Overview.Pictures;
+namespace Cpctl.Overview.Views;
 
 /// <summary>
 /// Keeps one view of the cluster up to date for any number of clients. A watch can die silently, so the ControlPlane is also read every two

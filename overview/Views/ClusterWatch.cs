@@ -9,7 +9,7 @@ using Cpctl.StaticPods.RevisionStorage;
 using Cpctl.StaticPods.Rollouts;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Cpctl.Overview.Pictures;
+namespace Cpctl.Overview.Views;
 
 /// <summary>Runs one informer for each kind that the cluster view needs, for as long as the API answers. Read-only.</summary>
 internal sealed class ClusterWatch(IKubernetesClient api, TimeProvider time, Action changed) : IAsyncDisposable
@@ -28,7 +28,7 @@ internal sealed class ClusterWatch(IKubernetesClient api, TimeProvider time, Act
     private Informer<EtcdBackup>? _backups;
     private Informer<Secret>? _secrets;
     private Informer<ConfigMap>? _history;
-    private (string Versions, IReadOnlyList<RevisionView> Pictures) _revisions = ("", []);
+    private (string Versions, IReadOnlyList<RevisionView> Views) _revisions = ("", []);
     private (DateTimeOffset? At, long? SeenAt) _renewal;
 
     public ControlPlane? Cluster => _clusters?.Get(null, ControlPlane.OnlyName);
@@ -115,7 +115,7 @@ internal sealed class ClusterWatch(IKubernetesClient api, TimeProvider time, Act
             Status = status,
             Rollout = silence is null ? rollout : rollout with { Phase = RolloutPhase.Stalled, Reason = silence },
             History = OperationHistory.Read(_history?.Get(WellKnownNames.SystemNamespace, OperationHistory.Name)) ?? [],
-            Revisions = _revisions.Pictures,
+            Revisions = _revisions.Views,
             Pools = OverviewSections.Pools(nodes, _pools?.List() ?? [], _kubeNodes is { } known ? name => known.Get(null, name) : null),
             VirtualAddress = cluster.Spec.VirtualIP?.Address,
             QuotaBytes = cluster.Spec.Etcd.QuotaBackendBytes,

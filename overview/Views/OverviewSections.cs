@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Revisions.History;
 using Cpctl.StaticPods.RevisionStorage;
 
-namespace Cpctl.Overview.Pictures;
+namespace Cpctl.Overview.Views;
 
 /// <summary>
 /// Extracts from the cluster's objects the details that the view shows next to the status. It does not assess health. Pure.
