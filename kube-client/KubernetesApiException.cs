@@ -6,24 +6,17 @@ namespace Cpctl.KubeClient;
 /// The API server answered with an error. If no server answered, the client throws <see cref="KubernetesTransportException"/> instead.
 /// Misuse of the client throws <see cref="ArgumentException"/> or <see cref="InvalidOperationException"/>.
 /// </summary>
-public sealed class KubernetesApiException : Exception
+/// <param name="status">HTTP status, or the code of a watch's ERROR event.</param>
+/// <param name="reason">metav1.Status reason, as in NotFound, AlreadyExists, Conflict, Expired; empty when the body had none.</param>
+public sealed class KubernetesApiException(HttpStatusCode status, string reason, string message)
+    : Exception($"{message} ({(int)status}{(reason.Length == 0 ? "" : " " + reason)})")
 {
-    /// <param name="status">HTTP status, or the code of a watch's ERROR event.</param>
-    /// <param name="reason">metav1.Status reason, as in NotFound, AlreadyExists, Conflict, Expired; empty when the body had none.</param>
-    public KubernetesApiException(HttpStatusCode status, string reason, string message)
-        : base($"{message} ({(int)status}{(reason.Length == 0 ? "" : " " + reason)})")
-    {
-        Status = status;
-        Reason = reason;
-        ServerMessage = message;
-    }
+    public HttpStatusCode Status { get; } = status;
 
-    public HttpStatusCode Status { get; }
-
-    public string Reason { get; }
+    public string Reason { get; } = reason;
 
     /// <summary>The server's message, without the status.</summary>
-    public string ServerMessage { get; }
+    public string ServerMessage { get; } = message;
 
     /// <summary>The request path; null if it is unknown, as in a watch.</summary>
     public string? Path { get; init; }

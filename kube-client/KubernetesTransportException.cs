@@ -1,8 +1,4 @@
 namespace Cpctl.KubeClient;
 
 /// <summary>No API server answered: connection refused or reset, TLS failure, or time-out. The request may have taken effect.</summary>
-public sealed class KubernetesTransportException : Exception
-{
-    public KubernetesTransportException(string message, Exception? inner)
-        : base(message, inner) { }
-}
+public sealed class KubernetesTransportException(string message, Exception? inner) : Exception(message, inner);

@@ -6,7 +6,7 @@ using Cpctl.KubeClient.Metrics;
 namespace Cpctl.Agent.Reporting;
 
 /// <summary>Metrics about the steps that the agent executes.</summary>
-public sealed class AgentStepMetrics
+public sealed class AgentStepMetrics(Meter meter, TimeProvider time)
 {
     private static readonly MetricDefinition Steps = new(
         "cpctl_agent_steps_total",
@@ -30,21 +30,12 @@ public sealed class AgentStepMetrics
         "rule"
     );
 
-    private readonly TimeProvider _time;
-    private readonly Counter<double> _steps;
-    private readonly Histogram<double> _applied;
-    private readonly Counter<double> _refusals;
+    private readonly Counter<double> _steps = Steps.CreateCounter(meter);
+    private readonly Histogram<double> _applied = Applied.CreateHistogram(meter, 1, 5, 10, 20, 30, 60, 120, 300, 600, 1800);
+    private readonly Counter<double> _refusals = Refusals.CreateCounter(meter);
     private long _since;
     private long? _target;
     private DisruptionBlocker _refusing;
-
-    public AgentStepMetrics(Meter meter, TimeProvider time)
-    {
-        _time = time;
-        _steps = Steps.CreateCounter(meter);
-        _applied = Applied.CreateHistogram(meter, 1, 5, 10, 20, 30, 60, 120, 300, 600, 1800);
-        _refusals = Refusals.CreateCounter(meter);
-    }
 
     /// <summary>All definitions, for the generated metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } = [Steps, Applied, Refusals];
@@ -52,7 +43,7 @@ public sealed class AgentStepMetrics
     public void Target(long revision)
     {
         if (_target != revision)
-            (_target, _since) = (revision, _time.GetTimestamp());
+            (_target, _since) = (revision, time.GetTimestamp());
     }
 
     /// <param name="gate">The rule that blocks the node; None when it is not blocked.</param>
@@ -68,7 +59,7 @@ public sealed class AgentStepMetrics
     {
         _steps.Add(1, Steps.Tags(step.GetType().Name, "done"));
         if (step is ApplyStep.Commit or ApplyStep.FallBack)
-            _applied.Record(_time.GetElapsedTime(_since).TotalSeconds, Applied.Tags(step is ApplyStep.Commit ? "committed" : "given_up"));
+            _applied.Record(time.GetElapsedTime(_since).TotalSeconds, Applied.Tags(step is ApplyStep.Commit ? "committed" : "given_up"));
     }
 
     internal void Failed(ApplyStep step) => _steps.Add(1, Steps.Tags(step.GetType().Name, "failed"));

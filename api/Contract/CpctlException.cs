@@ -3,27 +3,19 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Api.Contract;
 
 /// <summary>An error that is shown to the user: what happened, why, and what to do about it. Passwords in URLs are hidden.</summary>
-public sealed class CpctlException : Exception
+/// <param name="code">The exit code of the command if this exception ends it.</param>
+/// <param name="what">What could not be done, in one sentence.</param>
+/// <param name="why">The reason; may quote another program's message.</param>
+/// <param name="remedy">What the person can do now.</param>
+/// <param name="inner">The cause, for logs.</param>
+public sealed class CpctlException(ExitCode code, string what, string why, string remedy, Exception? inner = null)
+    : Exception(UrlPasswords.Hide($"{what}: {why}"), inner)
 {
-    /// <param name="code">The exit code of the command if this exception ends it.</param>
-    /// <param name="what">What could not be done, in one sentence.</param>
-    /// <param name="why">The reason; may quote another program's message.</param>
-    /// <param name="remedy">What the person can do now.</param>
-    /// <param name="inner">The cause, for logs.</param>
-    public CpctlException(ExitCode code, string what, string why, string remedy, Exception? inner = null)
-        : base(UrlPasswords.Hide($"{what}: {why}"), inner)
-    {
-        Code = code;
-        What = UrlPasswords.Hide(what);
-        Why = UrlPasswords.Hide(why);
-        Remedy = UrlPasswords.Hide(remedy);
-    }
+    public ExitCode Code { get; } = code;
 
-    public ExitCode Code { get; }
+    public string What { get; } = UrlPasswords.Hide(what);
 
-    public string What { get; }
+    public string Why { get; } = UrlPasswords.Hide(why);
 
-    public string Why { get; }
-
-    public string Remedy { get; }
+    public string Remedy { get; } = UrlPasswords.Hide(remedy);
 }

@@ -21,14 +21,12 @@ public sealed partial class DrainController : ControlPlaneController
 
     private readonly IKubernetesClient _client;
     private readonly DrainCaches _caches;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
 
     /// <summary>Creates the controller. The caller must run the informer caches.</summary>
     public DrainController(IKubernetesClient client, DrainCaches caches, TimeProvider time, ILogger<DrainController> logger)
         : base(Declaration.Name, caches.ControlPlanes, TimeSpan.FromMilliseconds(250), time, logger)
     {
-        (_client, _caches, _time, _logger) = (client, caches, time, logger);
+        (_client, _caches) = (client, caches);
         Read(caches.Pools);
         Follow(caches.Nodes, change => (change.Previous?.Spec.Drain ?? change.Object.Spec.Drain) is not null);
         Follow(caches.KubeNodes, change => change.Previous?.Spec?.Unschedulable != change.Object.Spec?.Unschedulable);
@@ -79,7 +77,7 @@ public sealed partial class DrainController : ControlPlaneController
                     cancellationToken
                 );
                 if (DrainProgress.Of(patched) is { } progress)
-                    LogProgress(_logger, progress);
+                    LogProgress(Logger, progress);
             }
         }
 
@@ -116,7 +114,7 @@ public sealed partial class DrainController : ControlPlaneController
         }
 
         var policy = (node.Spec.Pool is { } pool ? _caches.Pools.Get(null, pool) : null)?.Spec.Drain ?? new();
-        return PodEvictionPlan.After(drain, remaining, policy, _time.GetUtcNow());
+        return PodEvictionPlan.After(drain, remaining, policy, Time.GetUtcNow());
     }
 
     /// <returns>Why the pod is still on the node.</returns>

@@ -13,7 +13,6 @@ public sealed class HistoryController : ControlPlaneController
 
     private readonly IKubernetesClient _client;
     private readonly Informer<ControlPlaneNode> _nodes;
-    private readonly TimeProvider _time;
 
     public HistoryController(
         IKubernetesClient client,
@@ -24,7 +23,7 @@ public sealed class HistoryController : ControlPlaneController
     )
         : base(Declaration.Name, controlPlanes, Debounce, time, logger)
     {
-        (_client, _nodes, _time) = (client, nodes, time);
+        (_client, _nodes) = (client, nodes);
         Follow(controlPlanes, change => Differs(change, CurrentActivities.Of));
         Follow(nodes, change => Differs(change, CurrentActivities.Of));
     }
@@ -46,7 +45,7 @@ public sealed class HistoryController : ControlPlaneController
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
-        var (now, current) = (_time.GetUtcNow(), CurrentActivities.Of(controlPlane).Concat(_nodes.List().SelectMany(CurrentActivities.Of)));
+        var (now, current) = (Time.GetUtcNow(), CurrentActivities.Of(controlPlane).Concat(_nodes.List().SelectMany(CurrentActivities.Of)));
         var map = await _client.TryGetAsync(
             ResourceTypes.ConfigMaps,
             WellKnownNames.SystemNamespace,

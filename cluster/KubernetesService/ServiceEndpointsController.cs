@@ -11,7 +11,21 @@ namespace Cpctl.Cluster.KubernetesService;
 /// reconcilers are disabled: they would publish their internal ports (6444 or 6445), and empty the list while two servers overlap. Runs in
 /// the leading operator.
 /// </summary>
-public sealed partial class ServiceEndpointsController : IController
+/// <remarks>The caller runs the informers.</remarks>
+/// <param name="client">Writes Endpoints and EndpointSlice.</param>
+/// <param name="controlPlanes">The ControlPlane cache, which supplies the Kubernetes version.</param>
+/// <param name="nodes">The ControlPlaneNode cache, which supplies the API servers' addresses.</param>
+/// <param name="isReady">
+/// Probes the API server at an address; see <see cref="ApiServerProbe.IsReadyAsync(string, CancellationToken)"/>.
+/// </param>
+public sealed partial class ServiceEndpointsController(
+    IKubernetesClient client,
+    Informer<ControlPlane> controlPlanes,
+    Informer<ControlPlaneNode> nodes,
+    Func<string, CancellationToken, Task<bool>> isReady,
+    TimeProvider time,
+    ILogger<ServiceEndpointsController> logger
+) : IController
 {
     private const string FieldManager = ComponentNames.Operator;
     private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(2);
@@ -25,37 +39,7 @@ public sealed partial class ServiceEndpointsController : IController
     /// <summary>The interval at which the Endpoints and EndpointSlice are rewritten, in case another client has changed them.</summary>
     private static readonly TimeSpan RewriteInterval = TimeSpan.FromMinutes(1);
 
-    private readonly IKubernetesClient _client;
-    private readonly Informer<ControlPlane> _controlPlanes;
-    private readonly Informer<ControlPlaneNode> _nodes;
-    private readonly Func<string, CancellationToken, Task<bool>> _isReady;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
     private readonly ReadyApiServerTracker _servers = new();
-
-    /// <summary>Creates the controller. The caller runs the informers.</summary>
-    /// <param name="client">Writes Endpoints and EndpointSlice.</param>
-    /// <param name="controlPlanes">The ControlPlane cache, which supplies the Kubernetes version.</param>
-    /// <param name="nodes">The ControlPlaneNode cache, which supplies the API servers' addresses.</param>
-    /// <param name="isReady">
-    /// Probes the API server at an address; see <see cref="ApiServerProbe.IsReadyAsync(string, CancellationToken)"/>.
-    /// </param>
-    public ServiceEndpointsController(
-        IKubernetesClient client,
-        Informer<ControlPlane> controlPlanes,
-        Informer<ControlPlaneNode> nodes,
-        Func<string, CancellationToken, Task<bool>> isReady,
-        TimeProvider time,
-        ILogger<ServiceEndpointsController> logger
-    )
-    {
-        _client = client;
-        _controlPlanes = controlPlanes;
-        _nodes = nodes;
-        _isReady = isReady;
-        _time = time;
-        _logger = logger;
-    }
 
     public static ControllerReadsAndWrites Declaration { get; } =
         new(
@@ -68,20 +52,20 @@ public sealed partial class ServiceEndpointsController : IController
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        await _controlPlanes.WaitForSyncAsync(cancellationToken);
-        await _nodes.WaitForSyncAsync(cancellationToken);
+        await controlPlanes.WaitForSyncAsync(cancellationToken);
+        await nodes.WaitForSyncAsync(cancellationToken);
         IReadOnlyList<string> written = [];
         long? writtenAt = null;
-        await new PeriodicLoop(Name, _time).RunAsync(RoundAsync, cancellationToken);
+        await new PeriodicLoop(Name, time).RunAsync(RoundAsync, cancellationToken);
 
         async Task<TimeSpan> RoundAsync(CancellationToken token)
         {
             await ObserveAsync(token);
-            var due = writtenAt is not { } at || _time.GetElapsedTime(at) >= RewriteInterval;
+            var due = writtenAt is not { } at || time.GetElapsedTime(at) >= RewriteInterval;
             if (_servers.Published.Count > 0 && (due || !_servers.Published.SequenceEqual(written)) && await PublishAsync(token))
             {
                 written = _servers.Published;
-                writtenAt = _time.GetTimestamp();
+                writtenAt = time.GetTimestamp();
             }
 
             return _servers.HasSuspect ? ConfirmInterval : ProbeInterval;
@@ -90,19 +74,19 @@ public sealed partial class ServiceEndpointsController : IController
 
     internal async Task ObserveAsync(CancellationToken cancellationToken)
     {
-        var addresses = _nodes
+        var addresses = nodes
             .List()
             .Where(node => node.Spec.Role == NodeRoles.ControlPlane && node.Spec.Ip.Length > 0)
             .Select(node => node.Spec.Ip)
             .Distinct(StringComparer.Ordinal)
             .ToArray();
-        var answers = await Task.WhenAll(addresses.Select(async address => (address, await _isReady(address, cancellationToken))));
+        var answers = await Task.WhenAll(addresses.Select(async address => (address, await isReady(address, cancellationToken))));
         _servers.Observe(answers.ToDictionary(answer => answer.address, answer => answer.Item2, StringComparer.Ordinal));
     }
 
     internal async Task<bool> PublishAsync(CancellationToken cancellationToken)
     {
-        if (_controlPlanes.List() is not [var controlPlane, ..])
+        if (controlPlanes.List() is not [var controlPlane, ..])
             return false;
 
         // Prefer the running Kubernetes version, which determines the served APIs; the spec may already name a newer one.
@@ -110,9 +94,9 @@ public sealed partial class ServiceEndpointsController : IController
         try
         {
             foreach (var manifest in ServiceEndpoints.For(_servers.Published, version))
-                await _client.ApplyAsync(manifest, FieldManager, cancellationToken);
+                await client.ApplyAsync(manifest, FieldManager, cancellationToken);
 
-            LogPublished(_logger, string.Join(", ", _servers.Published));
+            LogPublished(logger, string.Join(", ", _servers.Published));
             return true;
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)

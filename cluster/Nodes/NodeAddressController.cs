@@ -23,11 +23,9 @@ public sealed partial class NodeAddressController : KeyedController<string>
     private readonly Dictionary<string, (DuplicateNodeStatus Record, long Since)> _duplicates = new(StringComparer.Ordinal);
     private readonly Func<string, string, CancellationToken, Task<bool>> _answers;
     private readonly ClonedMachineDetector _boots;
-    private readonly TimeProvider _time;
     private readonly IKubernetesClient _client;
     private readonly EventRecorder _events;
     private readonly Informer<ControlPlaneNode> _nodes;
-    private readonly ILogger _logger;
 
     /// <summary>
     /// The refused address changes that were already reported, by node. Without this record, every heartbeat would report them again.
@@ -49,10 +47,8 @@ public sealed partial class NodeAddressController : KeyedController<string>
         _client = client;
         _answers = answers;
         _boots = new ClonedMachineDetector(time);
-        _time = time;
         _events = events;
         _nodes = nodes;
-        _logger = logger;
         nodes.Subscribe(change => _boots.Observe(change.Object.Metadata.Name!, change.Previous?.Status, change.Object.Status));
         FollowEach(nodes, node => node.Metadata.Name!);
     }
@@ -72,7 +68,7 @@ public sealed partial class NodeAddressController : KeyedController<string>
 
         if (_boots.TakeSecond(name) is { } second)
         {
-            await PatchStatusAsync(name, DuplicateNodePatch.Seen(node.Spec.Ip, _time.GetUtcNow(), second), cancellationToken);
+            await PatchStatusAsync(name, DuplicateNodePatch.Seen(node.Spec.Ip, Time.GetUtcNow(), second), cancellationToken);
             return ReconcileResult.After(Recheck);
         }
 
@@ -84,7 +80,7 @@ public sealed partial class NodeAddressController : KeyedController<string>
         if (isDuplicate)
         {
             if (node.Status!.Duplicate?.Address != address)
-                await PatchStatusAsync(name, DuplicateNodePatch.Seen(address!, _time.GetUtcNow()), cancellationToken);
+                await PatchStatusAsync(name, DuplicateNodePatch.Seen(address!, Time.GetUtcNow()), cancellationToken);
             (address, refusal) = (null, $"a second machine claims {name} at {address}, but {name} still answers at {node.Spec.Ip}");
         }
 
@@ -92,7 +88,7 @@ public sealed partial class NodeAddressController : KeyedController<string>
         {
             var patch = new JsonObject { ["spec"] = new JsonObject { ["ip"] = address } };
             await _client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, name, patch, cancellationToken);
-            LogChanged(_logger, name, node.Spec.Ip, address);
+            LogChanged(Logger, name, node.Spec.Ip, address);
             await _events.RecordAsync(
                 node,
                 EventSeverity.Normal,
@@ -108,7 +104,7 @@ public sealed partial class NodeAddressController : KeyedController<string>
         else if (_refused.GetValueOrDefault(name) != refusal)
         {
             _refused[name] = refusal;
-            LogRefused(_logger, name, refusal);
+            LogRefused(Logger, name, refusal);
             await _events.RecordAsync(node, EventSeverity.Warning, EventReasons.AddressRefused, refusal, cancellationToken);
         }
 
@@ -126,8 +122,8 @@ public sealed partial class NodeAddressController : KeyedController<string>
         if (node.Status?.Duplicate is { } duplicate)
         {
             if (!_duplicates.TryGetValue(name, out var known) || known.Record != duplicate)
-                _duplicates[name] = known = (duplicate, _time.GetTimestamp());
-            if (_time.GetElapsedTime(known.Since) < DuplicateLifetime)
+                _duplicates[name] = known = (duplicate, Time.GetTimestamp());
+            if (Time.GetElapsedTime(known.Since) < DuplicateLifetime)
                 return true;
             await PatchStatusAsync(name, DuplicateNodePatch.Gone(), cancellationToken);
         }

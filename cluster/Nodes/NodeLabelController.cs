@@ -18,7 +18,6 @@ public sealed partial class NodeLabelController : KeyedController<string>
     private readonly Informer<ControlPlane> _controlPlanes;
     private readonly Informer<ControlPlaneNode> _controlPlaneNodes;
     private readonly Informer<KubeNode> _nodes;
-    private readonly ILogger _logger;
 
     public NodeLabelController(
         IKubernetesClient client,
@@ -34,7 +33,6 @@ public sealed partial class NodeLabelController : KeyedController<string>
         _controlPlanes = controlPlanes;
         _controlPlaneNodes = controlPlaneNodes;
         _nodes = nodes;
-        _logger = logger;
         Read(controlPlanes);
         FollowEach(controlPlaneNodes, node => node.Metadata.Name!);
         FollowEach(nodes, node => node.Metadata.Name!);
@@ -54,7 +52,7 @@ public sealed partial class NodeLabelController : KeyedController<string>
         if (_controlPlaneNodes.Get(null, name) is { } own && _nodes.Get(null, name) is { } node && Patch(own, node) is { } patch)
         {
             await _client.MergePatchAsync(ResourceTypes.Nodes, null, name, patch, cancellationToken);
-            LogLabelled(_logger, name, own.Spec.Role);
+            LogLabelled(Logger, name, own.Spec.Role);
         }
 
         return ReconcileResult.Done;

@@ -29,14 +29,10 @@ public sealed partial class NodeRemovalController : KeyedController<string>
 
     private readonly IKubernetesClient _client;
     private readonly EventRecorder _events;
-    private readonly Informer<ControlPlane> _controlPlanes;
-    private readonly Informer<ControlPlaneNode> _nodes;
-    private readonly Informer<KubeNode> _kubeNodes;
+    private readonly NodeRemovalCaches _caches;
     private readonly ObserveEtcd _observe;
     private readonly Func<SignerSet> _signers;
     private readonly CompromisedNodeEvictor _eviction;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
 
     public NodeRemovalController(
         IKubernetesClient client,
@@ -51,14 +47,10 @@ public sealed partial class NodeRemovalController : KeyedController<string>
     {
         _client = client;
         _events = events;
-        _controlPlanes = caches.ControlPlanes;
-        _nodes = caches.Nodes;
-        _kubeNodes = caches.KubeNodes;
+        _caches = caches;
         _observe = observe;
         _signers = signers;
         _eviction = new CompromisedNodeEvictor(client, signers, time);
-        _time = time;
-        _logger = logger;
         Read(caches.ControlPlanes);
         FollowEach(caches.Nodes, node => node.Metadata.Name!);
         FollowEach(caches.KubeNodes, node => node.Metadata.Name!);
@@ -83,11 +75,11 @@ public sealed partial class NodeRemovalController : KeyedController<string>
             ]
         );
 
-    protected override IEnumerable<string> InitialKeys => _nodes.List().Select(node => node.Metadata.Name!);
+    protected override IEnumerable<string> InitialKeys => _caches.Nodes.List().Select(node => node.Metadata.Name!);
 
     public override async Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken)
     {
-        if (_nodes.Get(null, name) is { Spec.Evict: true } evicted && await _eviction.RecordAsync(evicted, cancellationToken))
+        if (_caches.Nodes.Get(null, name) is { Spec.Evict: true } evicted && await _eviction.RecordAsync(evicted, cancellationToken))
         {
             await ReportAsync(
                 evicted,
@@ -98,8 +90,8 @@ public sealed partial class NodeRemovalController : KeyedController<string>
         }
 
         if (
-            _nodes.Get(null, name) is null
-            && _kubeNodes.Get(null, name) is not null
+            _caches.Nodes.Get(null, name) is null
+            && _caches.KubeNodes.Get(null, name) is not null
             && await _eviction.IsEvictedAsync(name, cancellationToken)
         )
         {
@@ -108,15 +100,15 @@ public sealed partial class NodeRemovalController : KeyedController<string>
             return ReconcileResult.Done;
         }
 
-        if (_nodes.Get(null, name) is { Spec.Role: NodeRoles.Worker } worker)
+        if (_caches.Nodes.Get(null, name) is { Spec.Role: NodeRoles.Worker } worker)
             return await ForgetWorkerAsync(worker, name, cancellationToken);
 
-        if (_nodes.Get(null, name) is not { } node || !NodeRemovalPlan.Concerns(node, _kubeNodes.Get(null, name) is not null))
+        if (_caches.Nodes.Get(null, name) is not { } node || !NodeRemovalPlan.Concerns(node, _caches.KubeNodes.Get(null, name) is not null))
             return ReconcileResult.Done;
 
-        var all = _nodes.List();
-        var view = await _observe(KnownEndpoints.Of(all, _controlPlanes.Get(null, ControlPlane.OnlyName)), cancellationToken);
-        switch (NodeRemovalPlan.Next(node, _kubeNodes.Get(null, name) is not null, all, view, _time.GetUtcNow()))
+        var all = _caches.Nodes.List();
+        var view = await _observe(KnownEndpoints.Of(all, _caches.ControlPlanes.Get(null, ControlPlane.OnlyName)), cancellationToken);
+        switch (NodeRemovalPlan.Next(node, _caches.KubeNodes.Get(null, name) is not null, all, view, Time.GetUtcNow()))
         {
             case NodeRemovalStep.Leave leave:
                 await PatchSpecAsync(name, new JsonObject { ["leave"] = true }, cancellationToken);
@@ -158,7 +150,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
 
     private async Task<ReconcileResult> ForgetWorkerAsync(ControlPlaneNode worker, string name, CancellationToken cancellationToken)
     {
-        var isRegistered = _kubeNodes.Get(null, name) is not null;
+        var isRegistered = _caches.KubeNodes.Get(null, name) is not null;
         if (worker.Spec.Leave == true)
         {
             // Delete the ControlPlaneNode last: while it exists, an interrupted removal is resumed.
@@ -168,7 +160,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
             return ReconcileResult.Done;
         }
 
-        if (WorkerRemovalPlan.UntilGone(worker, isRegistered, _time.GetUtcNow()) is not { } left)
+        if (WorkerRemovalPlan.UntilGone(worker, isRegistered, Time.GetUtcNow()) is not { } left)
             return ReconcileResult.Done;
 
         // Requeue for the time at which the worker counts as gone. Cap the delay: a wrong clock's heartbeat may be years ahead.
@@ -220,16 +212,16 @@ public sealed partial class NodeRemovalController : KeyedController<string>
     private async Task DeleteNodeAsync(string name, CancellationToken cancellationToken)
     {
         await _client.DeleteAsync(ResourceTypes.Nodes, null, name, cancellationToken);
-        if (await new OrphanedPods(_client, _time).DeleteOnAsync(name, cancellationToken) is { } warning)
+        if (await new OrphanedPods(_client, Time).DeleteOnAsync(name, cancellationToken) is { } warning)
         {
-            LogStep(_logger, warning);
+            LogStep(Logger, warning);
             Attempt.Fail(warning);
         }
     }
 
     private async Task ReportAsync(ControlPlaneNode node, string reason, string message, CancellationToken cancellationToken)
     {
-        LogStep(_logger, message);
+        LogStep(Logger, message);
         await _events.RecordAsync(node, EventSeverity.Normal, reason, message, cancellationToken);
     }
 

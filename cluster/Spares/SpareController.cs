@@ -33,8 +33,6 @@ public sealed partial class SpareController : ControlPlaneController
     private readonly EventRecorder _events;
     private readonly NodeRemovalCaches _caches;
     private readonly ObserveEtcd _observe;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
     private NodeLossTimers _timers = new();
 
     /// <summary>The last ControlPlaneNode that this controller patched. It decides nothing until the cache shows that patch.</summary>
@@ -56,7 +54,7 @@ public sealed partial class SpareController : ControlPlaneController
     )
         : base(Declaration.Name, caches.ControlPlanes, Debounce, time, logger)
     {
-        (_client, _events, _caches, _observe, _time, _logger) = (client, events, caches, observe, time, logger);
+        (_client, _events, _caches, _observe) = (client, events, caches, observe);
         Read(caches.KubeNodes);
         Follow(caches.ControlPlanes, change => change.Object.Metadata.Generation != change.Previous?.Metadata.Generation);
         Follow(caches.Nodes, change => (change.Object.Spec.DesiredRole ?? change.Previous?.Spec.DesiredRole) is not null);
@@ -118,7 +116,7 @@ public sealed partial class SpareController : ControlPlaneController
 
     private SparePlanInputs StateOf(ControlPlane controlPlane)
     {
-        var now = _time.GetUtcNow();
+        var now = Time.GetUtcNow();
         var replaced = controlPlane.Status?.ControlPlane?.Replaced ?? [];
         return new SparePlanInputs
         {
@@ -145,7 +143,7 @@ public sealed partial class SpareController : ControlPlaneController
                 await PatchAsync(node, spec, cancellationToken);
                 if (demote.Fault is { } fault)
                 {
-                    var at = DateTimeOffset.FromUnixTimeSeconds(_time.GetUtcNow().ToUnixTimeSeconds());
+                    var at = DateTimeOffset.FromUnixTimeSeconds(Time.GetUtcNow().ToUnixTimeSeconds());
                     _givenUp = new ReplacedNode
                     {
                         Name = node.Metadata.Name!,
@@ -174,7 +172,7 @@ public sealed partial class SpareController : ControlPlaneController
     private async Task RecordAsync(ControlPlaneNode node, string reason, string what, CancellationToken cancellationToken)
     {
         var message = $"{node.Metadata.Name} {what}";
-        LogStep(_logger, message);
+        LogStep(Logger, message);
         var severity = reason == EventReasons.NodeGivenUp ? EventSeverity.Warning : EventSeverity.Normal;
         await _events.RecordAsync(node, severity, reason, message, cancellationToken);
     }

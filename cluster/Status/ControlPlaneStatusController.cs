@@ -32,8 +32,6 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
     private readonly RolloutProgress _progress;
     private readonly IReadOnlyList<IConditionRule> _rules;
     private readonly OperatorState _operatorState;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
 
     public ControlPlaneStatusController(
         IKubernetesClient client,
@@ -55,8 +53,6 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         _progress = progress;
         _rules = rules;
         _operatorState = operatorState;
-        _time = time;
-        _logger = logger;
         Follow(caches.ControlPlanes);
         Follow(caches.Nodes);
         Follow(caches.RevisionSecrets);
@@ -106,7 +102,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         );
         var patch = Own(status);
         var isNew = controlPlane.Status is not { } before || !JsonNode.DeepEquals(Own(before), patch);
-        if (isNew || StatusHeartbeatPolicy.IsDue(controlPlane.Status, _operatorState.Node, _time.GetUtcNow()))
+        if (isNew || StatusHeartbeatPolicy.IsDue(controlPlane.Status, _operatorState.Node, Time.GetUtcNow()))
         {
             await WriteAsync(isNew ? patch : [], cancellationToken);
             LogTransitions(controlPlane.Status, status);
@@ -117,7 +113,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
 
     private async Task WriteAsync(JsonObject patch, CancellationToken cancellationToken)
     {
-        patch["renewedAt"] = JsonSerializer.SerializeToNode(Rfc3339.WholeSecond(_time.GetUtcNow()), ApiJson.Default.DateTimeOffset);
+        patch["renewedAt"] = JsonSerializer.SerializeToNode(Rfc3339.WholeSecond(Time.GetUtcNow()), ApiJson.Default.DateTimeOffset);
         patch["renewedBy"] = _operatorState.Node;
         try
         {
@@ -139,7 +135,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
 
     private StatusInputs Inputs(ControlPlane controlPlane, SourcedFiles files)
     {
-        var now = _time.GetUtcNow();
+        var now = Time.GetUtcNow();
         var all = _caches.Nodes.List();
         IReadOnlyList<ConfigProblem> problems = [.. SpecRules.CheckInCluster(controlPlane.Spec, _caches), .. files.Problems];
         var told = RevisionNumbers.HighestReferenced(controlPlane, all);
@@ -199,7 +195,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         foreach (var condition in after.Conditions)
         {
             if (before?.Conditions.FirstOrDefault(other => other.Type == condition.Type)?.Status != condition.Status)
-                LogCondition(_logger, condition.Type, condition.Status, condition.Message ?? "");
+                LogCondition(Logger, condition.Type, condition.Status, condition.Message ?? "");
         }
     }
 

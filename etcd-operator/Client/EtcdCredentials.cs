@@ -6,17 +6,8 @@ using Cpctl.KubeClient.Access;
 namespace Cpctl.Etcd.Client;
 
 /// <summary>The trusted etcd CAs and the certificate that this process presents.</summary>
-public sealed class EtcdCredentials : IDisposable
+public sealed class EtcdCredentials(X509Certificate2Collection authorities, X509Certificate2 client) : IDisposable
 {
-    private readonly X509Certificate2Collection _authorities;
-    private readonly X509Certificate2 _client;
-
-    public EtcdCredentials(X509Certificate2Collection authorities, X509Certificate2 client)
-    {
-        _authorities = authorities;
-        _client = client;
-    }
-
     /// <summary>Reads PEM files; the CA file may hold several certificates (while a CA is rotated).</summary>
     /// <exception cref="IOException">A file is missing or unreadable.</exception>
     /// <exception cref="InvalidDataException">A file does not contain the expected certificate or key.</exception>
@@ -45,24 +36,24 @@ public sealed class EtcdCredentials : IDisposable
 
     public void Dispose()
     {
-        _client.Dispose();
-        foreach (var authority in _authorities)
+        client.Dispose();
+        foreach (var authority in authorities)
             authority.Dispose();
     }
 
     /// <summary>TLS client options: the server's certificate must be signed by a trusted CA and match the requested host name.</summary>
     public SslClientAuthenticationOptions ToClientOptions()
     {
-        var options = new TrustAnchors(_authorities).ClientOptions();
-        options.ClientCertificateContext = SslStreamCertificateContext.Create(_client, additionalCertificates: null, offline: true);
+        var options = new TrustAnchors(authorities).ClientOptions();
+        options.ClientCertificateContext = SslStreamCertificateContext.Create(client, additionalCertificates: null, offline: true);
         return options;
     }
 
     /// <summary>TLS server options: clients must present a certificate signed by a trusted CA.</summary>
     public SslServerAuthenticationOptions ToServerOptions()
     {
-        var options = new TrustAnchors(_authorities).ServerOptions();
-        options.ServerCertificateContext = SslStreamCertificateContext.Create(_client, additionalCertificates: null, offline: true);
+        var options = new TrustAnchors(authorities).ServerOptions();
+        options.ServerCertificateContext = SslStreamCertificateContext.Create(client, additionalCertificates: null, offline: true);
         return options;
     }
 }

@@ -4,7 +4,9 @@ using Grpc.Core;
 namespace Cpctl.Etcd.Client;
 
 /// <summary>A call to one etcd member failed. The message names the member and repeats what etcd said.</summary>
-public sealed class EtcdException : Exception, ITimeoutAwareFailure
+public sealed class EtcdException(EtcdFailure failure, Uri endpoint, string reason, Exception? inner = null)
+    : Exception($"etcd at {endpoint.Authority}: {reason}", inner),
+        ITimeoutAwareFailure
 {
     internal const string Compacted = "etcdserver: mvcc: required revision has been compacted";
 
@@ -20,22 +22,14 @@ public sealed class EtcdException : Exception, ITimeoutAwareFailure
         "etcdserver: authentication failed",
     ];
 
-    public EtcdException(EtcdFailure failure, Uri endpoint, string reason, Exception? inner = null)
-        : base($"etcd at {endpoint.Authority}: {reason}", inner)
-    {
-        Failure = failure;
-        Endpoint = endpoint;
-        Reason = reason;
-    }
+    public EtcdFailure Failure { get; } = failure;
 
-    public EtcdFailure Failure { get; }
-
-    public Uri Endpoint { get; }
+    public Uri Endpoint { get; } = endpoint;
 
     public bool IsTimeout => Failure == EtcdFailure.Timeout;
 
     /// <summary>etcd's error message when <see cref="Failure"/> is <see cref="EtcdFailure.Refused"/>.</summary>
-    public string Reason { get; }
+    public string Reason { get; } = reason;
 
     /// <summary>Whether etcd refused a write because its database reached the quota (ErrGRPCNoSpace). Reads still work.</summary>
     public bool IsNoSpace => Reason.EndsWith("database space exceeded", StringComparison.Ordinal);

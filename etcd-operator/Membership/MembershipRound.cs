@@ -11,44 +11,26 @@ namespace Cpctl.Etcd.Membership;
 /// <summary>
 /// One membership round: observe, decide, execute one step and report. Keeps state between rounds while the operator leads.
 /// </summary>
-internal sealed class MembershipRound
+internal sealed class MembershipRound(
+    IKubernetesClient client,
+    EventRecorder events,
+    EtcdClientPool pool,
+    MembershipLimits limits,
+    TimeProvider time,
+    ILogger logger
+)
 {
     /// <summary>Short timeouts, which bound how long a powered-off node delays a round.</summary>
     internal static readonly EtcdTimeouts Timeouts = new() { Connect = TimeSpan.FromSeconds(1), Read = TimeSpan.FromSeconds(2) };
 
-    private readonly IKubernetesClient _client;
-    private readonly TimeProvider _time;
-    private readonly ClusterObserver _observer;
-    private readonly ClusterEpochProbe _epochProbe;
-    private readonly MembershipExecutor _executor;
-    private readonly ContentHasher _hasher;
-    private readonly DowngradeWatch _downgrade;
-    private readonly MemberHistory _history;
-    private readonly MembershipReporter _reporter;
-    private readonly MembershipLimits _limits;
-    private readonly GateClient _gate;
-
-    internal MembershipRound(
-        IKubernetesClient client,
-        EventRecorder events,
-        EtcdClientPool pool,
-        MembershipLimits limits,
-        TimeProvider time,
-        ILogger logger
-    )
-    {
-        _client = client;
-        _time = time;
-        _observer = new ClusterObserver(pool);
-        _epochProbe = new ClusterEpochProbe(pool, time);
-        _executor = new MembershipExecutor(pool, time);
-        _hasher = new ContentHasher(pool);
-        _downgrade = new DowngradeWatch(pool, time);
-        _history = new MemberHistory(time);
-        _reporter = new MembershipReporter(client, events, time, logger);
-        _limits = limits;
-        _gate = new GateClient(new EtcdGateStore(pool), time);
-    }
+    private readonly ClusterObserver _observer = new(pool);
+    private readonly ClusterEpochProbe _epochProbe = new(pool, time);
+    private readonly MembershipExecutor _executor = new(pool, time);
+    private readonly ContentHasher _hasher = new(pool);
+    private readonly DowngradeWatch _downgrade = new(pool, time);
+    private readonly MemberHistory _history = new(time);
+    private readonly MembershipReporter _reporter = new(client, events, time, logger);
+    private readonly GateClient _gate = new(new EtcdGateStore(pool), time);
 
     internal async Task<MembershipRoundResult> RunAsync(
         ControlPlane? controlPlane,
@@ -94,7 +76,7 @@ internal sealed class MembershipRound
             requests = requests with { MayLackNodes = await MayLackNodesAsync(cancellationToken) };
         view = view with { SetByHand = ManualEtcdChangesRule.Of(view, requests, await _downgrade.ObserveAsync(view, cancellationToken)) };
         var clock = _history.Observe(view, requests);
-        var step = MembershipPlan.Next(view, requests, clock, _limits);
+        var step = MembershipPlan.Next(view, requests, clock, limits);
         if (step is MembershipStep.AddLearner)
         {
             // Compare the members' data, then observe them again: the comparison can take minutes, and a member may go down meanwhile.
@@ -104,11 +86,11 @@ internal sealed class MembershipRound
                 Differing = differing,
                 SetByHand = view.SetByHand,
             };
-            step = MembershipPlan.Next(view, requests, clock, _limits);
+            step = MembershipPlan.Next(view, requests, clock, limits);
         }
 
         var claim = RemovalPlanner.ClaimOf(step, view);
-        var facts = DisruptionApiInputs.Of(controlPlane, nodes, _time.GetUtcNow());
+        var facts = DisruptionApiInputs.Of(controlPlane, nodes, time.GetUtcNow());
         if (claim is not null && await _gate.AskAsync(claim, view.ClientUrls, facts, cancellationToken) is { IsAllowed: false } refusal)
             step = new MembershipStep.Wait($"the removal of {claim.Node} waits: {refusal.Reason}");
 
@@ -130,7 +112,7 @@ internal sealed class MembershipRound
     {
         try
         {
-            return await NodeCrdAge.AgeAsync(_client, _time, cancellationToken) < NodeCrdAge.Complete;
+            return await NodeCrdAge.AgeAsync(client, time, cancellationToken) < NodeCrdAge.Complete;
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {

@@ -11,28 +11,21 @@ namespace Cpctl.KubeClient.Http;
 /// Sends requests to a working endpoint. It fails over only if no connection could be made, when the request certainly had no effect.
 /// Credentials are reloaded when their files change or the server rejects them.
 /// </summary>
-internal sealed partial class ApiConnection : IDisposable
+internal sealed partial class ApiConnection(
+    ClusterConnectionConfig access,
+    KubernetesClientOptions options,
+    TimeProvider time,
+    ILogger logger
+) : IDisposable
 {
     /// <summary>How long an API server may take to open an exec stream. It waits 30 seconds for an unreachable kubelet.</summary>
     private static readonly TimeSpan StreamLimit = TimeSpan.FromSeconds(45);
 
-    private readonly KubernetesClientOptions _options;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
-    private readonly EndpointFailoverOrder _preference;
+    private readonly EndpointFailoverOrder _preference = new(options.ReturnAfter, time);
     private readonly SemaphoreSlim _renewal = new(1, 1);
-    private ClusterConnectionConfig _access;
+    private ClusterConnectionConfig _access = access;
     private ApiTransport? _transport;
     private long _checkedAt;
-
-    public ApiConnection(ClusterConnectionConfig access, KubernetesClientOptions options, TimeProvider time, ILogger logger)
-    {
-        _access = access;
-        _options = options;
-        _time = time;
-        _logger = logger;
-        _preference = new EndpointFailoverOrder(options.ReturnAfter, time);
-    }
 
     /// <summary>
     /// Loads the credentials before a request's timeout starts, because a credential plugin may take longer than a request.
@@ -67,7 +60,7 @@ internal sealed partial class ApiConnection : IDisposable
         var failures = new List<string>();
         foreach (var index in _preference.Order(endpoints.Count))
         {
-            using var limit = new TimeoutToken(StreamLimit, _time, cancellationToken);
+            using var limit = new TimeoutToken(StreamLimit, time, cancellationToken);
             try
             {
                 return await current.ConnectAsync(new Uri(endpoints[index].AbsoluteUri.TrimEnd('/') + path), protocol, limit.Token);
@@ -117,7 +110,7 @@ internal sealed partial class ApiConnection : IDisposable
             {
                 var response = await current.SendAsync(request, cancellationToken);
                 _preference.Worked(index);
-                ControllerRuntimeMetrics.Answered(request.Method, (int)response.StatusCode, _time.GetUtcNow());
+                ControllerRuntimeMetrics.Answered(request.Method, (int)response.StatusCode, time.GetUtcNow());
                 return response;
             }
             catch (Exception ex) when (CouldNotConnect(ex, cancellationToken))
@@ -125,7 +118,7 @@ internal sealed partial class ApiConnection : IDisposable
                 ControllerRuntimeMetrics.NotAnswered(request.Method);
                 failures.Add($"{endpoints[index].Authority}: {Reason(ex)}");
                 if (endpoints.Count > 1)
-                    LogNext(_logger, endpoints[index].Authority, Reason(ex));
+                    LogNext(logger, endpoints[index].Authority, Reason(ex));
             }
             catch (OperationCanceledException)
             {
@@ -161,9 +154,9 @@ internal sealed partial class ApiConnection : IDisposable
         await _renewal.WaitAsync(cancellationToken);
         try
         {
-            if (_transport is { } current && current != refused && !current.IsStale(_time.GetUtcNow()))
+            if (_transport is { } current && current != refused && !current.IsStale(time.GetUtcNow()))
             {
-                _checkedAt = _time.GetTimestamp();
+                _checkedAt = time.GetTimestamp();
                 return current;
             }
 
@@ -183,20 +176,20 @@ internal sealed partial class ApiConnection : IDisposable
                 _access = reload();
 
             // The old transport is not disposed: watches may still use it, and its connections close when idle.
-            _transport = await ApiTransport.CreateAsync(_access, _options, _time, cancellationToken);
+            _transport = await ApiTransport.CreateAsync(_access, options, time, cancellationToken);
         }
         catch (Exception ex) when (_transport is not null && !cancellationToken.IsCancellationRequested)
         {
             // Keep the current credentials, which may still be valid; their files may be half replaced right now.
-            LogReloadFailed(_logger, ex.Message);
+            LogReloadFailed(logger, ex.Message);
             FailureTracker.Current?.Notice("reloading the API credentials", ex, FailureTracker.ReportAfter);
         }
 
-        _checkedAt = _time.GetTimestamp();
+        _checkedAt = time.GetTimestamp();
         return _transport!;
     }
 
-    private bool IsCheckDue() => _time.GetElapsedTime(_checkedAt) >= TimeSpan.FromSeconds(1);
+    private bool IsCheckDue() => time.GetElapsedTime(_checkedAt) >= TimeSpan.FromSeconds(1);
 
     [LoggerMessage(1100, LogLevel.Debug, "{Endpoint} can't be reached, trying the next: {Reason}")]
     private static partial void LogNext(ILogger logger, string endpoint, string reason);

@@ -9,20 +9,9 @@ using Cpctl.KubeClient.Resilience;
 namespace Cpctl.KubeClient.Http;
 
 /// <summary>Sends one request within a time limit, and maps every failure to one of the client's two exception types.</summary>
-internal sealed class ApiRequestSender
+internal sealed class ApiRequestSender(ApiConnection connection, TimeSpan limit, TimeProvider time)
 {
     public const string Json = "application/json";
-
-    private readonly ApiConnection _connection;
-    private readonly TimeSpan _limit;
-    private readonly TimeProvider _time;
-
-    public ApiRequestSender(ApiConnection connection, TimeSpan limit, TimeProvider time)
-    {
-        _connection = connection;
-        _limit = limit;
-        _time = time;
-    }
 
     /// <summary>Whether every request other than a GET asks for a dry run.</summary>
     public bool IsDryRun { get; init; }
@@ -109,13 +98,13 @@ internal sealed class ApiRequestSender
         catch (KubernetesApiException e) when (IsCacheFilling(e))
         {
             // Use the retry pipeline only after a first failure, because building it takes longer than most requests.
-            return await RetryPipeline.CacheFills.RunAsync(token => OnceAsync(build, token), IsCacheFilling, _time, cancellationToken);
+            return await RetryPipeline.CacheFills.RunAsync(token => OnceAsync(build, token), IsCacheFilling, time, cancellationToken);
         }
     }
 
     private async Task<HttpResponseMessage> OnceAsync(Func<Uri, HttpRequestMessage> build, CancellationToken cancellationToken)
     {
-        var response = await _connection.SendAsync(build, cancellationToken);
+        var response = await connection.SendAsync(build, cancellationToken);
         if (response.IsSuccessStatusCode)
             return response;
 
@@ -130,8 +119,8 @@ internal sealed class ApiRequestSender
         CancellationToken cancellationToken
     )
     {
-        await _connection.PrepareAsync(cancellationToken);
-        using var limited = new TimeoutToken(_limit, _time, cancellationToken);
+        await connection.PrepareAsync(cancellationToken);
+        using var limited = new TimeoutToken(limit, time, cancellationToken);
         try
         {
             return await action(limited.Token);
@@ -139,7 +128,7 @@ internal sealed class ApiRequestSender
         catch (OperationCanceledException ex) when (!cancellationToken.IsCancellationRequested)
         {
             throw new KubernetesTransportException(
-                $"The API server did not answer {method} {path.Split('?')[0]} within {_limit.TotalSeconds} s.",
+                $"The API server did not answer {method} {path.Split('?')[0]} within {limit.TotalSeconds} s.",
                 ex
             );
         }

@@ -3,25 +3,17 @@ namespace Cpctl.KubeClient.Http;
 /// <summary>
 /// Chooses which API server address to try first: the one that worked last, but periodically the first of the list again.
 /// </summary>
-internal sealed class EndpointFailoverOrder
+internal sealed class EndpointFailoverOrder(TimeSpan returnAfter, TimeProvider time)
 {
     private readonly Lock _gate = new();
-    private readonly TimeSpan _returnAfter;
-    private readonly TimeProvider _time;
     private int _preferred;
     private long _movedAt;
-
-    public EndpointFailoverOrder(TimeSpan returnAfter, TimeProvider time)
-    {
-        _returnAfter = returnAfter;
-        _time = time;
-    }
 
     public IReadOnlyList<int> Order(int count)
     {
         lock (_gate)
         {
-            if (_preferred != 0 && _time.GetElapsedTime(_movedAt) >= _returnAfter)
+            if (_preferred != 0 && time.GetElapsedTime(_movedAt) >= returnAfter)
                 _preferred = 0;
 
             return [.. Enumerable.Range(0, count).Select(i => (_preferred + i) % count)];
@@ -42,7 +34,7 @@ internal sealed class EndpointFailoverOrder
             if (_preferred != index)
             {
                 _preferred = index;
-                _movedAt = _time.GetTimestamp();
+                _movedAt = time.GetTimestamp();
             }
         }
     }

@@ -11,20 +11,9 @@ namespace Cpctl.KubeClient.Http;
 /// connections, but not a server or proxy that has lost the watch. Silence is not an error, because API servers send no bookmarks for a
 /// kind that never changes.
 /// </summary>
-internal sealed class WatchStream<T>
+internal sealed class WatchStream<T>(ResourceType<T> type, TimeSpan idleLimit, TimeProvider time)
     where T : class, IKubeObject
 {
-    private readonly ResourceType<T> _type;
-    private readonly TimeSpan _idleLimit;
-    private readonly TimeProvider _time;
-
-    public WatchStream(ResourceType<T> type, TimeSpan idleLimit, TimeProvider time)
-    {
-        _type = type;
-        _idleLimit = idleLimit;
-        _time = time;
-    }
-
     /// <param name="stream">The response's body.</param>
     /// <param name="overall">Ends the watch a little after the server should have done so.</param>
     public async IAsyncEnumerable<WatchEvent<T>> ReadAsync(
@@ -75,7 +64,7 @@ internal sealed class WatchStream<T>
     /// <returns>Null if the stream was silent for too long.</returns>
     private async Task<ReadResult?> TryReadAsync(PipeReader pipe, TimeoutToken overall, CancellationToken cancellationToken)
     {
-        using var idle = new TimeoutToken(_idleLimit, _time, overall.Token);
+        using var idle = new TimeoutToken(idleLimit, time, overall.Token);
         try
         {
             return await pipe.ReadAsync(idle.Token);
@@ -86,7 +75,7 @@ internal sealed class WatchStream<T>
         }
         catch (Exception ex) when (ex is IOException or HttpRequestException)
         {
-            throw new KubernetesTransportException($"The watch of {_type.Plural} broke off: {ex.Message}", ex);
+            throw new KubernetesTransportException($"The watch of {type.Plural} broke off: {ex.Message}", ex);
         }
     }
 
@@ -112,7 +101,7 @@ internal sealed class WatchStream<T>
         }
         catch (Exception ex) when (ex is JsonException or KeyNotFoundException or InvalidOperationException)
         {
-            throw new KubernetesTransportException($"The watch of {_type.Plural} sent something that is no event: {ex.Message}", ex);
+            throw new KubernetesTransportException($"The watch of {type.Plural} sent something that is no event: {ex.Message}", ex);
         }
     }
 
@@ -120,7 +109,7 @@ internal sealed class WatchStream<T>
     /// Parses only the metadata of a watch bookmark. The server sends the other fields empty, with nulls that would fail deserialization.
     /// </summary>
     private T Bookmark(JsonElement body) =>
-        JsonSerializer.Deserialize($"{{\"metadata\":{body.GetProperty("metadata").GetRawText()}}}", _type.Json)!;
+        JsonSerializer.Deserialize($"{{\"metadata\":{body.GetProperty("metadata").GetRawText()}}}", type.Json)!;
 
-    private T Object(JsonElement body) => body.Deserialize(_type.Json) ?? throw new JsonException("the object is null");
+    private T Object(JsonElement body) => body.Deserialize(type.Json) ?? throw new JsonException("the object is null");
 }

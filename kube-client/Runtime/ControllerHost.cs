@@ -3,7 +3,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.KubeClient.Runtime;
 
 /// <summary>Runs controllers concurrently. One that throws or returns is restarted with back-off; the others keep running.</summary>
-public sealed partial class ControllerHost
+/// <param name="failures">Becomes <see cref="FailureTracker.Current"/> for the controllers.</param>
+public sealed partial class ControllerHost(IEnumerable<IController> controllers, FailureTracker failures, TimeProvider time, ILogger logger)
 {
     private static readonly TimeSpan MinBackoff = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan MaxBackoff = TimeSpan.FromSeconds(30);
@@ -14,19 +15,7 @@ public sealed partial class ControllerHost
     // A restarted controller that has run this long no longer counts as failing.
     private static readonly TimeSpan Recovered = TimeSpan.FromSeconds(15);
 
-    private readonly IReadOnlyList<IController> _controllers;
-    private readonly FailureTracker _failures;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
-
-    /// <param name="failures">Becomes <see cref="FailureTracker.Current"/> for the controllers.</param>
-    public ControllerHost(IEnumerable<IController> controllers, FailureTracker failures, TimeProvider time, ILogger logger)
-    {
-        _controllers = [.. controllers];
-        _failures = failures;
-        _time = time;
-        _logger = logger;
-    }
+    private readonly IReadOnlyList<IController> _controllers = [.. controllers];
 
     /// <summary>Runs all controllers until cancelled, and returns once every one has stopped.</summary>
     public Task RunAsync(CancellationToken cancellationToken) =>
@@ -36,21 +25,21 @@ public sealed partial class ControllerHost
 
     private async Task KeepRunningAsync(IController controller, CancellationToken cancellationToken)
     {
-        FailureTracker.Current = _failures;
-        var (activity, failures) = ($"starting controller {controller.Name}", 0);
+        FailureTracker.Current = failures;
+        var (activity, restarts) = ($"starting controller {controller.Name}", 0);
         while (!cancellationToken.IsCancellationRequested)
         {
-            var started = _time.GetTimestamp();
+            var started = time.GetTimestamp();
             try
             {
-                LogStarted(_logger, controller.Name);
-                using var recovery = _failures.SucceedsAfter(activity, Recovered);
+                LogStarted(logger, controller.Name);
+                using var recovery = failures.SucceedsAfter(activity, Recovered);
                 await controller.RunAsync(cancellationToken);
                 if (cancellationToken.IsCancellationRequested)
                     break;
 
-                LogReturned(_logger, controller.Name);
-                _failures.Failed(activity, "it ended although it was not asked to");
+                LogReturned(logger, controller.Name);
+                failures.Failed(activity, "it ended although it was not asked to");
             }
             catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
             {
@@ -58,26 +47,26 @@ public sealed partial class ControllerHost
             }
             catch (Exception ex)
             {
-                LogCrashed(_logger, ex, controller.Name);
-                _failures.Failed(activity, ex);
+                LogCrashed(logger, ex, controller.Name);
+                failures.Failed(activity, ex);
             }
 
-            failures = _time.GetElapsedTime(started) >= Healthy ? 0 : failures;
+            restarts = time.GetElapsedTime(started) >= Healthy ? 0 : restarts;
             await PauseAsync(
-                Backoff.Jitter(Backoff.Delay(failures++, MinBackoff, MaxBackoff), Random.Shared.NextDouble()),
+                Backoff.Jitter(Backoff.Delay(restarts++, MinBackoff, MaxBackoff), Random.Shared.NextDouble()),
                 cancellationToken
             );
         }
 
-        _failures.Succeeded(activity);
-        LogStopped(_logger, controller.Name);
+        failures.Succeeded(activity);
+        LogStopped(logger, controller.Name);
     }
 
     private async Task PauseAsync(TimeSpan delay, CancellationToken cancellationToken)
     {
         try
         {
-            await Task.Delay(delay, _time, cancellationToken);
+            await Task.Delay(delay, time, cancellationToken);
         }
         catch (OperationCanceledException)
         {

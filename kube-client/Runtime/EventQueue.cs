@@ -8,7 +8,7 @@ namespace Cpctl.KubeClient.Runtime;
 /// Queues events so that callers never block on the API or fail because of it. Events from an API outage are written afterwards with their
 /// original time, and a repeated event only increments its count.
 /// </summary>
-public sealed class EventQueue : IController
+public sealed class EventQueue(EventRecorder recorder, TimeProvider time) : IController
 {
     /// <summary>The maximum number of queued events; more than a rollout produces while an API server is replaced.</summary>
     internal const int Capacity = 100;
@@ -19,9 +19,7 @@ public sealed class EventQueue : IController
     /// <summary>The age at which a queued event is dropped. The API server itself expires events after an hour.</summary>
     private static readonly TimeSpan Stale = TimeSpan.FromMinutes(30);
 
-    private readonly EventRecorder _recorder;
-    private readonly EventAggregation _folding;
-    private readonly TimeProvider _time;
+    private readonly EventAggregation _folding = new(time);
     private readonly Lock _gate = new();
     private readonly List<PendingEvent> _pending = [];
 
@@ -29,13 +27,6 @@ public sealed class EventQueue : IController
     private readonly Channel<bool> _some = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
     );
-
-    public EventQueue(EventRecorder recorder, TimeProvider time)
-    {
-        _recorder = recorder;
-        _time = time;
-        _folding = new EventAggregation(time);
-    }
 
     public string Name => "events";
 
@@ -47,7 +38,7 @@ public sealed class EventQueue : IController
     {
         lock (_gate)
         {
-            var progress = new PendingEvent(about, severity, reason, message, _time.GetUtcNow())
+            var progress = new PendingEvent(about, severity, reason, message, time.GetUtcNow())
             {
                 IsFolded = _folding.ShouldFold($"{about.Kind}/{about.Metadata.Name}/{reason}", message),
             };
@@ -76,14 +67,14 @@ public sealed class EventQueue : IController
             {
                 await _some.Reader.ReadAsync(cancellationToken);
             }
-            else if (await _recorder.TryWriteAsync(progress, cancellationToken))
+            else if (await recorder.TryWriteAsync(progress, cancellationToken))
             {
                 Written(progress);
                 retry = FirstRetry;
             }
             else
             {
-                await Task.Delay(retry, _time, cancellationToken);
+                await Task.Delay(retry, time, cancellationToken);
                 retry = TimeSpan.FromTicks(Math.Min(LastRetry.Ticks, retry.Ticks * 2));
             }
         }
@@ -93,7 +84,7 @@ public sealed class EventQueue : IController
     {
         lock (_gate)
         {
-            while (_pending.Count > 0 && _time.GetUtcNow() - _pending[0].Last > Stale)
+            while (_pending.Count > 0 && time.GetUtcNow() - _pending[0].Last > Stale)
                 Drop(_pending[0]);
 
             return _pending.Count == 0 ? null : _pending[0];

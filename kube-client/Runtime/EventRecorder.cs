@@ -12,28 +12,17 @@ namespace Cpctl.KubeClient.Runtime;
 /// Records Kubernetes Events on an object; a repeated event increments the count of the first. Throws only on cancellation, so that work
 /// never fails because of an event.
 /// </summary>
-public sealed partial class EventRecorder
+/// <param name="component">The reporting component, such as cpctl-operator.</param>
+/// <param name="host">The reporting node.</param>
+/// <param name="logger">Logs events that could not be written.</param>
+public sealed partial class EventRecorder(IKubernetesClient client, string component, string? host, TimeProvider time, ILogger logger)
 {
     // The maximum length of an Event's message; the API server refuses longer ones.
     private const int LongestMessage = 1024;
 
     private const string Activity = "recording Events";
 
-    private readonly IKubernetesClient _client;
-    private readonly EventSource _source;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
-
-    /// <param name="component">The reporting component, such as cpctl-operator.</param>
-    /// <param name="host">The reporting node.</param>
-    /// <param name="logger">Logs events that could not be written.</param>
-    public EventRecorder(IKubernetesClient client, string component, string? host, TimeProvider time, ILogger logger)
-    {
-        _client = client;
-        _source = new EventSource { Component = component, Host = host };
-        _time = time;
-        _logger = logger;
-    }
+    private readonly EventSource _source = new() { Component = component, Host = host };
 
     /// <param name="about">The involved object.</param>
     /// <param name="reason">One word in CamelCase.</param>
@@ -46,7 +35,7 @@ public sealed partial class EventRecorder
         CancellationToken cancellationToken
     )
     {
-        await TryWriteAsync(new PendingEvent(about, severity, reason, message, _time.GetUtcNow()), cancellationToken);
+        await TryWriteAsync(new PendingEvent(about, severity, reason, message, time.GetUtcNow()), cancellationToken);
     }
 
     /// <returns>False if the Event could not be written.</returns>
@@ -60,7 +49,7 @@ public sealed partial class EventRecorder
         }
         catch (Exception ex) when (!cancellationToken.IsCancellationRequested)
         {
-            LogFailed(_logger, progress.Reason, ex.Message);
+            LogFailed(logger, progress.Reason, ex.Message);
 
             // Report even one 400 or 403, as the next Event will get it too. Other errors are normal in API restarts and must repeat.
             var isRefused = ex is KubernetesApiException { Status: HttpStatusCode.Forbidden or HttpStatusCode.BadRequest };
@@ -73,8 +62,8 @@ public sealed partial class EventRecorder
     {
         var ns = happened.Metadata.Namespace;
         var name = happened.Metadata.Name!;
-        var existing = await _client.TryGetAsync(ResourceTypes.Events, ns, name, cancellationToken);
-        if (existing is null && await _client.TryCreateAsync(ResourceTypes.Events, happened, cancellationToken))
+        var existing = await client.TryGetAsync(ResourceTypes.Events, ns, name, cancellationToken);
+        if (existing is null && await client.TryCreateAsync(ResourceTypes.Events, happened, cancellationToken))
             return;
 
         var patch = new JsonObject
@@ -83,7 +72,7 @@ public sealed partial class EventRecorder
             ["message"] = happened.Message,
             ["lastTimestamp"] = Rfc3339.Seconds(happened.LastTimestamp!.Value),
         };
-        await _client.MergePatchAsync(ResourceTypes.Events, ns, name, patch, cancellationToken);
+        await client.MergePatchAsync(ResourceTypes.Events, ns, name, patch, cancellationToken);
     }
 
     private KubeEvent NewEvent(PendingEvent progress)

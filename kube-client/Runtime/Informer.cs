@@ -9,7 +9,13 @@ namespace Cpctl.KubeClient.Runtime;
 /// or breaks resumes from the last version seen, one that is too old (410) lists again, and a list that finds objects gone
 /// reports them as deleted. Handlers run on the informer's loop, one at a time, and must be quick.
 /// </summary>
-public sealed partial class Informer<T> : IController
+public sealed partial class Informer<T>(
+    IKubernetesClient client,
+    ResourceType<T> type,
+    InformerOptions options,
+    TimeProvider time,
+    ILogger logger
+) : IController
     where T : class, IKubeObject
 {
     // A watch that lasted this long, or delivered an event, shows that the server is healthy.
@@ -22,11 +28,6 @@ public sealed partial class Informer<T> : IController
                 : string.CompareOrdinal(one.Name, other.Name)
     );
 
-    private readonly IKubernetesClient _client;
-    private readonly ResourceType<T> _type;
-    private readonly InformerOptions _options;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
     private readonly Lock _gate = new();
 
     // The cached objects. They are kept sorted, because they are listed far more often than added or removed.
@@ -36,18 +37,9 @@ public sealed partial class Informer<T> : IController
     private string? _resourceVersion;
     private int _failures;
 
-    public Informer(IKubernetesClient client, ResourceType<T> type, InformerOptions options, TimeProvider time, ILogger logger)
-    {
-        _client = client;
-        _type = type;
-        _options = options;
-        _time = time;
-        _logger = logger;
-    }
+    public string Name => $"informer/{type.Plural}";
 
-    public string Name => $"informer/{_type.Plural}";
-
-    private string Activity => $"watching {_type.Plural} {_options.FieldSelector ?? _options.LabelSelector}".TrimEnd();
+    private string Activity => $"watching {type.Plural} {options.FieldSelector ?? options.LabelSelector}".TrimEnd();
 
     /// <summary>Transforms each object before it is cached, on the informer's loop; null caches objects unchanged.</summary>
     public Func<T, T>? Transform { get; init; }
@@ -93,11 +85,11 @@ public sealed partial class Informer<T> : IController
             if (await ListAndWatchAsync(cancellationToken) is { } trouble)
             {
                 var delay = Backoff.Jitter(
-                    Backoff.Delay(_failures++, _options.MinBackoff, _options.MaxBackoff),
+                    Backoff.Delay(_failures++, options.MinBackoff, options.MaxBackoff),
                     Random.Shared.NextDouble()
                 );
-                LogBroken(_logger, _type.Plural, delay.TotalMilliseconds, trouble);
-                await Task.Delay(delay, _time, cancellationToken);
+                LogBroken(logger, type.Plural, delay.TotalMilliseconds, trouble);
+                await Task.Delay(delay, time, cancellationToken);
             }
         }
     }
@@ -111,14 +103,14 @@ public sealed partial class Informer<T> : IController
             if (!isResumed)
                 await ListAsync(cancellationToken);
 
-            var started = _time.GetTimestamp();
+            var started = time.GetTimestamp();
             using (FailureTracker.Current?.SucceedsAfter(Activity, Settled))
                 await WatchAsync(cancellationToken);
-            if (_time.GetElapsedTime(started) < Settled && _failures > 0)
+            if (time.GetElapsedTime(started) < Settled && _failures > 0)
                 return "the server ended it at once";
 
             // Count a watch that ended early as a failure. The first is reopened at once, and a second in a row after a back-off.
-            _failures = _time.GetElapsedTime(started) < Settled ? 1 : 0;
+            _failures = time.GetElapsedTime(started) < Settled ? 1 : 0;
             return null;
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
@@ -127,7 +119,7 @@ public sealed partial class Informer<T> : IController
         }
         catch (KubernetesApiException ex) when (ex.IsExpired)
         {
-            LogExpired(_logger, _type.Plural, ex.Message);
+            LogExpired(logger, type.Plural, ex.Message);
             _resourceVersion = null;
 
             // List again at once, as a restarted API server normally rejects old resource versions. Back off only if this repeats.
@@ -150,7 +142,7 @@ public sealed partial class Informer<T> : IController
         string? version;
         do
         {
-            var list = await _client.ListAsync(_type, _options.Namespace, ListOptionsFor(page), cancellationToken);
+            var list = await client.ListAsync(type, options.Namespace, ListOptionsFor(page), cancellationToken);
             foreach (var item in list.Items)
             {
                 seen.Add(ObjectKey.Of(item));
@@ -172,12 +164,12 @@ public sealed partial class Informer<T> : IController
     {
         var watch = new WatchOptions
         {
-            LabelSelector = _options.LabelSelector,
-            FieldSelector = _options.FieldSelector,
+            LabelSelector = options.LabelSelector,
+            FieldSelector = options.FieldSelector,
             ResourceVersion = _resourceVersion,
-            Timeout = _options.WatchTimeout,
+            Timeout = options.WatchTimeout,
         };
-        await foreach (var change in _client.WatchAsync(_type, _options.Namespace, watch, cancellationToken))
+        await foreach (var change in client.WatchAsync(type, options.Namespace, watch, cancellationToken))
         {
             _failures = 0;
             switch (change.Type)
@@ -197,9 +189,9 @@ public sealed partial class Informer<T> : IController
     private ListOptions ListOptionsFor(string? page) =>
         new()
         {
-            LabelSelector = _options.LabelSelector,
-            FieldSelector = _options.FieldSelector,
-            Limit = _options.PageSize,
+            LabelSelector = options.LabelSelector,
+            FieldSelector = options.FieldSelector,
+            Limit = options.PageSize,
             Continue = page,
         };
 
@@ -248,8 +240,8 @@ public sealed partial class Informer<T> : IController
             catch (Exception ex)
             {
                 // Only log a handler's failure, so that the cache misses no events.
-                LogHandlerFailed(_logger, ex, _type.Plural, ObjectKey.Of(change.Object).ToString());
-                FailureTracker.Current?.Notice($"handling a change of {_type.Plural}", ex);
+                LogHandlerFailed(logger, ex, type.Plural, ObjectKey.Of(change.Object).ToString());
+                FailureTracker.Current?.Notice($"handling a change of {type.Plural}", ex);
             }
         }
     }

@@ -15,6 +15,10 @@ public abstract class KeyedController<TKey>(string name, TimeProvider time, ILog
 
     public string Name => name;
 
+    protected TimeProvider Time { get; } = time;
+
+    protected ILogger Logger { get; } = logger;
+
     /// <summary>The keys that wait for a reconcile.</summary>
     protected WorkQueue<TKey> Pending { get; } = new(time);
 
@@ -32,7 +36,7 @@ public abstract class KeyedController<TKey>(string name, TimeProvider time, ILog
         foreach (var key in InitialKeys)
             Pending.Add(key);
 
-        await new ReconcileLoop<TKey>(Name, Pending, ReconcileAsync, logger) { Limit = Limit }.RunAsync(cancellationToken);
+        await new ReconcileLoop<TKey>(Name, Pending, ReconcileAsync, Logger) { Limit = Limit }.RunAsync(cancellationToken);
     }
 
     /// <summary>Brings the named object from its observed to its desired state. Safe to repeat.</summary>

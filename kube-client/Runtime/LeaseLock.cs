@@ -6,24 +6,14 @@ namespace Cpctl.KubeClient.Runtime;
 /// Acquires or renews a Lease, one attempt at a time. Expiry is measured by how long this process has observed no change, never by the
 /// timestamps in the lease, because other machines' clocks are not trusted.
 /// </summary>
-internal sealed class LeaseLock
+internal sealed class LeaseLock(IKubernetesClient client, LeaderElectorOptions options, TimeProvider time)
 {
     /// <summary>The Lease annotation with the cpctl version of the last leader.</summary>
     internal const string ReleaseAnnotation = "cpctl.dev/release";
 
-    private readonly IKubernetesClient _client;
-    private readonly LeaderElectorOptions _options;
-    private readonly TimeProvider _time;
     private string? _observedVersion;
     private long _observedAt;
     private Lease? _written;
-
-    public LeaseLock(IKubernetesClient client, LeaderElectorOptions options, TimeProvider time)
-    {
-        _client = client;
-        _options = options;
-        _time = time;
-    }
 
     public string? ObservedHolder { get; private set; }
 
@@ -32,7 +22,7 @@ internal sealed class LeaseLock
         if (await TryRenewWrittenAsync(cancellationToken))
             return LeaseState.Held;
 
-        var current = await _client.TryGetAsync(ResourceTypes.Leases, _options.Namespace, _options.Name, cancellationToken);
+        var current = await client.TryGetAsync(ResourceTypes.Leases, options.Namespace, options.Name, cancellationToken);
         if (current is not null)
         {
             Observe(current);
@@ -56,12 +46,12 @@ internal sealed class LeaseLock
     public async Task ReleaseAsync(CancellationToken cancellationToken)
     {
         _written = null;
-        var current = await _client.TryGetAsync(ResourceTypes.Leases, _options.Namespace, _options.Name, cancellationToken);
-        if (current?.Spec?.HolderIdentity != _options.Identity)
+        var current = await client.TryGetAsync(ResourceTypes.Leases, options.Namespace, options.Name, cancellationToken);
+        if (current?.Spec?.HolderIdentity != options.Identity)
             return;
 
-        var spec = current.Spec with { HolderIdentity = "", LeaseDurationSeconds = 1, RenewTime = _time.GetUtcNow() };
-        await _client.ReplaceAsync(ResourceTypes.Leases, current with { Spec = spec }, cancellationToken);
+        var spec = current.Spec with { HolderIdentity = "", LeaseDurationSeconds = 1, RenewTime = time.GetUtcNow() };
+        await client.ReplaceAsync(ResourceTypes.Leases, current with { Spec = spec }, cancellationToken);
     }
 
     /// <summary>
@@ -87,25 +77,25 @@ internal sealed class LeaseLock
 
     private Task<Lease> WriteAsync(Lease? current, CancellationToken cancellationToken)
     {
-        var now = _time.GetUtcNow();
+        var now = time.GetUtcNow();
         var previous = current?.Spec;
-        var ours = previous?.HolderIdentity == _options.Identity;
+        var ours = previous?.HolderIdentity == options.Identity;
         var spec = new LeaseSpec
         {
-            HolderIdentity = _options.Identity,
-            LeaseDurationSeconds = (int)Math.Ceiling(_options.LeaseDuration.TotalSeconds),
+            HolderIdentity = options.Identity,
+            LeaseDurationSeconds = (int)Math.Ceiling(options.LeaseDuration.TotalSeconds),
             AcquireTime = ours ? previous!.AcquireTime : now,
             RenewTime = now,
             LeaseTransitions = (previous?.LeaseTransitions ?? 0) + (ours || previous is null ? 0 : 1),
         };
-        var metadata = Marked(current?.Metadata ?? new ObjectMeta { Namespace = _options.Namespace, Name = _options.Name });
+        var metadata = Marked(current?.Metadata ?? new ObjectMeta { Namespace = options.Namespace, Name = options.Name });
         return current is null
-            ? _client.CreateAsync(ResourceTypes.Leases, new Lease { Metadata = metadata, Spec = spec }, cancellationToken)
-            : _client.ReplaceAsync(ResourceTypes.Leases, current with { Metadata = metadata, Spec = spec }, cancellationToken);
+            ? client.CreateAsync(ResourceTypes.Leases, new Lease { Metadata = metadata, Spec = spec }, cancellationToken)
+            : client.ReplaceAsync(ResourceTypes.Leases, current with { Metadata = metadata, Spec = spec }, cancellationToken);
     }
 
     private ObjectMeta Marked(ObjectMeta metadata) =>
-        _options.Release is { } release
+        options.Release is { } release
             ? metadata with
             {
                 Annotations = new Dictionary<string, string>(
@@ -124,22 +114,22 @@ internal sealed class LeaseLock
         if (lease.Metadata.ResourceVersion != _observedVersion)
         {
             _observedVersion = lease.Metadata.ResourceVersion;
-            _observedAt = _time.GetTimestamp();
+            _observedAt = time.GetTimestamp();
         }
     }
 
     private bool HeldByOther(Lease lease)
     {
-        if (ObservedHolder == _options.Identity)
+        if (ObservedHolder == options.Identity)
             return false;
 
         var held = ObservedHolder is null
             ? TimeSpan.Zero
-            : TimeSpan.FromSeconds(lease.Spec?.LeaseDurationSeconds ?? _options.LeaseDuration.TotalSeconds);
-        var kept = YieldsToNewerRelease(lease.Metadata.Annotations?.GetValueOrDefault(ReleaseAnnotation), _options.Release)
-            ? _options.NewerGoesFirst
+            : TimeSpan.FromSeconds(lease.Spec?.LeaseDurationSeconds ?? options.LeaseDuration.TotalSeconds);
+        var kept = YieldsToNewerRelease(lease.Metadata.Annotations?.GetValueOrDefault(ReleaseAnnotation), options.Release)
+            ? options.NewerGoesFirst
             : TimeSpan.Zero;
-        return _time.GetElapsedTime(_observedAt) < held + kept;
+        return time.GetElapsedTime(_observedAt) < held + kept;
     }
 
     /// <param name="last">The cpctl version of the last leader; null if it is not recorded.</param>

@@ -6,7 +6,7 @@ namespace Cpctl.KubeClient.Runtime;
 /// Keys waiting to be processed. A key is in the queue once however often it is added, is never handed out twice at the same
 /// time, and is handed out again after <see cref="Done"/> when it was added while being processed. Thread-safe.
 /// </summary>
-public sealed class WorkQueue<TKey> : IDisposable
+public sealed class WorkQueue<TKey>(TimeProvider time, WorkQueueOptions? options = null) : IDisposable
     where TKey : notnull
 {
     private readonly Lock _gate = new();
@@ -15,18 +15,11 @@ public sealed class WorkQueue<TKey> : IDisposable
     private readonly HashSet<TKey> _processing = [];
     private readonly Dictionary<TKey, int> _failures = [];
     private readonly Dictionary<TKey, DelayedAdd> _delayed = [];
-    private readonly TimeProvider _time;
-    private readonly WorkQueueOptions _options;
+    private readonly WorkQueueOptions _options = options ?? new WorkQueueOptions();
     private bool _disposed;
 
-    public WorkQueue(TimeProvider time, WorkQueueOptions? options = null)
-    {
-        _time = time;
-        _options = options ?? new WorkQueueOptions();
-    }
-
     /// <summary>The clock used for delays.</summary>
-    internal TimeProvider Time => _time;
+    internal TimeProvider Time => time;
 
     /// <summary>The number of keys that wait in the queue, without those being processed or delayed.</summary>
     public int Count
@@ -60,14 +53,14 @@ public sealed class WorkQueue<TKey> : IDisposable
 
         lock (_gate)
         {
-            var due = _time.GetUtcNow() + delay;
+            var due = time.GetUtcNow() + delay;
             if (_disposed || (_delayed.TryGetValue(key, out var waiting) && waiting.Due <= due))
                 return;
 
             waiting?.Timer.Dispose();
             var add = new DelayedAdd(due);
             _delayed[key] = add;
-            add.Timer = _time.CreateTimer(_ => OnDue(key, add), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+            add.Timer = time.CreateTimer(_ => OnDue(key, add), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
 
             // Start the timer only after it is assigned: with a simulated clock it can fire before the call returns.
             add.Timer.Change(delay, Timeout.InfiniteTimeSpan);

@@ -36,8 +36,6 @@ public sealed partial class NodePoolController : ControlPlaneController
     private readonly MachineSecrets _secrets;
     private readonly BatchRolloutTracker _board;
     private readonly Guid _clusterId;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
 
     /// <summary>Creates the controller. The caller runs the informer caches.</summary>
     public NodePoolController(
@@ -58,8 +56,6 @@ public sealed partial class NodePoolController : ControlPlaneController
         _secrets = new MachineSecrets(client, caches.OtherSecrets);
         _board = board;
         _clusterId = clusterId;
-        _time = time;
-        _logger = logger;
         Follow(caches.ControlPlanes, change =>
             !Equals(BatchRolloutHold.Inputs(change.Previous), BatchRolloutHold.Inputs(change.Object))
             || change.Object.Spec.Updates is not null
@@ -125,13 +121,13 @@ public sealed partial class NodePoolController : ControlPlaneController
         }
 
         var credentials = _otherSecrets.Get(WellKnownNames.SystemNamespace, RegistryRollout.CredentialsSecret)?.Metadata.ResourceVersion;
-        var registryTrials = RegistryRollout.Trials(controlPlane, _pools.List(), nodes, _time.GetUtcNow(), credentials);
+        var registryTrials = RegistryRollout.Trials(controlPlane, _pools.List(), nodes, Time.GetUtcNow(), credentials);
         var canaries = NodeChangePlanner.Canaries(views, workers, registryTrials, changes);
         await CanaryTracker.StoreAsync(_client, "settingsCanaries", controlPlane.Status?.SettingsCanaries, canaries, cancellationToken);
         foreach (var change in changes)
         {
             await PatchAsync(change.Node, change.Patch(_clusterId), cancellationToken);
-            LogChange(_logger, change.Node.Metadata.Name!, change.Text);
+            LogChange(Logger, change.Node.Metadata.Name!, change.Text);
         }
 
         if (changes.Count > 0)
@@ -153,14 +149,14 @@ public sealed partial class NodePoolController : ControlPlaneController
             var isPool = view.Pool != PoolRollouts.Unpooled;
             var refusal = isPool && view.Problems.Count == 0 ? await MarkAsync(view, cancellationToken) : null;
             isOnTrial |= refusal is null && view is { Problems.Count: 0, Marks.IsOnTrial: true };
-            var status = view.Status(_kubeNodes.List(), refusal, _time.GetUtcNow());
+            var status = view.Status(_kubeNodes.List(), refusal, Time.GetUtcNow());
             lines.Add(view.Line(controlPlane, status));
             if (isPool)
                 await ReportAsync(view.Pool, status, cancellationToken);
         }
 
         var stop = registryTrials.Select(trial => trial.Stop).FirstOrDefault(step => step is not null);
-        if (RegistryRollout.Line(controlPlane, _nodes.List(), _time.GetUtcNow(), credentials, stop) is { } registries)
+        if (RegistryRollout.Line(controlPlane, _nodes.List(), Time.GetUtcNow(), credentials, stop) is { } registries)
             lines.Add(registries);
         _board.Publish(BatchRolloutSource.Nodes, lines);
         return ReconcileResult.After(
@@ -176,7 +172,7 @@ public sealed partial class NodePoolController : ControlPlaneController
         IReadOnlyDictionary<string, Secret> secrets
     )
     {
-        var (kubeNodes, now) = (_kubeNodes.List(), _time.GetUtcNow());
+        var (kubeNodes, now) = (_kubeNodes.List(), Time.GetUtcNow());
         var pools = PoolRollouts.IsUnpooledManaged(controlPlane, nodes) ? _pools.List().Append(PoolRollouts.Unpooled) : _pools.List();
         var views = pools.Select(pool => PoolRollouts.Of(pool, controlPlane, nodes, kubeNodes, secrets, now)).ToList();
         var workers = WorkerSettingsRollout.Of(controlPlane, _pools.List(), nodes, kubeNodes, now);
@@ -270,7 +266,7 @@ public sealed partial class NodePoolController : ControlPlaneController
         var condition = status.Conditions[0];
         var told = pool.Status?.Conditions is [var earlier, ..] ? earlier.Reason : null;
         if (told != condition.Reason)
-            LogStep(_logger, pool.Metadata.Name!, condition.Message!);
+            LogStep(Logger, pool.Metadata.Name!, condition.Message!);
     }
 
     /// <summary>The fields of a node that matter to pools, so that frequent heartbeats do not trigger a reconcile.</summary>
@@ -287,7 +283,7 @@ public sealed partial class NodePoolController : ControlPlaneController
                 node.Status?.LastGoodRevision,
                 node.Status?.Phase,
                 JsonSerializer.Serialize(node.Status?.Machine ?? new(), ApiJson.Default.MachineStatus),
-                AgentLiveness.IsSilent(node, _time.GetUtcNow())
+                AgentLiveness.IsSilent(node, Time.GetUtcNow())
             );
 
     [LoggerMessage(9101, LogLevel.Information, "Node {Node} {Change}")]

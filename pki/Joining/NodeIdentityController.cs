@@ -23,7 +23,6 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
     private readonly IKubernetesClient _client;
     private readonly Func<SignerSet> _signers;
     private readonly string _endpoint;
-    private readonly ILogger _logger;
     private readonly Informer<CertificateSigningRequest> _requests;
     private readonly NodeAddressIndex _addresses;
     private readonly JoinPolicyInputsReader _facts;
@@ -48,7 +47,6 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
         _client = client;
         _signers = signers;
         _endpoint = endpoint;
-        _logger = logger;
         _requests = new Informer<CertificateSigningRequest>(
             client,
             ResourceTypes.CertificateSigningRequests,
@@ -190,7 +188,7 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
             && !await _admission.PrepareControlPlaneAsync(signers, terms, facts.Token, cancellationToken)
         )
         {
-            LogWaitsForRevision(_logger, terms.Node);
+            LogWaitsForRevision(Logger, terms.Node);
             return ReconcileResult.After(Recheck);
         }
 
@@ -228,7 +226,7 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
             return ReconcileResult.After(Recheck);
 
         await _answers.SignAsync(request, leaf, key, signers.Cluster.Active, settings.LeafValidity, cancellationToken);
-        LogSigned(_logger, leaf.CommonName, request.Metadata.Name ?? "");
+        LogSigned(Logger, leaf.CommonName, request.Metadata.Name ?? "");
         return ReconcileResult.After(Recheck);
     }
 
@@ -238,7 +236,7 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
         CancellationToken cancellationToken
     )
     {
-        LogDenied(_logger, request.Metadata.Name ?? "", decision.Reason, decision.Message);
+        LogDenied(Logger, request.Metadata.Name ?? "", decision.Reason, decision.Message);
         await _answers.RefuseAsync(request, decision, cancellationToken);
         return ReconcileResult.Done;
     }

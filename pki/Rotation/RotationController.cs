@@ -21,7 +21,6 @@ public sealed class RotationController : ControlPlaneController
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly Func<long, KeysStatus?> _keysOf;
     private readonly OperatorNodeKeys _node;
-    private readonly TimeProvider _time;
     private readonly PublishedSigners _published;
     private readonly EvictedNodes _evicted;
     private readonly RotationReporter _report;
@@ -48,7 +47,7 @@ public sealed class RotationController : ControlPlaneController
     )
         : base(Declaration.Name, controlPlanes, Debounce, time, logger)
     {
-        (_client, _nodes, _keysOf, _node, _time) = (client, nodes, keysOf, node, time);
+        (_client, _nodes, _keysOf, _node) = (client, nodes, keysOf, node);
         _published = new PublishedSigners(client, recorder, nodes, node, logger);
         _evicted = new EvictedNodes(client);
         _report = new RotationReporter(client, recorder, time);
@@ -124,7 +123,7 @@ public sealed class RotationController : ControlPlaneController
         if (!queue.HasWork(current))
             return ReconcileResult.After(KeyRotator.PollInterval);
 
-        if (RotationStatusRecovery.Of(current, signers, _nodes.List(), _time.GetUtcNow()) is { } answered)
+        if (RotationStatusRecovery.Of(current, signers, _nodes.List(), Time.GetUtcNow()) is { } answered)
         {
             await _report.RecallAsync(answered, signers, RotationStatusRecovery.PublishedKeys(_nodes.List(), _keysOf), cancellationToken);
             return ReconcileResult.After(KeyRotator.PollInterval);
@@ -137,7 +136,7 @@ public sealed class RotationController : ControlPlaneController
         new(
             _nodes.List(),
             EncryptionChangeRule.IsDue(controlPlane, signers.Encryption, _nodes.List()) ? [.. evicted, RotationName.Encryption] : evicted,
-            _time.GetUtcNow(),
+            Time.GetUtcNow(),
             KmsReadiness.Problem(signers.Encryption.KmsEndpoints, _nodes.List()) is null ? null : RotationName.Encryption
         );
 }

@@ -25,8 +25,6 @@ public sealed partial class RevisionController : ControlPlaneController
     private readonly SpecRevisionComparison _ofSpec;
     private readonly RevisionSecretRepair _authenticity;
     private readonly Func<SignerSet?> _signers;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
     private readonly RevisionDebounce _burst;
 
     /// <summary>Whether the last reconciliation rejected the spec.</summary>
@@ -56,8 +54,6 @@ public sealed partial class RevisionController : ControlPlaneController
         _ofSpec = ofSpec;
         _authenticity = new RevisionSecretRepair(client, recorder, caches.Revisions, disk, signers, logger);
         _signers = signers;
-        _time = time;
-        _logger = logger;
         _burst = new RevisionDebounce(time);
         Follow(caches.ControlPlanes, AffectsRevision);
         Follow(caches.Nodes, change => IsOtherAgent(change) | IsOtherPool(change) | MayUnblockSpec(change) | _isMoving);
@@ -93,7 +89,7 @@ public sealed partial class RevisionController : ControlPlaneController
         _isRefused = problems.Count > 0;
         if (_isRefused)
         {
-            LogInvalid(_logger, controlPlane.Metadata.Generation ?? 0, string.Join("; ", problems));
+            LogInvalid(Logger, controlPlane.Metadata.Generation ?? 0, string.Join("; ", problems));
             return ReconcileResult.Done;
         }
 
@@ -102,7 +98,7 @@ public sealed partial class RevisionController : ControlPlaneController
         var content = _ofSpec.Render(controlPlane, latest, files.Files);
         var isNewest = latest is not null && latest.Number >= RevisionNumbers.HighestReferenced(controlPlane, _caches.Nodes.List());
         var isCurrent = isNewest && latest!.Content.Hash == content.Hash;
-        if (isNewest && !isCurrent && AgentUpgradeBarrier.Holds(controlPlane, latest!, content, _caches.Nodes.List(), _time.GetUtcNow()))
+        if (isNewest && !isCurrent && AgentUpgradeBarrier.Holds(controlPlane, latest!, content, _caches.Nodes.List(), Time.GetUtcNow()))
             return ReconcileResult.After(TimeSpan.FromSeconds(5));
 
         var made = isCurrent ? null : await CreateAsync(controlPlane, latest, content, cancellationToken);
@@ -190,7 +186,7 @@ public sealed partial class RevisionController : ControlPlaneController
             {
                 isBehind = true;
                 if (await TryCreateAsync(revision, cancellationToken))
-                    LogBroughtBack(_logger, number);
+                    LogBroughtBack(Logger, number);
                 else
                     await _authenticity.RepairUncachedAsync(controlPlane, number, cancellationToken);
             }
@@ -233,19 +229,19 @@ public sealed partial class RevisionController : ControlPlaneController
             latest,
             content,
             RevisionNumbers.Highest(_caches.Revisions.Numbers(), controlPlane, nodes),
-            RolloutNodeList.Read(nodes, controlPlane, _time.GetUtcNow()).Any(node => node.IsBusy) ? [] : _caches.Revisions.Running(nodes)
+            RolloutNodeList.Read(nodes, controlPlane, Time.GetUtcNow()).Any(node => node.IsBusy) ? [] : _caches.Revisions.Running(nodes)
         );
         if (!await TryCreateAsync(revision, cancellationToken))
         {
             // The Secret exists. Either the cache is stale and the Secret may turn out to be this revision, or the cache can't see that
             // Secret at all.
-            LogExists(_logger, revision.Number);
+            LogExists(Logger, revision.Number);
             await _authenticity.RepairUncachedAsync(controlPlane, revision.Number, cancellationToken);
             Enqueue();
             return null;
         }
 
-        LogCreated(_logger, revision.Number, string.Join(", ", revision.Changed));
+        LogCreated(Logger, revision.Number, string.Join(", ", revision.Changed));
         return revision.Number;
     }
 
@@ -254,7 +250,7 @@ public sealed partial class RevisionController : ControlPlaneController
         foreach (var number in RevisionRetention.Superfluous(numbers, _caches.Nodes.List()))
         {
             await _client.DeleteAsync(ResourceTypes.Secrets, RevisionSecret.Namespace, RevisionSecret.NameOf(number), cancellationToken);
-            LogPruned(_logger, number);
+            LogPruned(Logger, number);
         }
     }
 

@@ -39,8 +39,6 @@ public sealed partial class RolloutController : ControlPlaneController
     private readonly RevisionStore _revisions;
     private readonly GateClient _gate;
     private readonly RolloutProgress _progress;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
 
     public RolloutController(
         IKubernetesClient client,
@@ -57,8 +55,6 @@ public sealed partial class RolloutController : ControlPlaneController
         _revisions = caches.Revisions;
         _gate = new GateClient(gate, time);
         _progress = progress;
-        _time = time;
-        _logger = logger;
         Follow(caches.ControlPlanes);
         Follow(caches.Nodes, change => change.Object.Spec.Role != NodeRoles.Worker);
         Follow(caches.RevisionSecrets);
@@ -100,7 +96,7 @@ public sealed partial class RolloutController : ControlPlaneController
         var usesGate = reading.Problem is not null || DisruptionPlan.IsNeeded(state with { Gate = gate });
         if (usesGate)
         {
-            var inputs = DisruptionApiInputs.Of(controlPlane, nodes, _time.GetUtcNow());
+            var inputs = DisruptionApiInputs.Of(controlPlane, nodes, Time.GetUtcNow());
             gate = await _gate.ObserveAsync(reading, endpoints, inputs, cancellationToken);
         }
 
@@ -135,7 +131,7 @@ public sealed partial class RolloutController : ControlPlaneController
         if (turn.Approved is { } request)
         {
             await AllowAsync(Named(request.Node), request.Id, cancellationToken);
-            LogApproved(_logger, request.Node, request.Reason);
+            LogApproved(Logger, request.Node, request.Reason);
         }
 
         await PublishAsync(controlPlane, turn.Record.ToStatus(), cancellationToken);
@@ -168,7 +164,7 @@ public sealed partial class RolloutController : ControlPlaneController
         var verifyTimeout = GoDuration.TryParse(controlPlane.Spec.Rollout.VerifyTimeout, out var given) ? given : HoldMargin;
         var state = new RolloutPlanInputs
         {
-            Nodes = RolloutNodeList.Read(current, controlPlane, _time.GetUtcNow()),
+            Nodes = RolloutNodeList.Read(current, controlPlane, Time.GetUtcNow()),
             Latest = latest,
             HighestReferenced = RevisionNumbers.HighestReferenced(controlPlane, current),
             EtcdHashes = EtcdHashes(),
@@ -177,8 +173,8 @@ public sealed partial class RolloutController : ControlPlaneController
         };
         return state with
         {
-            Trial = RevisionCanary.Of(state, controlPlane, current, _revisions.Find, _time.GetUtcNow()),
-            UpdateDelay = AutoUpdateThrottle.ForRollout(controlPlane, state.Done, _time.GetUtcNow()) ?? BackupDelay?.Invoke(controlPlane),
+            Trial = RevisionCanary.Of(state, controlPlane, current, _revisions.Find, Time.GetUtcNow()),
+            UpdateDelay = AutoUpdateThrottle.ForRollout(controlPlane, state.Done, Time.GetUtcNow()) ?? BackupDelay?.Invoke(controlPlane),
             LatestEtcd = state.Outdated.Any(state.RestartsEtcd) ? _revisions.EtcdOf(latest) : null,
         };
     }
@@ -232,18 +228,18 @@ public sealed partial class RolloutController : ControlPlaneController
             {
                 // The patch fails if the object has changed since it was read.
                 ["resourceVersion"] = node.Metadata.ResourceVersion,
-                ["annotations"] = new JsonObject { [RolloutNodeList.TargetSetAt] = Rfc3339.Seconds(_time.GetUtcNow()) },
+                ["annotations"] = new JsonObject { [RolloutNodeList.TargetSetAt] = Rfc3339.Seconds(Time.GetUtcNow()) },
             },
             ["spec"] = new JsonObject { ["targetRevision"] = target.Revision },
         };
         await _client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, target.Node, patch, cancellationToken);
-        LogTarget(_logger, target.Reason);
+        LogTarget(Logger, target.Reason);
     }
 
     private void Report(RolloutStep step)
     {
         if (step != _progress.Step && step is not RolloutStep.SetTarget)
-            LogStep(_logger, step.Reason);
+            LogStep(Logger, step.Reason);
 
         _progress.Step = step;
     }

@@ -40,8 +40,6 @@ public sealed partial class UpdateController : ControlPlaneController
     private readonly ReleaseIndexPoll _index;
     private readonly UpdateVerifier _verifier;
     private readonly UpdateReporter _reporter;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
     private ((string Release, DateTimeOffset Look, int Kubelets) Of, long At, IReadOnlyList<UpdateObstacle> Objections)? _plan;
 
     /// <summary>Creates the controller. The caller runs the caches.</summary>
@@ -56,7 +54,7 @@ public sealed partial class UpdateController : ControlPlaneController
     )
         : base(Declaration.Name, caches.ControlPlanes, Debounce, time, logger)
     {
-        (_caches, _progress, _sources, _time, _logger) = (caches, progress, sources, time, logger);
+        (_caches, _progress, _sources) = (caches, progress, sources);
         _index = new ReleaseIndexPoll(sources.ReadIndex, time, logger);
         _verifier = new UpdateVerifier(sources.Verify, time);
         _reporter = new UpdateReporter(client, recorder);
@@ -98,7 +96,7 @@ public sealed partial class UpdateController : ControlPlaneController
         if (!UpdateWindows.AreValid(controlPlane.Spec))
             return ReconcileResult.Done;
 
-        var known = Known(controlPlane.Status?.Updates, updates, _time.GetUtcNow());
+        var known = Known(controlPlane.Status?.Updates, updates, Time.GetUtcNow());
         var check = await _index.FetchAsync(controlPlane, known.Sequence, cancellationToken);
         if (check.Index is { } index)
             known = known with { Sequence = index.Sequence, LastLookAt = Rfc3339.WholeSecond(check.At) };
@@ -142,7 +140,7 @@ public sealed partial class UpdateController : ControlPlaneController
 
     private UpdateDecisionInput Situation(ControlPlane controlPlane, UpdatesStatus known, IndexFetchResult check)
     {
-        var (all, now) = (_caches.Nodes.List(), _time.GetUtcNow());
+        var (all, now) = (_caches.Nodes.List(), Time.GetUtcNow());
         var nodes = RolloutNodeList.Read(all, controlPlane, now);
         var workers = WorkerSettingsRollout.Of(controlPlane, _caches.Pools.List(), all, _caches.KubeNodes.List(), now);
         return new UpdateDecisionInput
@@ -170,7 +168,7 @@ public sealed partial class UpdateController : ControlPlaneController
             return UpdateDecision.Next(situation);
 
         var of = (release.Name, check, situation.Kubelets.Changed);
-        if (_plan is { } earlier && earlier.Of == of && _time.GetElapsedTime(earlier.At) < PlanLifetime)
+        if (_plan is { } earlier && earlier.Of == of && Time.GetElapsedTime(earlier.At) < PlanLifetime)
         {
             var waiting = UpdateDecision.Next(situation with { Objections = earlier.Objections });
             if (waiting.Target is not { CompletedAt: null })
@@ -178,17 +176,17 @@ public sealed partial class UpdateController : ControlPlaneController
         }
 
         var plan = await _sources.Plan(UpdateTargetBuilder.Of(release, situation.ControlPlane, situation.Now), cancellationToken);
-        _plan = (of, _time.GetTimestamp(), UpdateObstacles.Of(plan));
+        _plan = (of, Time.GetTimestamp(), UpdateObstacles.Of(plan));
         return UpdateDecision.Next(situation with { Objections = _plan.Value.Objections });
     }
 
     private async Task VerifyAsync(UpdateTarget target, VerificationStep step, CancellationToken cancellationToken)
     {
         if (_verifier.ResultOf(step) is { } last)
-            await Task.Delay(last.Elapsed > LongVerification ? PollInterval : VerifyRetryDelay, _time, cancellationToken);
+            await Task.Delay(last.Elapsed > LongVerification ? PollInterval : VerifyRetryDelay, Time, cancellationToken);
         var result = await _verifier.RunAsync(step, node => IsExcused(node, target), cancellationToken);
         var found = result.Problems.Count == 0 ? "every check passed" : string.Join("; ", result.Problems.Select(VerificationResult.Text));
-        LogVerified(_logger, target.Name, step.Changed, found);
+        LogVerified(Logger, target.Name, step.Changed, found);
     }
 
     /// <summary>
@@ -199,7 +197,7 @@ public sealed partial class UpdateController : ControlPlaneController
         {
             (null, _) => true,
             ({ } node, _) when node.Metadata.CreationTimestamp > target.SetAt => true,
-            ({ } node, var member) => !node.IsReady() && (member is null || AgentLiveness.IsSilent(member, _time.GetUtcNow())),
+            ({ } node, var member) => !node.IsReady() && (member is null || AgentLiveness.IsSilent(member, Time.GetUtcNow())),
         };
 
     [LoggerMessage(4201, LogLevel.Information, "Update to {Release}, verified with {Changed} changed: {Result}")]

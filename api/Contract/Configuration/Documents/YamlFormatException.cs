@@ -1,13 +1,7 @@
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>Thrown when a text is not valid YAML, or uses YAML that cpctl does not support.</summary>
-public sealed class YamlFormatException : Exception
+public sealed class YamlFormatException(string message, Position position, Exception? inner = null) : Exception(message, inner)
 {
-    public YamlFormatException(string message, Position position, Exception? inner = null)
-        : base(message, inner)
-    {
-        Position = position;
-    }
-
-    public Position Position { get; }
+    public Position Position { get; } = position;
 }
