@@ -11,6 +11,9 @@ namespace Cpctl.Cluster.Nodes;
 /// </summary>
 public sealed class OrphanedPods(IKubernetesClient api, TimeProvider time)
 {
+    /// <summary>The most deletions in flight, so that a node's pods do not all reach the API server and its webhooks at once.</summary>
+    private const int Concurrency = 16;
+
     /// <summary>
     /// The time limit for deleting orphaned pods, so that a dead webhook can't block a node's removal or a restore. The pod garbage
     /// collector deletes the pods that remain.
@@ -47,8 +50,11 @@ public sealed class OrphanedPods(IKubernetesClient api, TimeProvider time)
             {
                 if (await api.TryGetAsync(ResourceTypes.Nodes, null, onNode.Key, limit.Token) is not null)
                     continue;
-                var refusals = await Task.WhenAll(onNode.Select(pod => TryDeleteAsync(pod, limit.Token)));
-                problem ??= Array.Find(refusals, refusal => refusal is not null);
+                foreach (var batch in onNode.Chunk(Concurrency))
+                {
+                    var refusals = await Task.WhenAll(batch.Select(pod => TryDeleteAsync(pod, limit.Token)));
+                    problem ??= Array.Find(refusals, refusal => refusal is not null);
+                }
             }
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)

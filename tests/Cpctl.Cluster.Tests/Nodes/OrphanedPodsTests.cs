@@ -81,6 +81,21 @@ public sealed class OrphanedPodsTests
     }
 
     [Fact]
+    public async Task DeleteOn_AFullNode_DeletesSixteenPodsAtATime()
+    {
+        Put([.. Enumerable.Range(0, 110).Select(number => PodOn("w1", $"web-{number}"))]);
+        var unanswered = new HashSet<string>(StringComparer.Ordinal);
+        _api.Refuse = (verb, path) => verb == "delete" && unanswered.Add(path) ? new OperationCanceledException() : null;
+
+        Assert.NotNull(await Orphans.DeleteOnAsync("w1", Cancel));
+        Assert.Equal(16, unanswered.Count);
+
+        _api.Refuse = (_, _) => null;
+        Assert.Null(await Orphans.DeleteOnAsync("w1", Cancel));
+        Assert.Equal(110, Deleted.Count());
+    }
+
+    [Fact]
     public async Task DeleteAfterRestore_KeepsThePodsOfPresentNodesAndOfThisMachinesName()
     {
         _api.Put(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "w1" } });
