@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.RevisionStorage;
@@ -224,24 +225,14 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
     private static StagedRevisionIndex? ReadIndex(NodePaths paths, long number)
     {
         var path = Path.Combine(paths.Revision(number), IndexName);
-        if (!File.Exists(path))
-            return null;
+        var index = JsonRecord.Load(path, AgentStateJson.Default.StagedRevisionIndex);
+        if (index is { Components: null })
+            throw new InvalidDataException($"{path} is damaged: it lists no files");
 
-        try
-        {
-            var index = JsonSerializer.Deserialize(File.ReadAllBytes(path), AgentStateJson.Default.StagedRevisionIndex);
-            if (index is { Components: null })
-                throw new InvalidDataException($"{path} is damaged: it lists no files");
+        foreach (var file in index?.Components.Keys ?? [])
+            RevisionPathCheck.Check(file);
 
-            foreach (var file in index?.Components.Keys ?? [])
-                RevisionPathCheck.Check(file);
-
-            return index;
-        }
-        catch (JsonException e)
-        {
-            throw new InvalidDataException($"{path} is damaged: {e.Message}", e);
-        }
+        return index;
     }
 
     private string Staged(long number, string pathOnNode) => Path.Combine(paths.Revision(number), pathOnNode.TrimStart('/'));

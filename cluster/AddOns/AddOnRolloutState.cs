@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Manifests;
@@ -84,15 +83,5 @@ internal sealed record AddOnRolloutState(
         return workload;
     }
 
-    private static JsonObject? Parse(string? text)
-    {
-        try
-        {
-            return text is null ? null : StrictJson.Parse(text) as JsonObject;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    private static JsonObject? Parse(string? text) => StrictJson.TryParse(text) as JsonObject;
 }

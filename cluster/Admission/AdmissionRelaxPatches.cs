@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 
@@ -83,17 +82,8 @@ internal static class AdmissionRelaxPatches
             }
         );
 
-    private static JsonObject? Former(AdmissionWebhookOrPolicy stored)
-    {
-        try
-        {
-            return StrictJson.Parse(stored.Metadata.Annotations?.GetValueOrDefault(Key) ?? "null") as JsonObject;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    private static JsonObject? Former(AdmissionWebhookOrPolicy stored) =>
+        StrictJson.TryParse(stored.Metadata.Annotations?.GetValueOrDefault(Key)) as JsonObject;
 
     private static JsonObject Content(AdmissionWebhookOrPolicy stored) =>
         stored.Spec is { } spec

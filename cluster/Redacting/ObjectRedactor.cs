@@ -23,19 +23,8 @@ public static class ObjectRedactor
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
     /// <param name="text">A response of the API server; text that is not JSON is returned unchanged.</param>
-    public static string OfJson(string text)
-    {
-        if (!IsConcerned(text))
-            return text;
-        try
-        {
-            return StrictJson.Parse(text) is { } root && Remove(root) ? root.ToJsonString(Indented) : text;
-        }
-        catch (JsonException)
-        {
-            return text;
-        }
-    }
+    public static string OfJson(string text) =>
+        IsConcerned(text) && StrictJson.TryParse(text) is { } root && Remove(root) ? root.ToJsonString(Indented) : text;
 
     /// <param name="text">A manifest.</param>
     /// <exception cref="InvalidDataException">The text is not valid YAML, so it can't be redacted safely.</exception>

@@ -16,17 +16,8 @@ internal static class UnsupportedEtcdFeatures
             _ => null,
         };
 
-    private static string? DowngradeTo(ReadOnlySpan<byte> value)
-    {
-        try
-        {
-            return StrictJson.Parse(value) is JsonObject root && root["enabled"]?.GetValueKind() == JsonValueKind.True
-                ? root["target-version"]?.ToString() ?? "another release"
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    private static string? DowngradeTo(ReadOnlySpan<byte> value) =>
+        StrictJson.TryParse(value) is JsonObject root && root["enabled"]?.GetValueKind() == JsonValueKind.True
+            ? root["target-version"]?.ToString() ?? "another release"
+            : null;
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Client;
 using Cpctl.KubeClient.Runtime;
 
@@ -129,15 +130,8 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
     /// </summary>
     private static DisruptionGateRecord Parse(EtcdValue? value)
     {
-        try
-        {
-            var record = value is null ? null : JsonSerializer.Deserialize(value.Value.Span, GateJson.Default.DisruptionGateRecord);
-            return record is null || record.Waiting.Concat<object?>(record.Overdue).Contains(null) ? new() : record;
-        }
-        catch (JsonException)
-        {
-            return new();
-        }
+        var record = value is null ? null : JsonRecord.TryRead(value.Value.Span, GateJson.Default.DisruptionGateRecord);
+        return record is null || record.Waiting.Concat<object?>(record.Overdue).Contains(null) ? new() : record;
     }
 
     private async Task<string?> SwapAsync(GateRecordReadResult reading, DisruptionGateRecord record, CancellationToken cancellationToken)

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -102,17 +101,8 @@ internal sealed class OidcProvider(string file, string? user, KubeconfigEntry st
     )
     {
         using var response = await http.SendAsync(request, cancellationToken);
-        try
-        {
-            return (
-                response.StatusCode,
-                StrictJson.Parse(await response.Content.ReadAsByteArrayAsync(cancellationToken)) as JsonObject ?? []
-            );
-        }
-        catch (JsonException)
-        {
-            return (response.StatusCode, []);
-        }
+        var body = await response.Content.ReadAsByteArrayAsync(cancellationToken);
+        return (response.StatusCode, StrictJson.TryParse(body) as JsonObject ?? []);
     }
 
     /// <summary>

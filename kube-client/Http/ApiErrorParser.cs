@@ -1,5 +1,5 @@
 using System.Text;
-using System.Text.Json;
+using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.KubeClient.Http;
 
@@ -11,7 +11,7 @@ internal static class ApiErrorParser
     public static async Task<KubernetesApiException> FromAsync(HttpResponseMessage response, CancellationToken cancellationToken)
     {
         var body = await response.Content.ReadAsByteArrayAsync(cancellationToken);
-        var status = TryParse(body);
+        var status = JsonRecord.TryRead(body, ApiStatusJson.Default.ApiStatus);
         var text = status?.Message ?? Encoding.UTF8.GetString(body.AsSpan(0, Math.Min(body.Length, LongestText))).Trim();
         var message = text.Length > 0 ? text : response.ReasonPhrase ?? "the server gave no reason";
         var wait = response.Headers.RetryAfter?.Delta
@@ -25,16 +25,4 @@ internal static class ApiErrorParser
 
     public static KubernetesApiException From(ApiStatus? status) =>
         new((System.Net.HttpStatusCode)(status?.Code ?? 500), status?.Reason ?? "", status?.Message ?? "the watch ended with an error");
-
-    private static ApiStatus? TryParse(byte[] body)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(body, ApiStatusJson.Default.ApiStatus);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
 }

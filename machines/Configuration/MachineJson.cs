@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal;
 
 namespace Cpctl.Machines.Configuration;
@@ -16,20 +17,9 @@ namespace Cpctl.Machines.Configuration;
 [JsonSerializable(typeof(MachineServiceHeartbeat))]
 public sealed partial class MachineJson : JsonSerializerContext
 {
-    /// <summary>Reads a JSON file; null when it does not exist.</summary>
-    /// <exception cref="InvalidDataException">The file is malformed.</exception>
+    /// <inheritdoc cref="JsonRecord.Load"/>
     public static T? Load<T>(string file, JsonTypeInfo<T> type)
-        where T : class
-    {
-        try
-        {
-            return File.Exists(file) ? JsonSerializer.Deserialize(File.ReadAllBytes(file), type) : null;
-        }
-        catch (JsonException e)
-        {
-            throw new InvalidDataException($"{file} is damaged: {e.Message}", e);
-        }
-    }
+        where T : class => JsonRecord.Load(file, type);
 
     public static void Save<T>(string file, T value, JsonTypeInfo<T> type) =>
         AtomicFile.Write(file, JsonSerializer.SerializeToUtf8Bytes(value, type), FileModes.Secret);

@@ -31,18 +31,8 @@ internal sealed record LabelCanary(
         PoolKubelet.IdOf(JsonSerializer.Serialize(marks, LabelCanaryJson.Default.PoolLabelsAndTaints))!;
 
     /// <summary>Reads a node's canary state; null if it has none, or the annotation is malformed or in another format.</summary>
-    public static LabelCanary? Of(ControlPlaneNode node)
-    {
-        try
-        {
-            var trial = Stored(node) is { } text ? JsonSerializer.Deserialize(text, LabelCanaryJson.Default.LabelCanary) : null;
-            return trial?.Format == KnownFormat ? trial : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    public static LabelCanary? Of(ControlPlaneNode node) =>
+        JsonRecord.TryRead(Stored(node), LabelCanaryJson.Default.LabelCanary) is { Format: KnownFormat } trial ? trial : null;
 
     /// <summary>The patch that stores a canary state, or removes it for null. Returns null if the node needs no change.</summary>
     public static JsonObject? Patch(ControlPlaneNode node, LabelCanary? trial)

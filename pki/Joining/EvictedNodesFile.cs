@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal;
 
 namespace Cpctl.Pki.Joining;
@@ -10,20 +11,7 @@ public sealed class EvictedNodesFile(NodePaths paths)
 {
     /// <summary>Reads the evicted nodes from disk; empty when this node has never seen an eviction.</summary>
     /// <exception cref="InvalidDataException">The file is damaged.</exception>
-    public IReadOnlyList<EvictedNode> Read()
-    {
-        if (!File.Exists(paths.EvictedNodesFile))
-            return [];
-        try
-        {
-            return JsonSerializer.Deserialize(File.ReadAllBytes(paths.EvictedNodesFile), JoiningJson.Default.IReadOnlyListEvictedNode)
-                ?? [];
-        }
-        catch (JsonException e)
-        {
-            throw new InvalidDataException($"{paths.EvictedNodesFile} is damaged: {e.Message}", e);
-        }
-    }
+    public IReadOnlyList<EvictedNode> Read() => JsonRecord.Load(paths.EvictedNodesFile, JoiningJson.Default.IReadOnlyListEvictedNode) ?? [];
 
     public void Write(IReadOnlyList<EvictedNode> nodes)
     {

@@ -42,19 +42,11 @@ internal sealed record SignedSignersDigest
     }
 
     /// <returns>Null when the annotation is missing or unreadable.</returns>
-    internal static SignedSignersDigest? Of(Secret secret)
-    {
-        try
-        {
-            return secret.Metadata.Annotations?.GetValueOrDefault(WellKnownNames.SignedBoxesAnnotation) is { } text
-                ? JsonSerializer.Deserialize(text, JoiningJson.Default.SignedSignersDigest)
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    internal static SignedSignersDigest? Of(Secret secret) =>
+        JsonRecord.TryRead(
+            secret.Metadata.Annotations?.GetValueOrDefault(WellKnownNames.SignedBoxesAnnotation),
+            JoiningJson.Default.SignedSignersDigest
+        );
 
     internal string ToText() => JsonSerializer.Serialize(this, JoiningJson.Default.SignedSignersDigest);
 

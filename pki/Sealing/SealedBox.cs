@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Pki.Sealing;
 
@@ -72,21 +73,11 @@ public static class SealedBox
             ? key
             : null;
 
-    private static SealedBoxDocument? Parse(ReadOnlySpan<byte> box)
-    {
-        try
-        {
-            var document = JsonSerializer.Deserialize(box, SealedBoxJson.Default.SealedBoxDocument);
-            return
-                document is { Algorithm: Algorithm, Content.Length: >= TagBytes } && document.Nonce.Length == AesGcm.NonceByteSizes.MaxSize
-                ? document
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    private static SealedBoxDocument? Parse(ReadOnlySpan<byte> box) =>
+        JsonRecord.TryRead(box, SealedBoxJson.Default.SealedBoxDocument) is { Algorithm: Algorithm, Content.Length: >= TagBytes } document
+        && document.Nonce.Length == AesGcm.NonceByteSizes.MaxSize
+            ? document
+            : null;
 
     private static byte[] Context(Guid clusterId, string node) => Encoding.UTF8.GetBytes($"cpctl.dev/sealed-box/v1\n{clusterId}\n{node}");
 

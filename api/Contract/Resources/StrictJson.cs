@@ -29,6 +29,22 @@ public static class StrictJson
 #pragma warning restore RS0030
     }
 
+    /// <returns>Null if there is no text, or it is not valid JSON.</returns>
+    public static JsonNode? TryParse(string? json) => json is null ? null : TryParse(Encoding.UTF8.GetBytes(json));
+
+    /// <inheritdoc cref="TryParse(string)"/>
+    public static JsonNode? TryParse(ReadOnlySpan<byte> json)
+    {
+        try
+        {
+            return Parse(json);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Rejects escapes that form an unpaired surrogate.</summary>
     private static void CheckEscapes(ReadOnlySpan<byte> json)
     {
