@@ -113,6 +113,23 @@ public static class KubernetesClientExtensions
             ? next
             : throw new KubernetesTransportException("The server answers a list with the same page again and again.", null);
 
+    /// <summary>Applies a JSON merge patch to an object that was read before.</summary>
+    public static Task<T> MergePatchAsync<T>(
+        this IKubernetesClient client,
+        ResourceType<T> type,
+        T obj,
+        JsonObject patch,
+        CancellationToken cancellationToken
+    )
+        where T : class, IKubeObject => client.MergePatchAsync(type, obj.Metadata.Namespace, obj.Metadata.Name!, patch, cancellationToken);
+
+    /// <summary>Merges the given fields into the ControlPlane's status.</summary>
+    public static Task PatchControlPlaneStatusAsync(this IKubernetesClient client, JsonObject status, CancellationToken cancellationToken)
+    {
+        var patch = new JsonObject { ["status"] = status };
+        return client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
+    }
+
     /// <summary>Creates an object; returns false if it already exists.</summary>
     public static async Task<bool> TryCreateAsync<T>(
         this IKubernetesClient client,

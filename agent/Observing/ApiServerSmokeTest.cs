@@ -76,15 +76,7 @@ internal sealed class ApiServerSmokeTest(
             ),
             ("write a lease", WriteLeaseAsync),
             // Empty patches change nothing but pass through authorization and admission like real ones.
-            ("write the control plane's status", (client, cancellationToken) =>
-                client.MergePatchStatusAsync(
-                    ResourceTypes.ControlPlanes,
-                    null,
-                    ControlPlane.OnlyName,
-                    new JsonObject { ["status"] = new JsonObject() },
-                    cancellationToken
-                )
-            ),
+            ("write the control plane's status", (client, cancellationToken) => client.PatchControlPlaneStatusAsync([], cancellationToken)),
             ("write the nodes' target revisions", (client, cancellationToken) =>
                 client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, node, [], cancellationToken)
             ),

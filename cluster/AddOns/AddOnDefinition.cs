@@ -26,11 +26,5 @@ internal sealed record AddOnDefinition(string Name, string Set, string Kind, str
     public bool IsDaemonSet => Kind == "DaemonSet";
 
     /// <summary>A manifest that only identifies the workload.</summary>
-    public JsonObject Reference =>
-        new()
-        {
-            ["apiVersion"] = "apps/v1",
-            ["kind"] = Kind,
-            ["metadata"] = new JsonObject { ["name"] = Workload, ["namespace"] = Namespace },
-        };
+    public JsonObject Reference => ObjectManifest.Of("apps/v1", Kind, Workload, Namespace);
 }

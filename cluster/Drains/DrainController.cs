@@ -141,8 +141,7 @@ public sealed partial class DrainController : ControlPlaneController
     private Task<KubeNode> CordonAsync(KubeNode node, string? reason, CancellationToken cancellationToken) =>
         _client.MergePatchAsync(
             ResourceTypes.Nodes,
-            null,
-            node.Metadata.Name!,
+            node,
             new JsonObject
             {
                 ["metadata"] = new JsonObject

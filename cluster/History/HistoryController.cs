@@ -58,13 +58,8 @@ public sealed class HistoryController : ControlPlaneController
             && !next.SequenceEqual(before)
         )
         {
-            var content = new JsonObject
-            {
-                ["apiVersion"] = "v1",
-                ["kind"] = "ConfigMap",
-                ["metadata"] = new JsonObject { ["namespace"] = WellKnownNames.SystemNamespace, ["name"] = OperationHistory.Name },
-                ["data"] = new JsonObject { [OperationHistory.Key] = OperationHistory.Write(next) },
-            };
+            var data = new JsonObject { [OperationHistory.Key] = OperationHistory.Write(next) };
+            var content = ObjectManifest.OfConfigMap(OperationHistory.Name, WellKnownNames.SystemNamespace, data);
             await _client.ApplyAsync(content, "cpctl-history", cancellationToken);
         }
 

@@ -16,26 +16,16 @@ public sealed record RunningKubeProxy(string? Version, bool IsOwn)
     /// <summary>The host:port by which kube-proxy reaches the API; null if there is no DaemonSet or cpctl does not manage it.</summary>
     public string? Endpoint { get; init; }
 
-    private static readonly JsonObject DaemonSet = new()
-    {
-        ["apiVersion"] = "apps/v1",
-        ["kind"] = "DaemonSet",
-        ["metadata"] = new JsonObject { ["name"] = KubeProxyManifests.Name, ["namespace"] = KubeProxyManifests.Namespace },
-    };
+    private static readonly JsonObject DaemonSet = ObjectManifest.Of(
+        "apps/v1",
+        "DaemonSet",
+        KubeProxyManifests.Name,
+        KubeProxyManifests.Namespace
+    );
 
     /// <exception cref="KubernetesApiException">The API server refuses the request.</exception>
     public static async Task<RunningKubeProxy> ReadAsync(IKubernetesClient client, CancellationToken cancellationToken) =>
-        Of(
-            await client.TryGetAsync(DaemonSet, cancellationToken),
-            ManifestInventory.Of(
-                await client.TryGetAsync(
-                    ResourceTypes.ConfigMaps,
-                    WellKnownNames.SystemNamespace,
-                    ManifestInventory.Name,
-                    cancellationToken
-                )
-            )
-        );
+        Of(await client.TryGetAsync(DaemonSet, cancellationToken), await ManifestInventory.ReadAsync(client, cancellationToken));
 
     /// <param name="daemonSet">The live DaemonSet; null if there is none.</param>
     /// <param name="inventory">

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient;
 
 namespace Cpctl.Cluster.Manifests;
 
@@ -17,6 +18,9 @@ internal sealed record ManifestInventory(IReadOnlyList<(string Set, ManifestObje
     /// <summary>Maps each manifest set to the ConfigMap that holds it. Inventories of earlier releases have none.</summary>
     public IReadOnlyDictionary<string, string> ConfigMaps { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
+    public static async Task<ManifestInventory> ReadAsync(IKubernetesClient client, CancellationToken cancellationToken) =>
+        Of(await client.TryGetAsync(ResourceTypes.ConfigMaps, WellKnownNames.SystemNamespace, Name, cancellationToken));
+
     /// <summary>Parses the inventory. Unreadable lines are skipped: at worst, an obsolete object is not deleted.</summary>
     public static ManifestInventory Of(ConfigMap? map) =>
         new([.. Lines(map, Key).Select(Parse).OfType<(string, ManifestObjectReference)>()])
@@ -29,13 +33,7 @@ internal sealed record ManifestInventory(IReadOnlyList<(string Set, ManifestObje
         };
 
     public JsonObject ToManifest() =>
-        new()
-        {
-            ["apiVersion"] = "v1",
-            ["kind"] = "ConfigMap",
-            ["metadata"] = new JsonObject { ["name"] = Name, ["namespace"] = WellKnownNames.SystemNamespace },
-            ["data"] = new JsonObject { [Key] = ToString(), [ConfigMapsKey] = ConfigMapsText() },
-        };
+        ObjectManifest.OfConfigMap(Name, WellKnownNames.SystemNamespace, new() { [Key] = ToString(), [ConfigMapsKey] = ConfigMapsText() });
 
     /// <summary>Formats the inventory with one line per applied object: set, API version, kind, namespace and name.</summary>
     public override string ToString() =>

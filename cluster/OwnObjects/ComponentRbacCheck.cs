@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
@@ -125,11 +126,5 @@ internal sealed record ComponentRbacCheck(IReadOnlyList<JsonObject> Bindings, IR
             .OfType<JsonNode>()
             .ToDictionary(item => (string)item["metadata"]!["name"]!, StringComparer.Ordinal);
 
-    private static JsonObject Manifest(string kind, string name) =>
-        new()
-        {
-            ["apiVersion"] = $"{Group}/v1",
-            ["kind"] = kind,
-            ["metadata"] = new JsonObject { ["name"] = name },
-        };
+    private static JsonObject Manifest(string kind, string name) => ObjectManifest.Of($"{Group}/v1", kind, name);
 }

@@ -18,13 +18,7 @@ internal sealed record CrdRbacVersion(string Version, string Fingerprint)
             : null;
 
     public JsonObject ToManifest() =>
-        new()
-        {
-            ["apiVersion"] = "v1",
-            ["kind"] = "ConfigMap",
-            ["metadata"] = new JsonObject { ["name"] = Name, ["namespace"] = WellKnownNames.SystemNamespace },
-            ["data"] = new JsonObject { ["version"] = Version, ["fingerprint"] = Fingerprint },
-        };
+        ObjectManifest.OfConfigMap(Name, WellKnownNames.SystemNamespace, new() { ["version"] = Version, ["fingerprint"] = Fingerprint });
 
     /// <summary>
     /// Whether <paramref name="own"/> should replace the stored version. Never downgrades: during an upgrade an old operator may lead

@@ -26,15 +26,10 @@ public sealed class AddOnPreview(IKubernetesClient api, IDynamicClient objects, 
         CancellationToken cancellationToken
     )
     {
-        var stored = await api.TryGetAsync(
-            ResourceTypes.ConfigMaps,
-            WellKnownNames.SystemNamespace,
-            ManifestInventory.Name,
-            cancellationToken
-        );
+        var stored = await ManifestInventory.ReadAsync(api, cancellationToken);
         var setsBefore = await SetsAsync(present, [], cancellationToken);
         var sets = await SetsAsync(wanted, written, cancellationToken);
-        var before = ManifestPlan.Of(setsBefore, ManifestInventory.Of(stored));
+        var before = ManifestPlan.Of(setsBefore, stored);
         var after = ManifestPlan.Of(sets, before.Inventory);
         var guard = await PruneIntentCheck.ReadAsync(objects, sets, after, cancellationToken);
         return

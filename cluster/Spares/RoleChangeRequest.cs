@@ -76,7 +76,7 @@ public sealed class RoleChangeRequest(IKubernetesClient api, TimeProvider time, 
             ["spec"] = new JsonObject { ["desiredRole"] = role },
         };
         var stored = await ApiErrorTranslator.ExplainAsync(() =>
-            api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, node.Metadata.Name!, patch, cancellationToken)
+            api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, node, patch, cancellationToken)
         );
         if (stored.Spec.DesiredRole != role)
             throw FirstReleaseOperator.Refusal($"{node.Metadata.Name} can't change its role");

@@ -117,13 +117,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         patch["renewedBy"] = _operatorState.Node;
         try
         {
-            await _client.MergePatchStatusAsync(
-                ResourceTypes.ControlPlanes,
-                null,
-                ControlPlane.OnlyName,
-                new JsonObject { ["status"] = patch },
-                cancellationToken
-            );
+            await _client.PatchControlPlaneStatusAsync(patch, cancellationToken);
             _operatorState.Written();
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)

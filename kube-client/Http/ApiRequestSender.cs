@@ -44,6 +44,9 @@ internal sealed class ApiRequestSender(ApiConnection connection, TimeSpan limit,
             cancellationToken
         );
 
+    public Task<TResult> GetAsync<TResult>(string path, JsonSerializerContext serializers, CancellationToken cancellationToken) =>
+        SendAsync<TResult>(HttpMethod.Get, path, null, Json, serializers, cancellationToken);
+
     public Task<string> GetTextAsync(string path, CancellationToken cancellationToken) =>
         WithinLimitAsync(
             HttpMethod.Get,

@@ -39,14 +39,7 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
     {
         try
         {
-            return await _calls.SendAsync<T>(
-                HttpMethod.Get,
-                One(type, ns, name),
-                null,
-                ApiRequestSender.Json,
-                type.Serializers,
-                cancellationToken
-            );
+            return await _calls.GetAsync<T>(One(type, ns, name), type.Serializers, cancellationToken);
         }
         catch (KubernetesApiException ex) when (ex.IsNotFound)
         {
@@ -63,14 +56,7 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
         where T : class, IKubeObject
     {
         var path = type.Path(ns) + Query.For(options);
-        var list = await _calls.SendAsync<ResourceList<T>>(
-            HttpMethod.Get,
-            path,
-            null,
-            ApiRequestSender.Json,
-            type.Serializers,
-            cancellationToken
-        );
+        var list = await _calls.GetAsync<ResourceList<T>>(path, type.Serializers, cancellationToken);
         return list is { Metadata: not null, Items: not null } && list.Items.All(item => item is { Metadata: not null })
             ? list
             : throw new KubernetesTransportException($"The answer to GET {path} holds something that is no object.", null);
@@ -93,40 +79,16 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
     }
 
     public Task<T> CreateAsync<T>(ResourceType<T> type, T obj, CancellationToken cancellationToken)
-        where T : class, IKubeObject =>
-        _calls.SendAsync<T>(
-            HttpMethod.Post,
-            type.Path(obj.Metadata.Namespace),
-            Body(type, obj),
-            ApiRequestSender.Json,
-            type.Serializers,
-            cancellationToken
-        );
+        where T : class, IKubeObject => StoreAsync(HttpMethod.Post, type.Path(obj.Metadata.Namespace), type, obj, cancellationToken);
 
     public Task<T> ReplaceAsync<T>(ResourceType<T> type, T obj, CancellationToken cancellationToken)
-        where T : class, IKubeObject =>
-        _calls.SendAsync<T>(
-            HttpMethod.Put,
-            PathOf(type, obj, null),
-            Body(type, obj),
-            ApiRequestSender.Json,
-            type.Serializers,
-            cancellationToken
-        );
+        where T : class, IKubeObject => StoreAsync(HttpMethod.Put, PathOf(type, obj, null), type, obj, cancellationToken);
 
     public Task<T> ReplaceStatusAsync<T>(ResourceType<T> type, T obj, CancellationToken cancellationToken)
         where T : class, IKubeObject => ReplaceSubresourceAsync(type, obj, "status", cancellationToken);
 
     public Task<T> ReplaceSubresourceAsync<T>(ResourceType<T> type, T obj, string subresource, CancellationToken cancellationToken)
-        where T : class, IKubeObject =>
-        _calls.SendAsync<T>(
-            HttpMethod.Put,
-            PathOf(type, obj, subresource),
-            Body(type, obj),
-            ApiRequestSender.Json,
-            type.Serializers,
-            cancellationToken
-        );
+        where T : class, IKubeObject => StoreAsync(HttpMethod.Put, PathOf(type, obj, subresource), type, obj, cancellationToken);
 
     public Task<T> MergePatchAsync<T>(ResourceType<T> type, string? ns, string name, JsonObject patch, CancellationToken cancellationToken)
         where T : class, IKubeObject =>
@@ -176,14 +138,7 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
     {
         try
         {
-            return await _calls.SendAsync<JsonObject>(
-                HttpMethod.Get,
-                path,
-                null,
-                ApiRequestSender.Json,
-                ApiJson.Default,
-                cancellationToken
-            );
+            return await _calls.GetAsync<JsonObject>(path, ApiJson.Default, cancellationToken);
         }
         catch (KubernetesApiException ex) when (ex.IsNotFound)
         {
@@ -277,6 +232,10 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
     }
 
     public void Dispose() => _connection.Dispose();
+
+    private Task<T> StoreAsync<T>(HttpMethod method, string path, ResourceType<T> type, T obj, CancellationToken cancellationToken)
+        where T : class, IKubeObject =>
+        _calls.SendAsync<T>(method, path, Body(type, obj), ApiRequestSender.Json, type.Serializers, cancellationToken);
 
     private static string One<T>(ResourceType<T> type, string? ns, string name, string? subresource = null)
         where T : class, IKubeObject

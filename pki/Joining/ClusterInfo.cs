@@ -33,13 +33,8 @@ public static class ClusterInfo
                     }
             ),
         };
-        return new JsonObject
-        {
-            ["apiVersion"] = "v1",
-            ["kind"] = "ConfigMap",
-            ["metadata"] = new JsonObject { ["name"] = Name, ["namespace"] = Namespace },
-            ["data"] = new JsonObject { [Kubeconfig] = Yaml.Write(kubeconfig), [ClusterIdKey] = clusterId.ToString() },
-        };
+        var data = new JsonObject { [Kubeconfig] = Yaml.Write(kubeconfig), [ClusterIdKey] = clusterId.ToString() };
+        return ObjectManifest.OfConfigMap(Name, Namespace, data);
     }
 
     /// <summary>The CAs to trust, PEM, the signing one first; null when the ConfigMap names none.</summary>

@@ -37,13 +37,7 @@ internal sealed class NodeAdmission(IKubernetesClient client, NodeAddressIndex a
         };
         try
         {
-            await client.MergePatchAsync(
-                ResourceTypes.Secrets,
-                WellKnownNames.TokenNamespace,
-                token.Metadata.Name!,
-                patch,
-                cancellationToken
-            );
+            await client.MergePatchAsync(ResourceTypes.Secrets, token, patch, cancellationToken);
             return true;
         }
         catch (KubernetesApiException e) when (e.IsConflict || e.IsNotFound)

@@ -39,7 +39,7 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
         if (next == controlPlane.Status?.Rotation && AreSame(keys, controlPlane.Status.Keys))
             return;
 
-        await client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, Patch(next, keys), cancellationToken);
+        await client.PatchControlPlaneStatusAsync(Status(next, keys), cancellationToken);
         if (isNews)
             await recorder.RecordAsync(controlPlane, EventSeverity.Normal, $"Rotation{step}", rotated.Sentence(step), cancellationToken);
     }
@@ -54,13 +54,7 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
         if (rotation.Name.Length > 0)
             status["rotation"] = Json(rotation);
 
-        return client.MergePatchStatusAsync(
-            ResourceTypes.ControlPlanes,
-            null,
-            ControlPlane.OnlyName,
-            new JsonObject { ["status"] = status },
-            cancellationToken
-        );
+        return client.PatchControlPlaneStatusAsync(status, cancellationToken);
     }
 
     /// <summary>Reports that the rotation was rejected before it began; the keys are unchanged.</summary>
@@ -80,13 +74,7 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
             StartedAt = now,
             CompletedAt = now,
         };
-        await client.MergePatchStatusAsync(
-            ResourceTypes.ControlPlanes,
-            null,
-            ControlPlane.OnlyName,
-            new JsonObject { ["status"] = new JsonObject { ["rotation"] = Json(rotation) } },
-            cancellationToken
-        );
+        await client.PatchControlPlaneStatusAsync(new JsonObject { ["rotation"] = Json(rotation) }, cancellationToken);
         await recorder.RecordAsync(
             context.ControlPlane,
             EventSeverity.Warning,
@@ -98,13 +86,7 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
 
     /// <summary>Reports the progress of a long key rotation step.</summary>
     internal Task ProgressAsync(string phrase, CancellationToken cancellationToken) =>
-        client.MergePatchStatusAsync(
-            ResourceTypes.ControlPlanes,
-            null,
-            ControlPlane.OnlyName,
-            new JsonObject { ["status"] = new JsonObject { ["rotation"] = new JsonObject { ["waiting"] = phrase } } },
-            cancellationToken
-        );
+        client.PatchControlPlaneStatusAsync(new JsonObject { ["rotation"] = new JsonObject { ["waiting"] = phrase } }, cancellationToken);
 
     private static bool AreSame(KeysStatus keys, KeysStatus? before) => before is not null && JsonNode.DeepEquals(Json(keys), Json(before));
 
@@ -128,7 +110,7 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
         return json;
     }
 
-    private static JsonObject Patch(KeyRotationStatus rotation, KeysStatus keys)
+    private static JsonObject Status(KeyRotationStatus rotation, KeysStatus keys)
     {
         var status = new JsonObject { ["keys"] = Json(keys), ["rotation"] = Json(rotation) };
         if (rotation is { Step: RotationSteps.Complete, CompletedAt: { } completed })
@@ -139,6 +121,6 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
             };
         }
 
-        return new JsonObject { ["status"] = status };
+        return status;
     }
 }

@@ -52,13 +52,7 @@ public sealed class RotationRequester(IKubernetesClient api, string name, Author
             await secret.PutAsync(request, provided, cancellationToken);
         try
         {
-            return await api.MergePatchAsync(
-                ResourceTypes.ControlPlanes,
-                null,
-                ControlPlane.OnlyName,
-                request.PatchOf(controlPlane),
-                cancellationToken
-            );
+            return await api.MergePatchAsync(ResourceTypes.ControlPlanes, controlPlane, request.PatchOf(controlPlane), cancellationToken);
         }
         catch when (provided is not null)
         {

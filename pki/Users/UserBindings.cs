@@ -93,13 +93,7 @@ internal sealed class UserBindings(IKubernetesClient client)
             };
     }
 
-    private static JsonObject Object(string kind, string name) =>
-        new()
-        {
-            ["apiVersion"] = $"{Group}/v1",
-            ["kind"] = kind,
-            ["metadata"] = new JsonObject { ["name"] = name },
-        };
+    private static JsonObject Object(string kind, string name) => ObjectManifest.Of($"{Group}/v1", kind, name);
 }
 
 /// <summary>A binding that gives a user a role.</summary>

@@ -36,6 +36,6 @@ public static class NodePatch
     )
     {
         (patch["metadata"] ??= new JsonObject())["resourceVersion"] = node.Metadata.ResourceVersion;
-        return client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, node.Metadata.Name!, patch, cancellationToken);
+        return client.MergePatchAsync(ResourceTypes.ControlPlaneNodes, node, patch, cancellationToken);
     }
 }

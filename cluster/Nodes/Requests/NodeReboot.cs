@@ -94,16 +94,11 @@ public sealed class NodeReboot(IKubernetesClient api, TimeProvider time, TextWri
         return nodes;
     }
 
-    private Task<ControlPlaneNode> SetAsync(ControlPlaneNode node, RebootRequest? request, CancellationToken cancellationToken) =>
-        ApiErrorTranslator.ExplainAsync(() =>
-            api.MergePatchAsync(
-                ResourceTypes.ControlPlaneNodes,
-                null,
-                node.Metadata.Name!,
-                NodePatch.Of("reboot", request, ApiJson.Default.RebootRequest),
-                cancellationToken
-            )
-        );
+    private Task<ControlPlaneNode> SetAsync(ControlPlaneNode node, RebootRequest? request, CancellationToken cancellationToken)
+    {
+        var patch = NodePatch.Of("reboot", request, ApiJson.Default.RebootRequest);
+        return ApiErrorTranslator.ExplainAsync(() => api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, node, patch, cancellationToken));
+    }
 
     /// <returns>A progress message; null when every node has finished its reboot.</returns>
     private async Task<string?> ProgressAsync(Dictionary<string, string> ids, CancellationToken cancellationToken)

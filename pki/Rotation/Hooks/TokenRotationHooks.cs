@@ -66,13 +66,7 @@ internal sealed partial class TokenRotationHooks(IKubernetesClient client, TimeP
             };
             try
             {
-                await client.MergePatchAsync(
-                    ResourceTypes.Secrets,
-                    secret.Metadata.Namespace,
-                    secret.Metadata.Name!,
-                    patch,
-                    cancellationToken
-                );
+                await client.MergePatchAsync(ResourceTypes.Secrets, secret, patch, cancellationToken);
                 done++;
             }
             catch (KubernetesApiException e) when (e.IsConflict || e.IsNotFound)
