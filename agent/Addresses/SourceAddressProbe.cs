@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Cpctl.KubeClient;
 
 namespace Cpctl.Agent.Addresses;
 
@@ -21,12 +22,11 @@ internal static class SourceAddressProbe
 
     private static async Task<IPAddress?> SourceAddressesAsync(DnsEndPoint other, TimeProvider time, CancellationToken cancellationToken)
     {
-        using var limit = new CancellationTokenSource(Limit, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
+        using var limit = new TimeoutToken(Limit, time, cancellationToken);
         using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         try
         {
-            await socket.ConnectAsync(other, either.Token);
+            await socket.ConnectAsync(other, limit.Token);
             return (socket.LocalEndPoint as IPEndPoint)?.Address is { } local && local.IsIPv4MappedToIPv6
                 ? local.MapToIPv4()
                 : (socket.LocalEndPoint as IPEndPoint)?.Address;

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.KubeClient;
 
 namespace Cpctl.Agent.Certificates;
 
@@ -29,13 +30,12 @@ internal sealed class ServedCertificates(string address, Func<string, int?> port
         if (portOf(name) is not { } port)
             return null;
 
-        using var limit = new CancellationTokenSource(Limit, time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
+        using var limit = new TimeoutToken(Limit, time, cancellationToken);
         string? fingerprint = null;
         try
         {
             using var client = new TcpClient();
-            await client.ConnectAsync(address, port, both.Token);
+            await client.ConnectAsync(address, port, limit.Token);
             await using var tls = new SslStream(client.GetStream());
             await tls.AuthenticateAsClientAsync(
                 new SslClientAuthenticationOptions
@@ -49,7 +49,7 @@ internal sealed class ServedCertificates(string address, Func<string, int?> port
                         return true;
                     },
                 },
-                both.Token
+                limit.Token
             );
         }
         catch (Exception e)

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Cpctl.Agent.Logging;
 using Cpctl.Cluster.KubernetesService;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
 using Microsoft.Extensions.Logging;
 
@@ -49,11 +50,10 @@ internal sealed class ApiServerDiscovery(int port, Func<Uri, CancellationToken, 
     /// <summary>Returns when a server is found, or after <see cref="ListeningLimit"/>.</summary>
     internal async Task ListenAsync(CancellationToken cancellationToken)
     {
-        using var limit = new CancellationTokenSource(ListeningLimit, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
+        using var limit = new TimeoutToken(ListeningLimit, time, cancellationToken);
         try
         {
-            var server = await ReceiveAsync(either.Token);
+            var server = await ReceiveAsync(limit.Token);
             _found = server;
             AgentLog.ServerAnnounced(logger, server.Authority);
         }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using Cpctl.Agent.Logging;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
 using Microsoft.Extensions.Logging;
 
@@ -188,11 +189,10 @@ internal sealed class LocalEndpoint(
     {
         foreach (var server in _pool.Order)
         {
-            using var timeout = new CancellationTokenSource(ProbeTimeout, time);
-            using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _end.Token);
+            using var timeout = new TimeoutToken(ProbeTimeout, time, _end.Token);
             try
             {
-                return (await UpstreamSocket.ConnectAsync(server.DnsSafeHost, server.Port, either.Token), server);
+                return (await UpstreamSocket.ConnectAsync(server.DnsSafeHost, server.Port, timeout.Token), server);
             }
             catch (Exception e) when (e is SocketException or OperationCanceledException)
             {

@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Cpctl.Agent.Endpoint;
+using Cpctl.KubeClient;
 
 namespace Cpctl.Agent.Failover;
 
@@ -117,12 +118,11 @@ internal sealed class EtcdRelay : IDisposable
         foreach (var backend in _backends)
         {
             Socket? socket = null;
-            using var timeout = new CancellationTokenSource(ConnectTimeout, _time);
-            using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _end.Token);
+            using var timeout = new TimeoutToken(ConnectTimeout, _time, _end.Token);
             try
             {
-                socket = await UpstreamSocket.ConnectAsync(backend.DnsSafeHost, backend.Port, either.Token);
-                return await _tls.ConnectAsync(socket, backend.DnsSafeHost, either.Token);
+                socket = await UpstreamSocket.ConnectAsync(backend.DnsSafeHost, backend.Port, timeout.Token);
+                return await _tls.ConnectAsync(socket, backend.DnsSafeHost, timeout.Token);
             }
             catch (Exception e) when (IsRefusal(e))
             {

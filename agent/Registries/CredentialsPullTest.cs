@@ -1,3 +1,4 @@
+using Cpctl.KubeClient;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Registries;
 
@@ -46,16 +47,15 @@ internal sealed class CredentialsPullTest(ICri cri, TimeProvider time)
 
     private async Task<PullFailure?> PullAsync(string image, CredentialsFile file, TimeSpan limit, CancellationToken cancellationToken)
     {
-        using var timeout = new CancellationTokenSource(limit, time);
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var timeout = new TimeoutToken(limit, time, cancellationToken);
         try
         {
-            await cri.PullImageAsync(image, file.For(image), linked.Token);
+            await cri.PullImageAsync(image, file.For(image), timeout.Token);
             return null;
         }
-        catch (Exception e) when (e is CriException { IsUnreachable: false } || timeout.IsCancellationRequested)
+        catch (Exception e) when (e is CriException { IsUnreachable: false } || timeout.TimedOut)
         {
-            var said = timeout.IsCancellationRequested ? $"there is no answer within {limit.TotalSeconds:0} s" : e.Message;
+            var said = timeout.TimedOut ? $"there is no answer within {limit.TotalSeconds:0} s" : e.Message;
             return PullFailure.Of(said, "correct them in Secret cpctl-system/registry-credentials");
         }
     }

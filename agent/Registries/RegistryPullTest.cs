@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Registries;
 using Cpctl.StaticPods.NodeObjects;
@@ -55,14 +56,13 @@ internal sealed class RegistryPullTest(ICri cri, ImagePuller puller, TimeProvide
 
     private async Task<string?> PullAsync(string image, TimeSpan limit, CancellationToken cancellationToken)
     {
-        using var timeout = new CancellationTokenSource(limit, time);
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var timeout = new TimeoutToken(limit, time, cancellationToken);
         try
         {
-            await puller.PullAsync(image, linked.Token);
+            await puller.PullAsync(image, timeout.Token);
             return null;
         }
-        catch (Exception e) when (e is ImagePullException || timeout.IsCancellationRequested)
+        catch (Exception e) when (e is ImagePullException || timeout.TimedOut)
         {
             var why = e is ImagePullException ? e.Message : $"there is no answer within {limit.TotalSeconds:0} s. Check the mirrors.";
             return $"with the new registries, image {image} can't be pulled any more: {why}";

@@ -6,6 +6,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Launch;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.NodeLocal;
 using Microsoft.Extensions.Logging;
@@ -153,9 +154,8 @@ internal sealed class NodeFileMaintenance(
             RestoreFiles(running);
             if (prepared.Stamps.Changed)
             {
-                using var deadline = new CancellationTokenSource(PreparationLimit, time);
-                using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-                await preparation.PrepareAsync(running, either.Token);
+                using var deadline = new TimeoutToken(PreparationLimit, time, cancellationToken);
+                await preparation.PrepareAsync(running, deadline.Token);
                 _prepared = (running.Number, new FileMetadataSnapshot(PreparedFiles()));
             }
         }

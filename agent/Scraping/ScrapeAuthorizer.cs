@@ -32,14 +32,13 @@ internal sealed class ScrapeAuthorizer(IAccessReviews reviews, TimeProvider time
         if (_allowed.TryGetValue(key, out var until) && now < until)
             return null;
 
-        using var limit = new CancellationTokenSource(ReviewLimit, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, limit.Token);
+        using var limit = new TimeoutToken(ReviewLimit, time, cancellationToken);
         try
         {
-            if ((holder ?? await reviews.IdentifyAsync(token!, either.Token)) is not { } user)
+            if ((holder ?? await reviews.IdentifyAsync(token!, limit.Token)) is not { } user)
                 return HttpReply.Text(401, "the API server does not accept this token");
 
-            if (!await reviews.MayReadMetricsAsync(user, either.Token))
+            if (!await reviews.MayReadMetricsAsync(user, limit.Token))
                 return HttpReply.Text(403, $"{user.Username} may not get /metrics: bind the ClusterRole cpctl-metrics-reader");
         }
         catch (Exception e)

@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Access;
 using Cpctl.NodeLocal;
 
@@ -41,12 +42,11 @@ public sealed class DuplicateNodeProbe(IReadOnlyList<(int Port, string Authority
 
     private async Task<bool> AnswersAsync(string node, IPEndPoint server, string authorityFile, CancellationToken cancellationToken)
     {
-        using var limit = new CancellationTokenSource(Limit, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
+        using var limit = new TimeoutToken(Limit, time, cancellationToken);
         using var socket = new Socket(server.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try
         {
-            await socket.ConnectAsync(server, either.Token);
+            await socket.ConnectAsync(server, limit.Token);
 
             // Ignore a connection to this machine itself, which happens because an interface without a carrier keeps its address.
             if (socket.LocalEndPoint is IPEndPoint local && local.Address.Equals(server.Address))
@@ -56,7 +56,7 @@ public sealed class DuplicateNodeProbe(IReadOnlyList<(int Port, string Authority
             options.TargetHost = node;
             await using var stream = new NetworkStream(socket);
             await using var tls = new SslStream(stream);
-            await tls.AuthenticateAsClientAsync(options, either.Token);
+            await tls.AuthenticateAsClientAsync(options, limit.Token);
             return true;
         }
         catch (Exception e)

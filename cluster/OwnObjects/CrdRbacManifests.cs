@@ -27,7 +27,8 @@ public static class CrdRbacManifests
     public static IReadOnlyList<JsonObject> ToCheck() => [.. CrdCatalog.Names.Select(Definition), .. ClusterRbac.Manifests()];
 
     /// <summary>A CRD manifest with only a name, for looking the CRD up.</summary>
-    public static JsonObject Definition(string name) => ObjectManifest.Of(ResourceTypes.Definitions.ApiVersion, "CustomResourceDefinition", name);
+    public static JsonObject Definition(string name) =>
+        ObjectManifest.Of(ResourceTypes.Definitions.ApiVersion, "CustomResourceDefinition", name);
 
     /// <summary>
     /// The ConfigMap that tells the operator which CRDs and roles bootstrap has applied. Its version precedes every release, so that an

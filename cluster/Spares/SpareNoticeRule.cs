@@ -7,10 +7,6 @@ namespace Cpctl.Cluster.Spares;
 /// <summary>Turns status.controlPlane into notices about spares and replaced nodes. Other rules report a lost node. Pure.</summary>
 public sealed class SpareNoticeRule : IConditionRule
 {
-    public ConditionResult? Decide(ControlPlane controlPlane, DateTimeOffset now) => null;
-
-    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
-
     public IEnumerable<(string Reason, string Message)> Notices(ControlPlane controlPlane, DateTimeOffset now)
     {
         var status = controlPlane.Status?.ControlPlane;

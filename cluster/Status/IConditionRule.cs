@@ -9,10 +9,10 @@ namespace Cpctl.Cluster.Status;
 public interface IConditionRule
 {
     /// <summary>The feature's own condition; null when there is nothing to say, or the feature has none.</summary>
-    ConditionResult? Decide(ControlPlane controlPlane, DateTimeOffset now);
+    ConditionResult? Decide(ControlPlane controlPlane, DateTimeOffset now) => null;
 
     /// <summary>The feature's problems for the Degraded condition; empty if there are none.</summary>
-    IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now);
+    IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 
     /// <summary>
     /// The feature's notices: warnings about risks while nothing is broken. They change neither a condition nor the exit code of <c>cpctl

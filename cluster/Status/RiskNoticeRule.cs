@@ -9,10 +9,6 @@ namespace Cpctl.Cluster.Status;
 /// <param name="listNodes">Lists the Nodes, whose labels name their zones.</param>
 public sealed class RiskNoticeRule(Func<IReadOnlyList<KubeNode>> listNodes) : IConditionRule
 {
-    public ConditionResult? Decide(ControlPlane controlPlane, DateTimeOffset now) => null;
-
-    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
-
     public IEnumerable<(string Reason, string Message)> Notices(ControlPlane controlPlane, DateTimeOffset now)
     {
         EtcdMemberStatus[] voters = [.. (controlPlane.Status?.Etcd?.Members ?? []).Where(member => !member.IsLearner)];
