@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net;
 using Cpctl.Agent.Logging;
 using Cpctl.KubeClient.Runtime;
@@ -109,7 +108,7 @@ internal sealed class AddressWatch(
         if (NodeIdentity.TryLoad(paths) is not { } stored || !stored.IsSameNode(node))
             return false;
 
-        var detail = string.Create(CultureInfo.InvariantCulture, $"from {node.Addresses} to {moved.Addresses}");
+        var detail = $"from {node.Addresses} to {moved.Addresses}";
         journal.Append(Phase, "the node's address has changed", PhaseJournalState.Started, detail);
         (moved with { Endpoint = stored.Endpoint }).Save(paths);
         journal.Append(Phase, "the node's address has changed", PhaseJournalState.Done, detail);

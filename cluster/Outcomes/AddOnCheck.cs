@@ -46,7 +46,7 @@ internal static class AddOnCheck
 
         var pods = addOn.Current.OrderBy(pod => pod.Spec?.NodeName, StringComparer.Ordinal).ToList();
         var available = pods.Count(AddOn.IsReady);
-        var counts = FormattableString.Invariant($"{addOn.Name} has {available} of {addOn.Desired} pods available");
+        var counts = $"{addOn.Name} has {available} of {addOn.Desired} pods available";
         if (addOn.LacksPods)
         {
             var cause = addOn.Refusal is { } refusal
@@ -115,7 +115,7 @@ internal static class AddOnCheck
             if (state?.Waiting is { Reason: not (null or "ContainerCreating" or "PodInitializing") } waiting)
                 return TimedFinding.Quote(waiting.Reason, waiting.Message);
             if (state?.Terminated is { } ended)
-                return TimedFinding.Quote(FormattableString.Invariant($"exit code {ended.ExitCode}"), ended.Message ?? ended.Reason);
+                return TimedFinding.Quote($"exit code {ended.ExitCode}", ended.Message ?? ended.Reason);
         }
 
         if (cluster.Find(pod.Spec?.NodeName) is { } node && !node.IsReady() && pod.Spec?.HostNetwork != true)

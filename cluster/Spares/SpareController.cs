@@ -192,8 +192,7 @@ public sealed partial class SpareController : ControlPlaneController
 
         json?.TryAdd("spares", null);
         json?.TryAdd("pending", null);
-        var patch = new JsonObject { ["status"] = new JsonObject { ["controlPlane"] = json } };
-        await _client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
+        await _client.PatchControlPlaneStatusAsync(new JsonObject { ["controlPlane"] = json }, cancellationToken);
     }
 
     private static JsonObject? ToJson(SparesAndPromotionsStatus? status) =>

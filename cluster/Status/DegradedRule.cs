@@ -1,4 +1,3 @@
-using System.Globalization;
 using Cpctl.Api.Contract.Status;
 
 namespace Cpctl.Cluster.Status;
@@ -31,10 +30,7 @@ internal static class DegradedRule
         where offset is not null
         select (
             ConditionReasons.ClockDiffers,
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"the clock of {node.Metadata.Name} is {offset.Value.Duration().TotalMinutes:0} minutes "
-                    + $"{(offset.Value > TimeSpan.Zero ? "ahead of" : "behind")} the clock of the leading operator: one of the two is wrong"
-            )
+            $"the clock of {node.Metadata.Name} is {offset.Value.Duration().TotalMinutes:0} minutes "
+                + $"{(offset.Value > TimeSpan.Zero ? "ahead of" : "behind")} the clock of the leading operator: one of the two is wrong"
         );
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Contract.Text;
@@ -47,11 +46,8 @@ internal static class EtcdConsistentRule
         return etcd.Comparison is not { } comparison ? NotCompared("the members have not been compared yet")
             : EtcdMismatchMessage.NotCompared(etcd) is { Count: > 0 } missing
                 ? NotCompared(
-                    string.Create(
-                        CultureInfo.InvariantCulture,
-                        $"{string.Join(", ", missing)} could not be compared; "
-                            + $"{string.Join(", ", comparison.Compared)} hold the same keys at revision {comparison.Revision}"
-                    )
+                    $"{string.Join(", ", missing)} could not be compared; "
+                        + $"{string.Join(", ", comparison.Compared)} hold the same keys at revision {comparison.Revision}"
                 )
             : ConditionResult.True(ConditionTypes.EtcdConsistent, ConditionReasons.AsExpected, "all members hold the same keys");
     }

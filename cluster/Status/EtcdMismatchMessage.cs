@@ -1,4 +1,3 @@
-using System.Globalization;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Observation;
 
@@ -16,16 +15,10 @@ internal static class EtcdMismatchMessage
         var names = string.Join(", ", differing);
         var voters = Voters(etcd);
         return voters.Except(differing, StringComparer.Ordinal).Count() >= ClusterView.QuorumOf(voters.Count)
-            ? string.Create(
-                CultureInfo.InvariantCulture,
-                $"etcd on {names} holds other keys than the majority (revision {comparison.Revision}): "
-                    + $"run `cpctl etcd repair` on a control-plane node to replace it"
-            )
-            : string.Create(
-                CultureInfo.InvariantCulture,
-                $"{names} hold different keys (revision {comparison.Revision}), and no majority is known: "
-                    + $"`cpctl etcd repair` on a control-plane node shows what you can do"
-            );
+            ? $"etcd on {names} holds other keys than the majority (revision {comparison.Revision}): "
+                + "run `cpctl etcd repair` on a control-plane node to replace it"
+            : $"{names} hold different keys (revision {comparison.Revision}), and no majority is known: "
+                + "`cpctl etcd repair` on a control-plane node shows what you can do";
     }
 
     /// <returns>The names of the voters whose data the latest etcd consistency check did not compare.</returns>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Etcd.Observation;
@@ -43,10 +42,7 @@ public sealed class RiskNoticeRule(Func<IReadOnlyList<KubeNode>> listNodes) : IC
             [
                 (
                     NoticeReasons.EvenVoters,
-                    string.Create(
-                        CultureInfo.InvariantCulture,
-                        $"etcd has {count} voters, which tolerate no more losses than {count - 1} (join or remove one control-plane node)"
-                    )
+                    $"etcd has {count} voters, which tolerate no more losses than {count - 1} (join or remove one control-plane node)"
                 ),
             ],
             _ => [],
@@ -70,11 +66,8 @@ public sealed class RiskNoticeRule(Func<IReadOnlyList<KubeNode>> listNodes) : IC
         {
             yield return (
                 NoticeReasons.QuorumInOneZone,
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{largest.Value} of {voters.Length} etcd voters are in zone {largest.Key}: its loss ends the quorum "
-                        + $"(spread the control-plane nodes over three zones)"
-                )
+                $"{largest.Value} of {voters.Length} etcd voters are in zone {largest.Key}: its loss ends the quorum "
+                    + "(spread the control-plane nodes over three zones)"
             );
         }
     }
@@ -104,11 +97,8 @@ public sealed class RiskNoticeRule(Func<IReadOnlyList<KubeNode>> listNodes) : IC
         where member.IsSlow && voters.Any(voter => voter.Id == member.Id && voter.Healthy)
         select (
             NoticeReasons.EtcdSlow,
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"etcd member {member.Name} is slow: {member.DiskMilliseconds} ms for a disk sync, "
-                    + $"{member.NetworkMilliseconds} ms for a round trip to its peers, "
-                    + $"{member.StallMilliseconds} ms in which its process stalls (check its disk, CPU load, memory and network)"
-            )
+            $"etcd member {member.Name} is slow: {member.DiskMilliseconds} ms for a disk sync, "
+                + $"{member.NetworkMilliseconds} ms for a round trip to its peers, "
+                + $"{member.StallMilliseconds} ms in which its process stalls (check its disk, CPU load, memory and network)"
         );
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Observation;
 
@@ -30,7 +29,7 @@ public sealed record CorruptionDiagnosis(MajorityAgreement Side, string Reason)
         {
             return new(
                 MajorityAgreement.Minority,
-                Text($"the other {now.Count} voters hold the same keys at revision {now.First().Hash.Revision}, and this one does not")
+                $"the other {now.Count} voters hold the same keys at revision {now.First().Hash.Revision}, and this one does not"
             );
         }
 
@@ -43,17 +42,14 @@ public sealed record CorruptionDiagnosis(MajorityAgreement Side, string Reason)
         return with >= quorum
                 ? new(
                     MajorityAgreement.Majority,
-                    string.Create(
-                        CultureInfo.InvariantCulture,
-                        $"it and {with - 1} other {(with == 2 ? "voter" : "voters")} hold the same keys at "
-                            + $"revision {told.Revision}{(against.Count == 0 ? "" : $", and {Names(against)} not")}"
-                    )
+                    $"it and {with - 1} other {(with == 2 ? "voter" : "voters")} hold the same keys at "
+                        + $"revision {told.Revision}{(against.Count == 0 ? "" : $", and {Names(against)} not")}"
                 )
             : against.GroupBy(other => other.Hash.Hash).Any(group => group.Count() >= quorum)
-                ? new(MajorityAgreement.Minority, Text($"{Names(against)} hold other keys at revision {told.Revision}"))
+                ? new(MajorityAgreement.Minority, $"{Names(against)} hold other keys at revision {told.Revision}")
             : new(
                 MajorityAgreement.Unknown,
-                Text($"no {quorum} of {voters} voters are known to hold the same keys at revision {told.Revision} ({Groups(now)})")
+                $"no {quorum} of {voters} voters are known to hold the same keys at revision {told.Revision} ({Groups(now)})"
             );
     }
 
@@ -64,6 +60,4 @@ public sealed record CorruptionDiagnosis(MajorityAgreement Side, string Reason)
 
     private static string Names(IEnumerable<ContentHash> hashes) =>
         string.Join(", ", hashes.Select(hash => hash.Member).Order(StringComparer.Ordinal));
-
-    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Client;
@@ -124,21 +123,11 @@ internal sealed class DatabaseInspection : IBoltVisitor
             yield return "one of the two meta pages is broken, probably by a crash during a write; etcd and a restore use the other one";
 
         if (_compactRevision > _revision)
-        {
-            yield return string.Create(
-                CultureInfo.InvariantCulture,
-                $"it was compacted at revision {_compactRevision}, after its last write, {_revision}: etcd continues from there"
-            );
-        }
+            yield return $"it was compacted at revision {_compactRevision}, after its last write, {_revision}: etcd continues from there";
 
         var last = Math.Max(_revision, _compactRevision);
         if (RevisionOverflowGuard.IsNear(last))
-        {
-            yield return string.Create(
-                CultureInfo.InvariantCulture,
-                $"its revision, {last}, is near the 64-bit limit and can't be raised, so a restore refuses it"
-            );
-        }
+            yield return $"its revision, {last}, is near the 64-bit limit and can't be raised, so a restore refuses it";
     }
 
     private IReadOnlyList<LargeKey> Largest(IByteSource file)

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
@@ -22,10 +20,7 @@ public static class RevisionOverflowGuard
     public static long Raise(long revision, long bump) =>
         IsNear(revision) || bump > Room
             ? throw new InvalidDataException(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"its revision, {revision}, is near the 64-bit limit and can't be raised by {bump}, which a restore requires"
-                )
+                $"its revision, {revision}, is near the 64-bit limit and can't be raised by {bump}, which a restore requires"
             )
             : revision + bump;
 }

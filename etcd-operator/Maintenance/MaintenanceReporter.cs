@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
@@ -55,8 +54,8 @@ public sealed partial class MaintenanceReporter(IKubernetesClient client, EventR
                 EventSeverity.Warning,
                 ContentDiffers,
                 comparison.Majority.Count > 0
-                    ? Text($"etcd on {names} holds other keys than the majority at revision {comparison.Revision}")
-                    : Text($"etcd's members hold different keys at revision {comparison.Revision}, and no majority is known: {names}"),
+                    ? $"etcd on {names} holds other keys than the majority at revision {comparison.Revision}"
+                    : $"etcd's members hold different keys at revision {comparison.Revision}, and no majority is known: {names}",
                 cancellationToken
             );
         }
@@ -90,8 +89,6 @@ public sealed partial class MaintenanceReporter(IKubernetesClient client, EventR
             Attempt.Fail(e);
         }
     }
-
-    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 
     private void Once(string text, Action report)
     {

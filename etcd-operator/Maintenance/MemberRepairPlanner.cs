@@ -1,4 +1,3 @@
-using System.Globalization;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Consistency;
 using Cpctl.Etcd.Membership;
@@ -68,11 +67,8 @@ internal static class MemberRepairPlanner
         if (!hasMajority && known is null)
         {
             return new MemberRepairStep.Refuse(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{string.Join(", ", differing.Select(m => m.Info.Display))} hold different keys at revision {comparison.Revision}, "
-                        + $"and no {view.Quorum} of {view.Voters.Count()} voters are known to hold the same keys"
-                ),
+                $"{string.Join(", ", differing.Select(m => m.Info.Display))} hold different keys at revision {comparison.Revision}, "
+                    + $"and no {view.Quorum} of {view.Voters.Count()} voters are known to hold the same keys",
                 (answering.Count < view.Voters.Count() ? $"Start the members that are down and try again. {DownBesideAWrongOne} " : "")
                     + "If you know from elsewhere which member is wrong "
                     + "(for example from a failed disk or `cpctl etcd inspect` on a copy), specify "
@@ -100,7 +96,7 @@ internal static class MemberRepairPlanner
         return view.Alarms.FirstOrDefault(alarm => alarm.Kind == EtcdAlarmKind.Corrupt) is { } raised
             ? new MemberRepairStep.Disarm(
                 raised,
-                Text($"{answering} of {view.Voters.Count()} voters hold the same keys at revision {comparison.Revision}, and none differs")
+                $"{answering} of {view.Voters.Count()} voters hold the same keys at revision {comparison.Revision}, and none differs"
             )
             : new MemberRepairStep.Nothing(answering, comparison.Revision);
     }
@@ -131,8 +127,6 @@ internal static class MemberRepairPlanner
             ? new MemberRepairStep.Refuse($"no other member can take over leadership from {name}", Retry)
             : new MemberRepairStep.MoveLeader(wrong.Id, successor.Id, successor.Info.Display, $"{name} leads, and {reason}");
     }
-
-    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }
 
 /// <summary>The next step of a content repair. Every step is safe to repeat, because it is decided from a fresh comparison.</summary>
@@ -148,8 +142,7 @@ public abstract record MemberRepairStep
     /// </summary>
     public sealed record Nothing(int Members, long Revision) : MemberRepairStep
     {
-        public override string Text =>
-            FormattableString.Invariant($"{Members} members hold the same keys at revision {Revision}, and there is no Corrupt alarm");
+        public override string Text => $"{Members} members hold the same keys at revision {Revision}, and there is no Corrupt alarm";
     }
 
     /// <param name="Why">What stands in the way.</param>

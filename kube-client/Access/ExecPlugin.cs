@@ -83,9 +83,7 @@ internal sealed record ExecPlugin : ICredentialSource
         }
         catch (Exception ex) when (!cancellationToken.IsCancellationRequested)
         {
-            var why = limited.TimedOut
-                ? string.Create(CultureInfo.InvariantCulture, $"it did not finish within {options.PluginTimeout.TotalSeconds} s")
-                : ex.Message;
+            var why = limited.TimedOut ? $"it did not finish within {options.PluginTimeout.TotalSeconds} s" : ex.Message;
             var hint = InstallHint is null ? "" : $" {InstallHint}";
             throw new KubernetesTransportException(
                 $"The credential plugin {Command} in the kubeconfig returned no credentials: {why}{hint}",

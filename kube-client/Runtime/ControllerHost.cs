@@ -52,26 +52,14 @@ public sealed partial class ControllerHost(IEnumerable<IController> controllers,
             }
 
             restarts = time.GetElapsedTime(started) >= Healthy ? 0 : restarts;
-            await PauseAsync(
-                Backoff.Jitter(Backoff.Delay(restarts++, MinBackoff, MaxBackoff), Random.Shared.NextDouble()),
-                cancellationToken
-            );
+            var delay = Backoff.Jitter(Backoff.Delay(restarts++, MinBackoff, MaxBackoff), Random.Shared.NextDouble());
+
+            // Ignore a cancellation here; the loop's condition ends the loop.
+            await Task.Delay(delay, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         failures.Succeeded(activity);
         LogStopped(logger, controller.Name);
-    }
-
-    private async Task PauseAsync(TimeSpan delay, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await Task.Delay(delay, time, cancellationToken);
-        }
-        catch (OperationCanceledException)
-        {
-            // Ignore the cancellation here; the loop's condition ends the loop.
-        }
     }
 
     [LoggerMessage(1200, LogLevel.Debug, "Controller {Name} started.")]

@@ -72,7 +72,7 @@ public sealed partial class LeaderElector
         {
             // Start timing the lease before the request, so that it expires here before it does for other candidates.
             var started = _time.GetTimestamp();
-            using var attempt = LimitedTo(_options.RenewDeadline, cancellationToken);
+            using var attempt = new TimeoutToken(_options.RenewDeadline, _time, cancellationToken);
             try
             {
                 var result = await _lease.TryHoldAsync(attempt.Token);
@@ -162,7 +162,7 @@ public sealed partial class LeaderElector
 
     private async Task<LeaseState> TryRenewAsync(TimeSpan left, CancellationToken cancellationToken)
     {
-        using var attempt = LimitedTo(left, cancellationToken);
+        using var attempt = new TimeoutToken(left, _time, cancellationToken);
         try
         {
             var result = await _lease.TryHoldAsync(attempt.Token);
@@ -191,8 +191,6 @@ public sealed partial class LeaderElector
             LogReleaseFailed(_logger, _options.Namespace, _options.Name, ex.Message);
         }
     }
-
-    private TimeoutToken LimitedTo(TimeSpan limit, CancellationToken cancellationToken) => new(limit, _time, cancellationToken);
 
     [LoggerMessage(1230, LogLevel.Information, "Leading {Namespace}/{Name} as {Identity}.")]
     private static partial void LogAcquired(ILogger logger, string @namespace, string name, string identity);

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -136,10 +135,7 @@ public sealed record SourcedFiles(IReadOnlyList<RevisionFile> Files, IReadOnlyLi
         {
             yield return new(
                 "spec",
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"the files from all extraFilesFrom have {size} bytes, and {MostBytes} are possible"
-                ),
+                $"the files from all extraFilesFrom have {size} bytes, and {MostBytes} are possible",
                 "they are part of the revision, which is one Secret",
                 "Put large files on the nodes and use extraVolumes."
             );

@@ -191,8 +191,7 @@ public sealed partial class RolloutController : ControlPlaneController
 
         // Set an absent holder to null explicitly, because a merge patch keeps a field that it does not name.
         json?.AsObject().TryAdd("holder", null);
-        var patch = new JsonObject { ["status"] = new JsonObject { ["gate"] = json } };
-        await _client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
+        await _client.PatchControlPlaneStatusAsync(new JsonObject { ["gate"] = json }, cancellationToken);
     }
 
     private Dictionary<long, string> EtcdHashes()

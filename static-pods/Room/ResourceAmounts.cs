@@ -88,11 +88,11 @@ public readonly record struct ResourceAmounts(long Cpu, long Memory, long Pods)
         var lack = Minus(available);
         List<string> parts = [];
         if (lack.Cpu > 0)
-            parts.Add(string.Create(CultureInfo.InvariantCulture, $"{lack.Cpu}m of CPU"));
+            parts.Add($"{lack.Cpu}m of CPU");
         if (lack.Memory > 0)
-            parts.Add(string.Create(CultureInfo.InvariantCulture, $"{Math.Ceiling(lack.Memory / Mebibyte)}Mi of memory"));
+            parts.Add($"{Math.Ceiling(lack.Memory / Mebibyte)}Mi of memory");
         if (lack.Pods > 0)
-            parts.Add(string.Create(CultureInfo.InvariantCulture, $"room for {lack.Pods} more {(lack.Pods == 1 ? "pod" : "pods")}"));
+            parts.Add($"room for {lack.Pods} more {(lack.Pods == 1 ? "pod" : "pods")}");
         return parts.Count == 0 ? null : string.Join(" and ", parts);
     }
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Cpctl.Api.Contract.Checks;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
@@ -129,11 +128,8 @@ internal static class UpdateObstacles
         var needed = GoDuration.Parse(situation.ControlPlane.Spec.Rollout.VerifyTimeout) * situation.Nodes;
         return closes - situation.Now >= needed
             ? null
-            : string.Create(
-                CultureInfo.InvariantCulture,
-                $"the window closes {Rfc3339.Seconds(closes)}, "
-                    + $"and {situation.Nodes} nodes may need {GoDuration.Format(needed)} (spec.rollout.verifyTimeout for each); {next}"
-            );
+            : $"the window closes {Rfc3339.Seconds(closes)}, "
+                + $"and {situation.Nodes} nodes may need {GoDuration.Format(needed)} (spec.rollout.verifyTimeout for each); {next}";
     }
 
     private static Func<Finding, UpdateObstacle> As(string reason) => finding => Of(reason, $"{finding.About}: {finding.What}");

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Cpctl.Api.Contract.Checks;
 using Cpctl.Api.Contract.Resources;
 
@@ -77,10 +76,7 @@ internal static class PodDiagnosis
     private static string Ended(PodStatus status, TerminatedContainer? container) =>
         container is null
             ? $"the pod was refused: {Describe(status.Reason, status.Message)}"
-            : string.Create(
-                CultureInfo.InvariantCulture,
-                $"the pod ended: {Describe($"exit code {container.ExitCode}", container.Message)}"
-            );
+            : $"the pod ended: {Describe($"exit code {container.ExitCode}", container.Message)}";
 
     private static string Describe(string? reason, string? message) =>
         string.Join(": ", new[] { reason, message?.Trim() }.Where(part => !string.IsNullOrEmpty(part)));

@@ -134,7 +134,7 @@ public static class TestPodProgram
             await Task.Delay(Again, time, CancellationToken.None);
         }
 
-        problem ??= string.Create(CultureInfo.InvariantCulture, $"no answer within {limit.TotalSeconds} s");
+        problem ??= $"no answer within {limit.TotalSeconds} s";
         return new ProbeResult(target.ToString(), time.GetElapsedTime(started).TotalMilliseconds, problem);
     }
 

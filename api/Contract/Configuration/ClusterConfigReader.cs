@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -221,12 +220,9 @@ public static class ClusterConfigReader
             if (text is null || text.AsSpan().IndexOfAnyExceptInRange(' ', '~') is not (>= 0 and var index))
                 return "";
             var point = Rune.TryGetRuneAt(text, index, out var rune) ? rune.Value : text[index];
-            return string.Create(
-                CultureInfo.InvariantCulture,
-                $", and there is U+{point:X4} "
-                    + $"{(index == 0 ? "at its beginning" : $"after \"{text[Math.Max(0, index - QuotedLength)..index]}\"")}, which is "
-                    + $"{(EscapedText.TryFindHidden(text, out _, out var hidden) && hidden == index ? "invisible" : "not an ASCII letter")}"
-            );
+            return $", and there is U+{point:X4} "
+                + $"{(index == 0 ? "at its beginning" : $"after \"{text[Math.Max(0, index - QuotedLength)..index]}\"")}, which is "
+                + $"{(EscapedText.TryFindHidden(text, out _, out var hidden) && hidden == index ? "invisible" : "not an ASCII letter")}";
         }
     }
 }

@@ -49,7 +49,7 @@ public static class EscapedText
             var value = isWhole ? rune.Value : text[index];
             if (value is not ('\n' or '\r' or '\t') && (!isWhole || IsHidden(rune)))
             {
-                name = string.Create(CultureInfo.InvariantCulture, $"U+{value:X4}");
+                name = $"U+{value:X4}";
                 return true;
             }
 
@@ -98,7 +98,7 @@ public static class EscapedText
             '\n' => "\\n",
             '\r' => "\\r",
             '\t' => "\\t",
-            <= 0xFFFF => string.Create(CultureInfo.InvariantCulture, $"\\u{rune.Value:x4}"),
-            _ => string.Create(CultureInfo.InvariantCulture, $"\\U{rune.Value:x8}"),
+            <= 0xFFFF => $"\\u{rune.Value:x4}",
+            _ => $"\\U{rune.Value:x8}",
         };
 }
