@@ -22,4 +22,6 @@ public sealed record PreflightArguments(string? Config, string? NodeName, string
 
     /// <summary>The cluster to join has spec.podNetwork.</summary>
     public bool HasPodNetwork { get; init; }
+
+    public bool IsFirewallOnly { get; init; }
 }

@@ -2,6 +2,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Join;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.Bootstrap.Preflight;
+using Cpctl.Bootstrap.Preflight.Checks;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Host;
@@ -44,6 +45,7 @@ public sealed class PreflightInputResolver(IHost host, ICri cri, NodePaths paths
             Endpoint = arguments.Endpoint,
             PodSubnet = arguments.PodSubnet,
             HasVxlan = arguments.HasPodNetwork,
+            OnlyCheck = arguments.IsFirewallOnly ? FirewallCheck.Definition.Name : null,
             Ignored = arguments.Ignored,
         };
     }

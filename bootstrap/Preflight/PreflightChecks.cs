@@ -30,8 +30,9 @@ public sealed class PreflightChecks
 
     public async Task<PreflightReport> RunAsync(PreflightInput subject, CancellationToken cancellationToken)
     {
+        var selected = _checks.Where(check => subject.Selects(check.Name));
         var results = await Task.WhenAll(
-            _checks.Select(check => Task.Run(() => RunOneAsync(check, subject, cancellationToken), cancellationToken))
+            selected.Select(check => Task.Run(() => RunOneAsync(check, subject, cancellationToken), cancellationToken))
         );
         return new PreflightReport([.. results.SelectMany(findings => findings).Select(Adapt)]).RootCauseOnly().Ignoring(subject.Ignored);
     }

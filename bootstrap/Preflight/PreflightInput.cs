@@ -52,4 +52,9 @@ public sealed record PreflightInput
 
     /// <summary>Preflight checks whose errors are downgraded to warnings.</summary>
     public IReadOnlyList<string> Ignored { get; init; } = [];
+
+    /// <summary>The only check to run and to fix; null for all.</summary>
+    public string? OnlyCheck { get; init; }
+
+    internal bool Selects(string check) => OnlyCheck is null || OnlyCheck == check;
 }

@@ -31,6 +31,7 @@ internal static class PreflightCommand
             HelpName = "CIDR",
         };
         var podNetwork = new Option<bool>("--pod-network") { Description = "With --join: the cluster has `spec.podNetwork`." };
+        var firewall = new Option<bool>("--firewall") { Description = "With --join: check only the firewall, also on a node." };
         var (name, ip, socket, ignore) = (
             CommonOptions.NodeName(),
             CommonOptions.NodeIp(),
@@ -66,6 +67,7 @@ internal static class PreflightCommand
             worker,
             pods,
             podNetwork,
+            firewall,
             name,
             ip,
             image,
@@ -82,8 +84,8 @@ internal static class PreflightCommand
                 parsed.AddError("--filename does not work with --join: the cluster has its configuration.");
             if (isJoin && parsed.GetValue(image) is not null)
                 parsed.AddError("--image does not work with --join: the cluster has its image.");
-            if (!isJoin && parsed.GetValue(worker))
-                parsed.AddError("--worker works only with --join.");
+            if (!isJoin && (parsed.GetValue(worker) || parsed.GetValue(firewall)))
+                parsed.AddError($"{(parsed.GetValue(worker) ? worker : firewall).Name} works only with --join.");
             if (!isJoin && (parsed.GetValue(pods) is not null || parsed.GetValue(podNetwork)))
                 parsed.AddError("--pod-subnet and --pod-network work only with --join: otherwise the configuration has them.");
             if (parsed.GetValue(pods)?.Split(',').Any(range => !IpRange.TryParse(range.Trim(), out _)) == true)
@@ -107,6 +109,7 @@ internal static class PreflightCommand
                         IsWorker = parsed.GetValue(worker),
                         PodSubnet = parsed.GetValue(pods),
                         HasPodNetwork = parsed.GetValue(podNetwork),
+                        IsFirewallOnly = parsed.GetValue(firewall),
                     },
                     parsed.GetValue(fix),
                     parsed.GetValue(dryRun),

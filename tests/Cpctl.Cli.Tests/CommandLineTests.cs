@@ -73,6 +73,7 @@ public sealed class CommandLineTests : IDisposable
     [InlineData("release sign i.json", "--key", "cpctl release sign --help")]
     [InlineData("release publish a b", "--public-key", "cpctl release publish --help")]
     [InlineData("release verify x", "--public-key", "cpctl release verify --help")]
+    [InlineData("preflight --firewall", "--firewall works only with --join", "cpctl preflight --help")]
     [InlineData("preflight --pod-network", "only with --join", "cpctl preflight --help")]
     [InlineData("preflight --join --pod-subnet 10.244.0.0", "must be a range", "cpctl preflight --help")]
     [InlineData("preflight --join --image x", "--image", "cpctl preflight --help")]

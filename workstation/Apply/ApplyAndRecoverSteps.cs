@@ -196,6 +196,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
             Changes,
             [
                 .. _warnings
+                    .Distinct()
                     .GroupBy(warning => warning.Text, warning => warning.Host, StringComparer.Ordinal)
                     .Select(hosts => $"{string.Join(", ", hosts.Order(StringComparer.Ordinal))}: {Reword(hosts.Key)}"),
             ],

@@ -66,6 +66,9 @@ internal sealed class SpecConvergence(
         if (RequireAccepted(found).Refusals.Count > 0)
             run.Notes.Add($"No setting or pool is applied while the cluster refuses changes: {string.Join(' ', found.Refusals)}");
 
+        // Open firewalls first, because a rollout or a promotion may need further ports.
+        await Fleet.EachAsync(run.Fleet.Working, host => run.Setup.OpenFirewallAsync(host, cancellationToken), cancellationToken);
+
         // Set the proxy before a rollout pulls images. One runtime restarts at a time, so that only one kubelet is without it.
         foreach (var node in run.Fleet.Working.Where(host => host.IsNode).ToList())
             await Fleet.EachAsync([node], host => run.Setup.SetProxyAsync(host, cancellationToken), cancellationToken);

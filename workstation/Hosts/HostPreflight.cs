@@ -1,11 +1,12 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.NodeLocal;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Workstation.Hosts;
 
-/// <summary>Runs <c>cpctl preflight --fix</c> on a host, and judges its findings.</summary>
+/// <summary>Runs <c>cpctl preflight --fix</c> on a host, and judges its findings. On a node, it covers only the firewall.</summary>
 /// <param name="configuration">The configuration of a cluster that may be created on this host; null if the host joins one.</param>
 internal sealed class HostPreflight(RemoteHost host, ClusterFile file, string? configuration)
 {
@@ -27,9 +28,11 @@ internal sealed class HostPreflight(RemoteHost host, ClusterFile file, string? c
         arguments.AddRange((file.Hosts.Ignore ?? []).Select(check => $"--ignore={check}"));
         arguments.AddRange(
             configuration is not null ? ["--config=-"]
-            : host.IsControlPlane ? ["--join"]
-            : ["--worker", "--join"]
+            : host.Entry.Role == NodeRole.Worker ? ["--worker", "--join"]
+            : ["--join"]
         );
+        if (host.IsNode)
+            arguments.Add("--firewall");
 
         // Without a configuration file, preflight assumes the systemd cgroup driver, and would turn swap off.
         if (configuration is null && !ContainerdConfiguration.UsesSystemd(file.Spec))

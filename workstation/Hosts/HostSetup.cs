@@ -102,6 +102,19 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
             ? ChangeAsync(host, "proxy", script, cancellationToken)
             : Task.CompletedTask;
 
+    /// <summary>Opens a node's ufw or firewalld for the role and the pod network that the cluster file gives it.</summary>
+    public async Task OpenFirewallAsync(RemoteHost host, CancellationToken cancellationToken)
+    {
+        if (host.Facts is not { IsNode: true } facts || !facts.Has("firewall"))
+            return;
+        await InstallCpctlAsync(host, cancellationToken);
+        var preflight = new HostPreflight(host, file, configuration: null) { Pending = isDryRun ? [] : null };
+        if (isDryRun && host.Changes.Contains("cpctl", StringComparer.Ordinal))
+            warn(host, "firewall: a real run opens what the cluster needs. A dry run can show that only when the host has this cpctl.");
+        else if (await preflight.RunAsync(warn, cancellationToken))
+            host.Changes.Add("fixes");
+    }
+
     /// <summary>Makes a host that is not a node ready to become one.</summary>
     /// <param name="configuration">The configuration of a cluster that may be created on this host; null if the host joins one.</param>
     public async Task PrepareAsync(RemoteHost host, string? configuration, CancellationToken cancellationToken)

@@ -20,6 +20,7 @@ say login-address "$(printf %s "${SSH_CONNECTION-}" | cut -d ' ' -f 3)"
 for program in containerd runc crun kubelet nft curl; do
   ! has $program || say "has-$program" yes
 done
+if grep -qs '^ENABLED=yes' /etc/ufw/ufw.conf || systemctl -q is-active firewalld 2>/dev/null; then say firewall yes; fi
 own=/usr/local/bin/kubelet
 [ "$(command -v kubelet)" != $own ] || [ -L $own ] || say own-kubelet "$($own --version 2>/dev/null || true)"
 has_plugins() { for plugin; do [ -x "/opt/cni/bin/$plugin" ] || return 1; done; }

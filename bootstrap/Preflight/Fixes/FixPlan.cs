@@ -19,7 +19,7 @@ internal static class FixPlan
                 .Concat(FirewallSteps(await FirewallChange.FindAsync(subject, host, cancellationToken)))
                 .Concat(NetworkManager(subject, host))
                 .Concat(Network(subject))
-                .Where(step => !subject.Ignored.Contains(step.Check, StringComparer.Ordinal)),
+                .Where(step => subject.Selects(step.Check) && !subject.Ignored.Contains(step.Check, StringComparer.Ordinal)),
         ];
 
     private static IEnumerable<FixStep> Modules(PreflightInput subject)

@@ -137,6 +137,19 @@ public sealed class FirewallTests : IDisposable
         Assert.Empty(await FixesAsync(subject));
     }
 
+    [Fact]
+    public async Task Fix_OnlyTheFirewall_ChangesNothingElse()
+    {
+        _host.HasSwap = true;
+        EnableUfw();
+
+        Assert.Contains("swap: turn swap off", await FixesAsync(Subject));
+        Assert.Equal(
+            [$"ufw allow proto tcp from any to any port {All} comment cpctl"],
+            await FixesAsync(Subject with { OnlyCheck = "firewall" })
+        );
+    }
+
     private void EnableUfw(params string[] rules)
     {
         TemporaryNode.Write(_node.Paths.At("etc/ufw/ufw.conf"), "ENABLED=yes\n");

@@ -273,6 +273,16 @@ public sealed class PreflightChecksTests : IDisposable
     }
 
     [Fact]
+    public async Task Run_OnlyTheFirewallOfANode_FindsNothingElse()
+    {
+        _host.Listening.Add(new ListeningPort(6444, "kube-apiserver (pid 7)"));
+        new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.1:6443").Save(_node.Paths);
+        TemporaryNode.Write(_node.Paths.At("etc/ufw/ufw.conf"), "ENABLED=yes\n");
+
+        Assert.Equal("firewall", Assert.Single((await RunAsync(Subject() with { OnlyCheck = "firewall" })).Findings).Check);
+    }
+
+    [Fact]
     public async Task Run_Worker_NeedsNeitherNftNorEtcd()
     {
         _host.Programs.Remove("nft");

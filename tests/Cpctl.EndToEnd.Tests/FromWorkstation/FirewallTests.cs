@@ -38,6 +38,11 @@ public sealed class FirewallTests(FreshNodes fresh)
                 $"firewall-cmd --add-rich-rule='rule family=ipv4 source address={w1.Address} port port=6443 protocol=tcp accept'"
             );
             Assert.Equal("ok", await AskAsync(w1, cp1));
+
+            // On nodes, a further run opens only what no rule names.
+            await w1.BashAsync("ufw delete allow proto tcp from any to any port 10250 comment cpctl");
+            (await workstation.ApplyAsync()).Says(0, "ufw allow proto tcp from any to any port 10250");
+            Assert.DoesNotContain("6443", await cp1.BashAsync("firewall-cmd --list-ports"), StringComparison.Ordinal);
         });
 
     private static async Task<string> AskAsync(Node from, Node server) =>
