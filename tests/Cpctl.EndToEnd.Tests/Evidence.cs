@@ -27,6 +27,8 @@ internal static class Evidence
             mkdir -p /var/tmp/evidence; cd /var/tmp/evidence
             cp -r /var/lib/cpctl/journal /etc/kubernetes/manifests /var/log/tests . 2>/dev/null
             cp -rL /var/log/pods . 2>/dev/null; cp /var/lib/cpctl/agent-state.json /var/lib/cpctl/etcd/membership.json . 2>/dev/null
+            { ip address; ip route; iptables-save; } > network 2>&1; cp /var/log/firewalld . 2>/dev/null
+            journalctl --output=short-iso --quiet --unit 'cpctl*' --unit docker --unit firewalld > services.log 2>&1
             ctr -n k8s.io containers ls > containers; ss -ltn > ports; nft list ruleset > nft 2>/dev/null; true
             """,
         ]);

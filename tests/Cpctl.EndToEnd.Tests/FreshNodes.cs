@@ -55,10 +55,13 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
         _cluster.AddNodeAsync(name, Toolchain, cancellationToken: TestContext.Current.CancellationToken);
 
     /// <summary>Runs a test that adds its machines through a workstation, and removes them afterwards.</summary>
-    public async Task WithWorkstationAsync(Func<SshWorkstation, Task> test)
+    public Task WithWorkstationAsync(Func<SshWorkstation, Task> test) => WithWorkstationAsync(Toolchain, test);
+
+    /// <summary>Runs such a test with machines that are made of another toolchain.</summary>
+    public async Task WithWorkstationAsync(Toolchain toolchain, Func<SshWorkstation, Task> test)
     {
         var before = (await _cluster.NodesAsync(TestContext.Current.CancellationToken)).Select(node => node.Name).ToList();
-        using var workstation = new SshWorkstation(_cluster, Toolchain, Log.Progress);
+        using var workstation = new SshWorkstation(_cluster, toolchain, Log.Progress);
         try
         {
             await test(workstation);

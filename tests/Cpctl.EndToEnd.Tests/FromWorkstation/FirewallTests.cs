@@ -24,7 +24,7 @@ public sealed class FirewallTests(FreshNodes fresh)
         {
             var cp1 = await workstation.AddAsync("cp1", isBare: true, Cancel);
             var w1 = await workstation.AddAsync("w1", isBare: true, Cancel);
-            await cp1.BashAsync($"{Install} firewalld; systemctl enable --now firewalld; firewall-cmd --state");
+            await cp1.BashAsync($"systemctl mask polkit; {Install} firewalld; systemctl enable --now firewalld; firewall-cmd --state");
             await w1.BashAsync($"{Install} ufw; {EnableUfw}");
             await workstation.WriteAsync([cp1, w1]);
 

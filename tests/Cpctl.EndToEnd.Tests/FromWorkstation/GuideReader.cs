@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.DevCluster;
+using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Processes;
 using Cpctl.DevCluster.Workstations;
 
@@ -14,27 +14,43 @@ namespace Cpctl.EndToEnd.Tests.FromWorkstation;
 /// <param name="standIns">The test's replacement for each address, version and image of the pages.</param>
 internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyDictionary<string, string> standIns)
 {
-    /// <summary>Ends a command that hangs. It exceeds cpctl's own limits, whose errors say more.</summary>
-    private const string CommandLimit = "8m";
+    /// <summary>Ends a command that hangs. It leaves time for the upgrade of five nodes on two cores.</summary>
+    private const string CommandLimit = "25m";
+
+    private const string Init = "cpctl config init";
+    private const string Patch = "containers.json";
 
     private static readonly TimeSpan StatusLimit = TimeSpan.FromMinutes(3);
 
     private readonly HashSet<(string Page, string Heading)> _followed = [];
-    private string _file = "";
+    private readonly HashSet<string> _ran = new(StringComparer.Ordinal);
     private string _exports = "";
+
+    /// <summary>Further arguments for the commands that begin with a key.</summary>
+    public Dictionary<string, string> Additions { get; } = new(StringComparer.Ordinal);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Puts cpctl, kubectl, and an ssh that has the workstation's configuration first in the commands' PATH.</summary>
-    public async Task InstallAsync(string kubectl)
+    /// <param name="change">Changes the settings for nodes in containers, which <c>cpctl config init</c> gets as its patch.</param>
+    public async Task InstallAsync(string cpctl, Toolchain toolchain, Action<JsonObject>? change = null)
     {
         var bin = Directory.CreateDirectory(workstation.PathOf("bin")).FullName;
-        File.CreateSymbolicLink(Path.Combine(bin, "cpctl"), workstation.Program);
-        File.CreateSymbolicLink(Path.Combine(bin, "kubectl"), kubectl);
+        File.CreateSymbolicLink(Path.Combine(bin, "cpctl"), cpctl);
+        File.CreateSymbolicLink(Path.Combine(bin, "kubectl"), toolchain.Kubernetes.Binary("kubectl"));
         var (ssh, path) = (Path.Combine(bin, "ssh"), Environment.GetEnvironmentVariable("PATH"));
         await File.WriteAllTextAsync(ssh, $"#!/bin/sh\nPATH='{path}'\nexec ssh -F '{workstation.PathOf("ssh_config")}' \"$@\"\n", Cancel);
         File.SetUnixFileMode(ssh, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         workstation.Variables["PATH"] = $"{bin}:{path}";
+
+        var patch = ControlPlaneFile.Create(toolchain, endpoint: "");
+        var spec = patch["spec"]!.AsObject();
+        patch.Remove("metadata");
+        foreach (var name in new[] { "controlPlaneEndpoint", "certSANs", "podNetwork", "dns" })
+            spec.Remove(name);
+        spec["rollout"] = new JsonObject { ["minReadySeconds"] = 1 };
+        change?.Invoke(spec);
+        await File.WriteAllTextAsync(workstation.PathOf(Patch), ControlPlaneFile.Text(patch), Cancel);
     }
 
     /// <summary>Does what a section says, and asserts the exit code of each command.</summary>
@@ -48,7 +64,7 @@ internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyD
         var printed = new List<string>();
         foreach (var block in blocks)
         {
-            var (kind, text) = (block.Groups["kind"].Value, Word().Replace(block.Groups["text"].Value, StandIn));
+            var (kind, text) = (block.Groups["kind"].Value, TextOf(block));
             if (kind == "sh")
             {
                 foreach (var line in Lines(text))
@@ -56,16 +72,65 @@ internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyD
             }
             else if (kind == "yaml")
             {
-                Assert.All(Lines(text), line => Assert.Contains(line, Lines(_file)));
+                var file = await File.ReadAllTextAsync(workstation.FilePath, Cancel);
+                Log.Progress.Say($"guide: cluster.yaml is\n{file}");
+                Assert.All(Lines(text), line => Assert.Contains(line, Lines(file)));
             }
             else if (kind == "diff")
             {
-                _file = Patched(_file, text);
-                await WriteFileAsync();
+                await EditAsync(text);
             }
         }
 
         return string.Concat(printed);
+    }
+
+    /// <summary>Runs those commands of a section's first block that no other page has run.</summary>
+    public async Task FollowTheRestAsync(string page, string heading)
+    {
+        var rest = Lines(TextOf((await BlocksAsync(page))[heading].First())).Where(line => !_ran.Contains(WithoutComment(line))).ToList();
+        Assert.NotEmpty(rest);
+        foreach (var line in rest)
+            await RunAsync(line);
+    }
+
+    /// <summary>Changes cluster.yaml by a diff, whose lines begin with a space, + or -.</summary>
+    public async Task EditAsync(string diff)
+    {
+        var (file, before, after) = (await File.ReadAllTextAsync(workstation.FilePath, Cancel), Without('+'), Without('-'));
+        Assert.Contains(before, file, StringComparison.Ordinal);
+        await File.WriteAllTextAsync(workstation.FilePath, file.Replace(before, after, StringComparison.Ordinal), Cancel);
+
+        string Without(char mark) => string.Concat(Lines(diff).Where(line => line[0] != mark).Select(line => $"{line[1..]}\n"));
+    }
+
+    /// <summary>Runs a command, and asserts its exit code.</summary>
+    /// <returns>All that it printed.</returns>
+    public async Task<string> RunAsync(string line)
+    {
+        var (command, exitCode) = (WithoutComment(line), line.EndsWith("# exits with 1", StringComparison.Ordinal) ? 1 : 0);
+        _ran.Add(command);
+        command += string.Concat(Additions.Where(addition => Begins(addition.Key)).Select(addition => $" {addition.Value}"));
+        if (Begins(Init))
+            command += $" --patch {Patch}";
+        var result = await ShellAsync(command);
+
+        // The status follows a change with a delay, so a reader would ask again.
+        if (Begins("cpctl status") && result.ExitCode != exitCode)
+        {
+            await Eventually.HoldsAsync(command, StatusLimit, async () =>
+            {
+                result = await ShellAsync(command);
+                return result.ExitCode == exitCode ? null : result.Output + result.Error;
+            });
+        }
+
+        if (Begins("export "))
+            _exports += $"{command}\n";
+        result.Says(exitCode);
+        return result.Output + result.Error;
+
+        bool Begins(string words) => line.StartsWith(words, StringComparison.Ordinal);
     }
 
     /// <summary>Returns the headings of the sections that have blocks and were not followed.</summary>
@@ -83,59 +148,13 @@ internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyD
 
     private static string[] Lines(string text) => text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
-    private static string Patched(string file, string diff)
-    {
-        var (before, after) = (Without('+'), Without('-'));
-        Assert.Contains(before, file, StringComparison.Ordinal);
-        return file.Replace(before, after, StringComparison.Ordinal);
+    private static string WithoutComment(string line) => line.Split(" #")[0].TrimEnd();
 
-        string Without(char mark) => string.Concat(Lines(diff).Where(line => line[0] != mark).Select(line => $"{line[1..]}\n"));
-    }
+    private string TextOf(Match block) => Word().Replace(block.Groups["text"].Value, StandIn);
 
     /// <summary>Throws for an address without a stand-in, so that no command reaches a machine outside the test.</summary>
     private string StandIn(Match word) =>
         word.Groups["address"].Success ? standIns[word.Value] : standIns.GetValueOrDefault(word.Value, word.Value);
-
-    /// <summary>Merges the file's settings and hosts over the settings that nodes in containers need.</summary>
-    private Task WriteFileAsync()
-    {
-        var documents = Yaml.ReadAll(_file);
-        return workstation.WriteAsync([], (spec, hosts) =>
-        {
-            spec["rollout"] = new JsonObject { ["minReadySeconds"] = 1 };
-            spec.Remove("controlPlaneEndpoint");
-            foreach (var (name, value) in SpecPatch.Merge(spec, documents[0]["spec"]!.AsObject()))
-                spec[name] = value?.DeepClone();
-            hosts["hosts"] = documents[1]["spec"]!["hosts"]!.DeepClone();
-        });
-    }
-
-    private async Task<string> RunAsync(string line)
-    {
-        var exitCode = line.EndsWith("# exits with 1", StringComparison.Ordinal) ? 1 : 0;
-        var result = await ShellAsync(line);
-
-        // The status follows a change with a delay, so a reader would ask again.
-        if (line.StartsWith("cpctl status", StringComparison.Ordinal) && result.ExitCode != exitCode)
-        {
-            await Eventually.HoldsAsync(line, StatusLimit, async () =>
-            {
-                result = await ShellAsync(line);
-                return result.ExitCode == exitCode ? null : result.Output + result.Error;
-            });
-        }
-
-        if (line.StartsWith("export ", StringComparison.Ordinal))
-            _exports += $"{line}\n";
-        result.Says(exitCode);
-        if (line.StartsWith("cpctl config init", StringComparison.Ordinal))
-        {
-            _file = await File.ReadAllTextAsync(workstation.FilePath, Cancel);
-            await WriteFileAsync();
-        }
-
-        return result.Output + result.Error;
-    }
 
     private Task<CommandResult> ShellAsync(string line)
     {

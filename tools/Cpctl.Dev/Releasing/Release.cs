@@ -14,9 +14,6 @@ namespace Cpctl.Dev.Releasing;
 /// </summary>
 internal sealed class Release(ReleaseOptions options, Progress progress, CancellationToken cancellationToken)
 {
-    /// <summary>The image's name in a release without a registry. Nobody can register the domain, and so offer another image.</summary>
-    private const string NoRepository = "cpctl.invalid/cpctl";
-
     /// <returns>The folder with the files.</returns>
     /// <exception cref="InvalidOperationException">The output folder is not empty, or the result is not fit to be published.</exception>
     public async Task<string> MakeAsync()
@@ -149,8 +146,9 @@ internal sealed class Release(ReleaseOptions options, Progress progress, Cancell
             ["org.opencontainers.image.revision"] = commit.Id,
             ["org.opencontainers.image.licenses"] = "Apache-2.0",
         };
+        var name = $"{options.ImageRepository ?? ImageNames.WithoutRegistry}:{version}";
         var recipes = programs.Select(program =>
-            ImageFactory.CpctlRecipe($"{options.ImageRepository ?? NoRepository}:{version}", program.ImageRoot, program.Path) with
+            ImageFactory.CpctlRecipe(name, program.ImageRoot, program.Path) with
             {
                 Architecture = program.Architecture,
                 Labels = labels,

@@ -5,6 +5,9 @@ public static class ImageNames
 {
     public const string Repository = "cpctl.local";
 
+    /// <summary>cpctl's image in a release without a registry. Nobody can register the domain, and so offer another image.</summary>
+    public const string WithoutRegistry = "cpctl.invalid/cpctl";
+
     public const string Pause = Repository + "/pause:1";
 
     public static IReadOnlyList<string> KubernetesComponents { get; } = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"];

@@ -24,11 +24,7 @@ internal static class DevelopmentPackage
         var work = folder.CreateSubdirectory(Guid.NewGuid().ToString("N"));
         try
         {
-            var content = new PackageContent(cpctl.Version, MachineArchitecture.Host, cpctl.Path, DevPaths.Repository, Source)
-            {
-                IsCompressed = false,
-            };
-            File.Move(await DebianPackage.WriteAsync(content, work.FullName, cancellationToken), path, overwrite: true);
+            File.Move(await DebianPackage.WriteAsync(ContentOf(cpctl), work.FullName, cancellationToken), path, overwrite: true);
             return path;
         }
         finally
@@ -36,4 +32,18 @@ internal static class DevelopmentPackage
             work.Delete(recursive: true);
         }
     }
+
+    /// <summary>Writes a package that carries cpctl's image, like that of a release without a registry.</summary>
+    /// <returns>The package in the folder.</returns>
+    public static async Task<string> WithImageAsync(CpctlBinary cpctl, string folder, Progress progress, CancellationToken token)
+    {
+        var root = await new ImageFactory(progress, token).ProgramRootAsync();
+        var recipe = ImageFactory.CpctlRecipe($"{ImageNames.WithoutRegistry}:{cpctl.Version}", root, cpctl.Path);
+        var image = Path.Combine(folder, "image.tar");
+        var digest = await OciArchive.WriteAsync(recipe, image, token);
+        return await DebianPackage.WriteAsync(ContentOf(cpctl) with { Image = (image, digest) }, folder, token);
+    }
+
+    private static PackageContent ContentOf(CpctlBinary cpctl) =>
+        new(cpctl.Version, MachineArchitecture.Host, cpctl.Path, DevPaths.Repository, Source) { IsCompressed = false };
 }

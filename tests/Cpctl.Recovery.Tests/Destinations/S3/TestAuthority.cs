@@ -9,7 +9,7 @@ internal sealed class TestAuthority : IDisposable
 {
     private readonly DirectoryInfo _directory = TemporaryFolder.Create();
 
-    /// <param name="host">The address that the certificate is for.</param>
+    /// <param name="host">The address or name that the certificate is for.</param>
     public TestAuthority(string host = "127.0.0.1")
     {
         var now = TimeProvider.System.GetUtcNow();
@@ -22,7 +22,10 @@ internal sealed class TestAuthority : IDisposable
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var server = new CertificateRequest("CN=store", key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
-        names.AddIpAddress(IPAddress.Parse(host));
+        if (IPAddress.TryParse(host, out var address))
+            names.AddIpAddress(address);
+        else
+            names.AddDnsName(host);
         server.CertificateExtensions.Add(names.Build());
         using var certificate = server.Create(authority, now.AddHours(-1), now.AddHours(12), [1]);
         File.WriteAllText(Certificate, certificate.ExportCertificatePem());
