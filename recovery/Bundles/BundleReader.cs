@@ -91,14 +91,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
         {
             // Wait for the background inspection of the snapshot, because it reads the file that the caller is about to close.
             if (_inspection is not null)
-            {
-                await _inspection.ContinueWith(
-                    _ => { },
-                    CancellationToken.None,
-                    TaskContinuationOptions.ExecuteSynchronously,
-                    TaskScheduler.Default
-                );
-            }
+                await ((Task)_inspection).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

@@ -50,12 +50,11 @@ internal static class ConfiguredRecipients
         CancellationToken cancellationToken
     )
     {
-        using var limit = new CancellationTokenSource(ApiLimit, services.Time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, limit.Token);
+        using var limit = new TimeoutToken(ApiLimit, services.Time, cancellationToken);
         try
         {
             using var api = connect();
-            return await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, either.Token);
+            return await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, limit.Token);
         }
         catch (Exception e)
             when (e is KubernetesApiException or KubernetesTransportException or CpctlException or OperationCanceledException

@@ -56,11 +56,9 @@ internal sealed class DrillApiServer(string token, DrillFiles files, DrillPorts 
                 (files.OnNode(files.Node.EncryptionConfigDirectory), Seen.EncryptionConfigDirectory),
                 .. kmsEndpoints.Select(KmsEndpoint.Directory).Distinct(StringComparer.Ordinal).Select(directory => (directory, directory)),
                 .. readOnly is null ? [] : new[] { (files.OnNode(files.Access), ReadOnlyApiUser.SeenDirectory) },
-            ]
-        )
-        {
-            ServesFor = readOnly?.ServesFor ?? default,
-        }.Manifest(
+            ],
+            readOnly
+        ).Manifest(
             manifest,
             ComponentNames.ApiServer,
             Kept,

@@ -39,14 +39,8 @@ internal sealed class DrillEtcd(string token, DrillFiles files, DrillPorts ports
     public string Manifest(string manifest, ReadOnlyApiUser? readOnly = null)
     {
         var data = files.OnNode(files.Data);
-        return new DrillPod(
-            PodName,
-            files.EtcdContainer,
-            [(data, data), (files.OnNode(files.Node.Credentials("etcd")), Seen.KubernetesDirectory)]
-        )
-        {
-            ServesFor = readOnly?.ServesFor ?? default,
-        }.Manifest(
+        var credentials = (files.OnNode(files.Node.Credentials("etcd")), Seen.KubernetesDirectory);
+        return new DrillPod(PodName, files.EtcdContainer, [(data, data), credentials], readOnly).Manifest(
             manifest,
             "etcd",
             Kept,

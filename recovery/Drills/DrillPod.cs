@@ -8,7 +8,8 @@ namespace Cpctl.Recovery.Drills;
 /// <param name="Name">The pod name, unique to each drill so that the kubelet does not mistake it for a terminated pod.</param>
 /// <param name="Container">The container name, by which the leftovers of a killed drill are found.</param>
 /// <param name="Directories">Host directories and their mount paths in the container.</param>
-internal sealed record DrillPod(string Name, string Container, IReadOnlyList<(string OnNode, string Seen)> Directories)
+/// <param name="User">The user to whom the pod serves a backup, whose time is added to its deadline; null in a test.</param>
+internal sealed record DrillPod(string Name, string Container, (string OnNode, string Seen)[] Directories, ReadOnlyApiUser? User)
 {
     public const string Label = "cpctl.dev/drill";
 
@@ -16,9 +17,6 @@ internal sealed record DrillPod(string Name, string Container, IReadOnlyList<(st
     /// The time after which the kubelet stops the pod, in case the test restore's process dies. A test restore takes minutes.
     /// </summary>
     private const int DeadlineSeconds = 1800;
-
-    /// <summary>How long the pod serves a backup to the user; this time is added to the pod's activeDeadlineSeconds.</summary>
-    public TimeSpan ServesFor { get; init; }
 
     /// <param name="program">The word in the command after which the component's flags begin.</param>
     /// <param name="kept">The names of the flags to copy from the manifest.</param>
@@ -40,7 +38,7 @@ internal sealed record DrillPod(string Name, string Container, IReadOnlyList<(st
             Command = [program, .. own, .. command.Skip(start + 1).Where(flag => kept.Contains(NameOf(flag), StringComparer.Ordinal))],
             Capabilities = Strings(container["securityContext"]?["capabilities"]?["add"]),
             Directories = Directories,
-            DeadlineSeconds = DeadlineSeconds + (int)ServesFor.TotalSeconds,
+            DeadlineSeconds = DeadlineSeconds + (int)(User?.ServesFor.TotalSeconds ?? 0),
         }.Manifest();
     }
 

@@ -14,7 +14,7 @@ internal sealed class InPlaceAbort(RecoveryContext recovery)
     /// <exception cref="CpctlException">Refused (3): the backup's data is already swapped in.</exception>
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        if (recovery.Files.IsRebuilt || DataSwapCheck.IsInPlace(recovery))
+        if (recovery.Files.IsRebuilt || recovery.HasNewData)
         {
             throw new CpctlException(
                 ExitCode.Refused,

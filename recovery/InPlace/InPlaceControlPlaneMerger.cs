@@ -1,10 +1,9 @@
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Restoration;
+using Cpctl.Recovery.Quorum;
 using Cpctl.Recovery.Restore.Present;
 using Cpctl.StaticPods.Validation;
 
@@ -27,16 +26,7 @@ internal static class InPlaceControlPlaneMerger
             now["spec"] = spec;
             if (isChanged && now["metadata"]?["generation"] is JsonValue generation)
                 now["metadata"]!["generation"] = generation.GetValue<long>() + 1;
-            if (now["status"] is not JsonObject status)
-                now["status"] = status = [];
-            status["etcd"] = new JsonObject
-            {
-                ["clusterId"] = MemberId.ToText(member.ClusterId),
-                ["epoch"] = epoch,
-                ["members"] = new JsonArray(),
-                ["alarms"] = new JsonArray(),
-            };
-            return Encoding.UTF8.GetBytes(now.ToJsonString() + "\n");
+            return RecoveryEtcdKeyEditor.WithNewEtcd(now, member, epoch);
         }
         catch (Exception e) when (e is InvalidOperationException)
         {

@@ -1,6 +1,7 @@
 using System.Text;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
+using Cpctl.Recovery.Quorum;
 
 namespace Cpctl.Recovery.InPlace;
 
@@ -13,12 +14,7 @@ internal static class InPlaceKeyFilter
     /// <summary>
     /// The etcd key prefixes that a restore drops: leases and API server addresses, whose holders may be gone.
     /// </summary>
-    private static readonly string[] Scrubbed =
-    [
-        RegistryKeys.ApiServerAddresses,
-        RegistryKeys.ComponentLeases,
-        RegistryKeys.OperatorLeases,
-    ];
+    private static readonly string[] Scrubbed = [RegistryKeys.ApiServerAddresses, .. RecoveryEtcdKeyEditor.Leaderships];
 
     public static RestoreKeyAction Edit(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {

@@ -81,28 +81,11 @@ internal static class InPlacePreconditions
     private static CpctlException? Newer(InPlaceFacts situation)
     {
         const string remedy = "First upgrade to the version of the backup.";
-        if (
-            ReleaseVersion.TryParse(situation.Manifest.Snapshot.EtcdVersion) is { } made
-            && ReleaseVersion.TryParse(situation.EtcdVersion) is { } runs
-            && made.IsNewerMinorThan(runs)
-        )
-        {
-            return Refused(
-                "the backup is from a newer etcd than the running one",
-                $"the backup is from {made}, and {runs} is running",
-                remedy
-            );
-        }
-
-        return
-            ReleaseVersion.TryParse(situation.BackupVersion) is { } then
-            && ReleaseVersion.TryParse(situation.Version) is { } now
-            && then.IsNewerMinorThan(now)
-            ? Refused(
-                "the backup is from a newer Kubernetes than the running one",
-                $"the backup is from v{then}, and v{now} is running",
-                remedy
-            )
+        const string what = "the backup is from a newer";
+        if (ReleaseVersion.IfNewerMinor(situation.Manifest.Snapshot.EtcdVersion, situation.EtcdVersion) is var (made, runs))
+            return Refused($"{what} etcd than the running one", $"the backup is from {made}, and {runs} is running", remedy);
+        return ReleaseVersion.IfNewerMinor(situation.BackupVersion, situation.Version) is var (then, now)
+            ? Refused($"{what} Kubernetes than the running one", $"the backup is from v{then}, and v{now} is running", remedy)
             : null;
     }
 

@@ -11,14 +11,8 @@ internal static class RestoredDataCheck
     /// <exception cref="CpctlException">Failed (1): the data is neither prepared nor already swapped in.</exception>
     public static void Require(RecoveryContext recovery)
     {
-        if (
-            recovery.Files.IsRebuilt
-            || DataSwapCheck.IsInPlace(recovery)
-            || Directory.Exists(Path.Combine(recovery.Files.Building, "member"))
-        )
-        {
+        if (recovery.Files.IsRebuilt || recovery.HasNewData || Directory.Exists(Path.Combine(recovery.Files.Building, "member")))
             return;
-        }
         throw new CpctlException(
             ExitCode.Failed,
             "the data that was prepared for this restore is missing",

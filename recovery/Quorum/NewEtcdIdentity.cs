@@ -1,6 +1,5 @@
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
-using Cpctl.NodeLocal;
 
 namespace Cpctl.Recovery.Quorum;
 
@@ -22,14 +21,7 @@ internal sealed class NewEtcdIdentity(RecoveryContext recovery)
             HasStarted = true,
         };
         if (MemberIdentity.TryLoad(recovery.Paths.MembershipFile) is { } old && old.ClusterId != identity.ClusterId)
-        {
-            recovery.Journal.Append(
-                phase,
-                "archived-identity",
-                PhaseJournalState.Done,
-                recovery.Archive.Move(recovery.Paths.MembershipFile)
-            );
-        }
+            recovery.Record(phase, "archived-identity", recovery.Archive.Move(recovery.Paths.MembershipFile));
 
         new DataDirectory(recovery.Paths.EtcdDataDirectory).Stamp(identity);
         identity.Save(recovery.Paths.MembershipFile);

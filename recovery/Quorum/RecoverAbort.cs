@@ -8,8 +8,6 @@ namespace Cpctl.Recovery.Quorum;
 /// <summary>Aborts a recovery and restarts what was stopped. Possible while the previous data is still in place; safe to repeat.</summary>
 internal sealed class RecoverAbort(RecoveryContext recovery)
 {
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(30);
-
     /// <exception cref="CpctlException">Refused (3): the previous data is already archived.</exception>
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
@@ -33,7 +31,6 @@ internal sealed class RecoverAbort(RecoveryContext recovery)
     private async Task StopReplayAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         progress.Report("stopping the temporary etcd");
-        File.Delete(recovery.Paths.Manifest(WalReplayEtcd.PodName));
-        await recovery.Stop.UntilGoneAsync([WalReplayEtcd.PodName], Grace, progress.Report, cancellationToken);
+        await ReplayWalPhase.StopAsync(recovery, progress, cancellationToken);
     }
 }

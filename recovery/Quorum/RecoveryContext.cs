@@ -2,6 +2,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Restoration;
 using Cpctl.KubeClient.Resilience;
@@ -41,6 +42,9 @@ internal sealed class RecoveryContext(
     /// </summary>
     public RestoredMember Member { get; } = new(node.Name, EtcdUrls.Peer(node.Ip), token);
 
+    /// <summary>Whether the new etcd's data has replaced the node's previous data.</summary>
+    public bool HasNewData => WalMetadata.TryRead(Paths.EtcdDataDirectory)?.ClusterId == Member.ClusterId;
+
     public Polling Polling => new(Time);
 
     public Archive Archive => new(Paths, Time);
@@ -51,6 +55,12 @@ internal sealed class RecoveryContext(
 
     /// <param name="pods">The beginnings of the names of the pods whose logs a failed wait quotes.</param>
     public KubeletWait Wait(params string[] pods) => new(new NodeServices(Time, host, Paths), Cri, Polling, pods);
+
+    public void Record(string phase, string step, string? detail) => Journal.Append(phase, step, PhaseJournalState.Done, detail);
+
+    /// <summary>Describes the state of a component's pod, which a phase waits for.</summary>
+    public Task<string> DescribeAsync(string component, CancellationToken cancellationToken) =>
+        Pods.DescribeAsync(new StoppedManifests(Paths, Files).PodsOf(component) is [.., var pod] ? pod : component, cancellationToken);
 
     /// <summary>Checks that etcd has stopped, before the node's data is moved.</summary>
     /// <exception cref="CpctlException">Failed (1): an etcd is using the data.</exception>

@@ -20,7 +20,7 @@ internal sealed class RecoveryEtcdKeyEditor(RestoredMember member, long epoch, b
     /// <summary>
     /// The key prefixes of leader-election Leases, whose holders may be gone. They are dropped, so nobody waits for their expiry.
     /// </summary>
-    private static readonly string[] Leaderships = [RegistryKeys.ComponentLeases, RegistryKeys.OperatorLeases];
+    public static readonly string[] Leaderships = [RegistryKeys.ComponentLeases, RegistryKeys.OperatorLeases];
 
     public RestoreKeyAction Edit(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
@@ -30,6 +30,21 @@ internal sealed class RecoveryEtcdKeyEditor(RestoredMember member, long epoch, b
         return Leaderships.Any(folder => name.StartsWith(folder, StringComparison.Ordinal)) ? RestoreKeyAction.Drop : RestoreKeyAction.Keep;
     }
 
+    /// <summary>Returns a stored ControlPlane whose status names a new etcd that has reported no members yet.</summary>
+    public static byte[] WithNewEtcd(JsonObject stored, RestoredMember first, long newEpoch)
+    {
+        if (stored["status"] is not JsonObject status)
+            stored["status"] = status = [];
+        status["etcd"] = new JsonObject
+        {
+            ["clusterId"] = MemberId.ToText(first.ClusterId),
+            ["epoch"] = newEpoch,
+            ["members"] = new JsonArray(),
+            ["alarms"] = new JsonArray(),
+        };
+        return Encoding.UTF8.GetBytes(stored.ToJsonString() + "\n");
+    }
+
     private byte[] ControlPlane(ReadOnlySpan<byte> value)
     {
         try
@@ -37,16 +52,7 @@ internal sealed class RecoveryEtcdKeyEditor(RestoredMember member, long epoch, b
             var stored = StrictJson.Parse(value)?.AsObject() ?? throw new JsonException("it is empty");
             if (pausesBackups && stored["spec"]?["backup"] is JsonObject backup)
                 backup["paused"] = true;
-            if (stored["status"] is not JsonObject status)
-                stored["status"] = status = [];
-            status["etcd"] = new JsonObject
-            {
-                ["clusterId"] = MemberId.ToText(member.ClusterId),
-                ["epoch"] = epoch,
-                ["members"] = new JsonArray(),
-                ["alarms"] = new JsonArray(),
-            };
-            return Encoding.UTF8.GetBytes(stored.ToJsonString() + "\n");
+            return WithNewEtcd(stored, member, epoch);
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {

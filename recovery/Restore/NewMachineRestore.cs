@@ -73,7 +73,7 @@ public sealed class NewMachineRestore(BackupOpenServices access, IUserDialog dia
         {
             ReadFloor = spec =>
                 RevisionFloorReader.ReadAsync(access, arguments.File, backup, spec, own: null, dialog.Warn, cancellationToken),
-        }.ResolveAsync(arguments, backup, old, cancellationToken);
+        }.ResolveAsync(arguments, backup.Display, backup.Facts, bundle.Signers.Generation, old, cancellationToken);
         var compared = await BackupErrors.ExplainAsync(arguments.File, () =>
             Task.FromResult(SecurityObjectHashes.Read(bundle.Snapshot, cancellationToken))
         );

@@ -39,8 +39,11 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
 
     public IReadOnlyList<RevisionFile> SourcedFiles { get; private init; } = [];
 
-    public void Build(RestoredSpec spec, string directory, RestoredMember member, CancellationToken cancellationToken) =>
-        RestoredDataDirBuilder.Build(Bundle.Snapshot, Facts, spec, directory, member, cancellationToken);
+    public void Build(RestoredSpec spec, string directory, RestoredMember member, CancellationToken cancellationToken)
+    {
+        var bump = new RevisionBump(RestoredDirBuilder.Bump, Above: spec.HighestEtcdRevision);
+        RestoredDirBuilder.Build(Bundle.Snapshot, directory, member, bump, new RestoreEtcdKeyEditor(Facts, spec).Edit, cancellationToken);
+    }
 
     /// <exception cref="CpctlException">
     /// Bad input (2): the file can't be read, or no key was given. Failed (1): it is damaged, or encrypted to other keys.

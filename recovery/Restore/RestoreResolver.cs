@@ -23,20 +23,13 @@ internal sealed class RestoreResolver(IHost host, ICri cri, NodePaths paths, Spe
     /// <summary>Reads the highest epoch and revision at the backup destinations, including those in the restored cluster's spec.</summary>
     public Func<BackupSpec?, Task<RevisionFloor>> ReadFloor { get; init; } = _ => Task.FromResult(RevisionFloor.None);
 
+    /// <param name="backup">A description that uniquely identifies the backup.</param>
+    /// <param name="generation">The generation of the backup's CAs and keys.</param>
     /// <param name="old">The running cluster to take over; null if there is none.</param>
     /// <exception cref="CpctlException">
     /// Bad input (2), or refused (3): this node has another unfinished command, or the old cluster can't be taken over.
     /// </exception>
-    public Task<BootstrapRequestResolver.Resolved> ResolveAsync(
-        RestoreArguments arguments,
-        OpenedBackup backup,
-        OldCluster? old,
-        CancellationToken cancellationToken
-    ) => ResolveAsync(arguments, backup.Display, backup.Facts, backup.Bundle.Signers.Generation, old, cancellationToken);
-
-    /// <param name="backup">A description that uniquely identifies the backup.</param>
-    /// <param name="generation">The generation of the backup's CAs and keys.</param>
-    internal async Task<BootstrapRequestResolver.Resolved> ResolveAsync(
+    public async Task<BootstrapRequestResolver.Resolved> ResolveAsync(
         RestoreArguments arguments,
         string backup,
         ControlPlaneInSnapshot facts,

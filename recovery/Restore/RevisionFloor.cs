@@ -2,6 +2,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Etcd.Database;
+using Cpctl.KubeClient;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
@@ -98,19 +99,18 @@ internal sealed class RevisionFloorReader(IReadOnlyList<SignerSet> signers, IByt
         if (!_read.Add(place.TrimEnd('/')))
             return;
 
-        using var limit = new CancellationTokenSource(Limit, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, limit.Token);
+        using var limit = new TimeoutToken(Limit, time, cancellationToken);
         try
         {
-            using var store = await open(either.Token);
-            await AddAsync(store, either.Token);
+            using var store = await open(limit.Token);
+            await AddAsync(store, limit.Token);
         }
         catch (Exception e)
             when (!cancellationToken.IsCancellationRequested
                 && e is CpctlException or IOException or InvalidDataException or UnauthorizedAccessException or OperationCanceledException
             )
         {
-            var why = limit.IsCancellationRequested ? $"it was not read within {Limit.TotalSeconds} s" : e.Message;
+            var why = limit.TimedOut ? $"it was not read within {Limit.TotalSeconds} s" : e.Message;
             warn(TerminalLine.Of($"the new epoch and revision may not be above those at {place}: {why}"));
         }
     }

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
+using Cpctl.KubeClient;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Destinations.S3;
@@ -81,12 +82,11 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
         CancellationToken cancellationToken
     )
     {
-        using var limit = new CancellationTokenSource(BucketLimit, time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, limit.Token);
+        using var limit = new TimeoutToken(BucketLimit, time, cancellationToken);
         try
         {
-            using var store = await OpenBucketAsync(location, settings, credentials, time, both.Token);
-            return await OfAsync(store, location, null, both.Token);
+            using var store = await OpenBucketAsync(location, settings, credentials, time, limit.Token);
+            return await OfAsync(store, location, null, limit.Token);
         }
         catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
         {

@@ -31,6 +31,10 @@ public sealed partial record ReleaseVersion(int Major, int Minor, int Patch) : I
     /// <summary>Whether this version has a later minor version than the other, ignoring patch versions.</summary>
     public bool IsNewerMinorThan(ReleaseVersion other) => (Major, Minor).CompareTo((other.Major, other.Minor)) > 0;
 
+    /// <summary>Returns both versions if both parse, and the first has the later minor version; otherwise null.</summary>
+    public static (ReleaseVersion Newer, ReleaseVersion Older)? IfNewerMinor(string? version, string? than) =>
+        TryParse(version) is { } newer && TryParse(than) is { } older && newer.IsNewerMinorThan(older) ? (newer, older) : null;
+
     public int CompareTo(ReleaseVersion? other) =>
         other is null ? 1 : (Major, Minor, Patch).CompareTo((other.Major, other.Minor, other.Patch));
 

@@ -1,5 +1,6 @@
 using Amazon.Runtime;
 using Amazon.S3;
+using Amazon.S3.Model;
 
 namespace Cpctl.Recovery.Destinations.S3;
 
@@ -55,15 +56,11 @@ internal sealed class S3Connection : IDisposable
     /// <summary>Runs one S3 request, with retries for transient failures.</summary>
     /// <param name="purpose">Describes the call in error messages, such as "store b.tar".</param>
     /// <exception cref="S3Exception">The call failed permanently, or the retries ran out.</exception>
-    public async Task<T> CallAsync<T>(
-        string purpose,
-        Func<AmazonS3Client, CancellationToken, Task<T>> call,
-        CancellationToken cancellationToken
-    )
+    public async Task<T> CallAsync<T>(string purpose, Func<AmazonS3Client, Task<T>> call, CancellationToken cancellationToken)
     {
         try
         {
-            return await call(_client, cancellationToken);
+            return await call(_client);
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested && e is not S3Exception)
         {
@@ -71,6 +68,17 @@ internal sealed class S3Connection : IDisposable
                 throw explained;
             throw;
         }
+    }
+
+    public Task AbortUploadAsync(string purpose, string key, string upload, CancellationToken cancellationToken)
+    {
+        var request = new AbortMultipartUploadRequest
+        {
+            BucketName = Location.Bucket,
+            Key = key,
+            UploadId = upload,
+        };
+        return CallAsync(purpose, s3 => s3.AbortMultipartUploadAsync(request, cancellationToken), cancellationToken);
     }
 
     public void Dispose()

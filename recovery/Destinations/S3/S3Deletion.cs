@@ -52,7 +52,7 @@ internal sealed class S3Deletion(S3Connection connection, string name)
             {
                 var page = await connection.CallAsync(
                     $"list the versions of {name}",
-                    (store, cancellationToken) => store.ListVersionsAsync(request, cancellationToken),
+                    s3 => s3.ListVersionsAsync(request, cancellationToken),
                     cancellationToken
                 );
                 versions.AddRange((page.Versions ?? []).Where(version => version.Key == Key));
@@ -77,10 +77,6 @@ internal sealed class S3Deletion(S3Connection connection, string name)
             Key = Key,
             VersionId = version,
         };
-        return connection.CallAsync(
-            $"remove {name}",
-            (store, cancellationToken) => store.DeleteObjectAsync(request, cancellationToken),
-            cancellationToken
-        );
+        return connection.CallAsync($"remove {name}", s3 => s3.DeleteObjectAsync(request, cancellationToken), cancellationToken);
     }
 }

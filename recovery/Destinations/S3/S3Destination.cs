@@ -47,11 +47,7 @@ internal sealed class S3Destination : IBackupDestination
                 StartAfter = after.Length > 0 && token is null ? Place.KeyOf(after) : null,
                 ContinuationToken = token,
             };
-            var page = await _connection.CallAsync(
-                "list",
-                (store, cancellationToken) => store.ListObjectsV2Async(request, cancellationToken),
-                cancellationToken
-            );
+            var page = await _connection.CallAsync("list", s3 => s3.ListObjectsV2Async(request, cancellationToken), cancellationToken);
             files.AddRange(
                 (page.S3Objects ?? [])
                     .Select(entry => new StoredFile(Place.NameOf(entry.Key ?? ""), entry.Size ?? 0))

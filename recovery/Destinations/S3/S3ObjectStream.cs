@@ -44,11 +44,7 @@ internal sealed class S3ObjectStream(S3Connection connection, string name, TimeP
         };
         try
         {
-            _answer = await connection.CallAsync(
-                $"read {name}",
-                (store, cancellationToken) => store.GetObjectAsync(request, cancellationToken),
-                cancellationToken
-            );
+            _answer = await connection.CallAsync($"read {name}", s3 => s3.GetObjectAsync(request, cancellationToken), cancellationToken);
         }
         catch (S3Exception e) when (_length is null && e.Code is "InvalidRange" or "RequestedRangeNotSatisfiable")
         {

@@ -71,67 +71,41 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
         AmazonS3Util.GenerateMD5ChecksumForStream(new MemoryStream(content, 0, length, false));
 
     // Uploads an object in one request, without chunked encoding, whose framing some stores keep as if it were content.
-    private async Task PutAsync(string name, byte[] content, int length, CancellationToken cancellationToken) =>
-        await connection.CallAsync(
-            $"store {name}",
-            (store, cancellationToken) =>
-                store.PutObjectAsync(
-                    new PutObjectRequest
-                    {
-                        BucketName = Place.Bucket,
-                        Key = Place.KeyOf(name),
-                        InputStream = new MemoryStream(content, 0, length, false),
-                        UseChunkEncoding = false,
-                        MD5Digest = Md5Of(content, length),
-                        DisableDefaultChecksumValidation = true,
-                    },
-                    cancellationToken
-                ),
-            cancellationToken
-        );
+    private async Task PutAsync(string name, byte[] content, int length, CancellationToken cancellationToken)
+    {
+        var request = new PutObjectRequest
+        {
+            BucketName = Place.Bucket,
+            Key = Place.KeyOf(name),
+            InputStream = new MemoryStream(content, 0, length, false),
+            UseChunkEncoding = false,
+            MD5Digest = Md5Of(content, length),
+            DisableDefaultChecksumValidation = true,
+        };
+        await connection.CallAsync($"store {name}", s3 => s3.PutObjectAsync(request, cancellationToken), cancellationToken);
+    }
 
-    private async Task<string> BeginAsync(string name, CancellationToken cancellationToken) =>
-        (
-            await connection.CallAsync(
-                $"store {name}",
-                (store, cancellationToken) =>
-                    store.InitiateMultipartUploadAsync(
-                        new InitiateMultipartUploadRequest { BucketName = Place.Bucket, Key = Place.KeyOf(name) },
-                        cancellationToken
-                    ),
-                cancellationToken
-            )
-        ).UploadId;
+    private async Task<string> BeginAsync(string name, CancellationToken token)
+    {
+        var request = new InitiateMultipartUploadRequest { BucketName = Place.Bucket, Key = Place.KeyOf(name) };
+        return (await connection.CallAsync($"store {name}", s3 => s3.InitiateMultipartUploadAsync(request, token), token)).UploadId;
+    }
 
-    private async Task<string> PartAsync(
-        string name,
-        string upload,
-        int number,
-        byte[] content,
-        int length,
-        CancellationToken cancellationToken
-    ) =>
-        (
-            await connection.CallAsync(
-                $"store {name}",
-                (store, cancellationToken) =>
-                    store.UploadPartAsync(
-                        new UploadPartRequest
-                        {
-                            BucketName = Place.Bucket,
-                            Key = Place.KeyOf(name),
-                            UploadId = upload,
-                            PartNumber = number,
-                            InputStream = new MemoryStream(content, 0, length, false),
-                            UseChunkEncoding = false,
-                            MD5Digest = Md5Of(content, length),
-                            DisableDefaultChecksumValidation = true,
-                        },
-                        cancellationToken
-                    ),
-                cancellationToken
-            )
-        ).ETag;
+    private async Task<string> PartAsync(string name, string upload, int number, byte[] content, int length, CancellationToken token)
+    {
+        var request = new UploadPartRequest
+        {
+            BucketName = Place.Bucket,
+            Key = Place.KeyOf(name),
+            UploadId = upload,
+            PartNumber = number,
+            InputStream = new MemoryStream(content, 0, length, false),
+            UseChunkEncoding = false,
+            MD5Digest = Md5Of(content, length),
+            DisableDefaultChecksumValidation = true,
+        };
+        return (await connection.CallAsync($"store {name}", s3 => s3.UploadPartAsync(request, token), token)).ETag;
+    }
 
     private async Task CompleteAsync(string name, string upload, List<PartETag> parts, long total, CancellationToken cancellationToken)
     {
@@ -146,7 +120,7 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
             };
             await connection.CallAsync(
                 $"store {name}",
-                (store, cancellationToken) => store.CompleteMultipartUploadAsync(request, cancellationToken),
+                s3 => s3.CompleteMultipartUploadAsync(request, cancellationToken),
                 cancellationToken
             );
         }
@@ -156,7 +130,7 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
             var request = new GetObjectMetadataRequest { BucketName = Place.Bucket, Key = Place.KeyOf(name) };
             var there = await connection.CallAsync(
                 $"find {name}",
-                (store, cancellationToken) => store.GetObjectMetadataAsync(request, cancellationToken),
+                s3 => s3.GetObjectMetadataAsync(request, cancellationToken),
                 cancellationToken
             );
             if (there.ContentLength != total)
@@ -172,17 +146,7 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
         using var limit = new TimeoutToken(AbortWithin, time, CancellationToken.None);
         try
         {
-            var request = new AbortMultipartUploadRequest
-            {
-                BucketName = Place.Bucket,
-                Key = Place.KeyOf(name),
-                UploadId = upload,
-            };
-            await connection.CallAsync(
-                $"abort the upload of {name}",
-                (store, cancellationToken) => store.AbortMultipartUploadAsync(request, cancellationToken),
-                limit.Token
-            );
+            await connection.AbortUploadAsync($"abort the upload of {name}", Place.KeyOf(name), upload, limit.Token);
         }
         catch (Exception e) when (e is S3Exception or OperationCanceledException || limit.TimedOut)
         {

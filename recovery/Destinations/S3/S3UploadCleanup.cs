@@ -22,23 +22,11 @@ internal sealed class S3UploadCleanup(S3Connection connection, TimeProvider time
             {
                 var found = await connection.CallAsync(
                     "list unfinished uploads",
-                    (store, cancellationToken) => store.ListMultipartUploadsAsync(request, cancellationToken),
+                    s3 => s3.ListMultipartUploadsAsync(request, cancellationToken),
                     cancellationToken
                 );
                 foreach (var upload in (found.MultipartUploads ?? []).Where(IsAbandoned))
-                {
-                    var abort = new AbortMultipartUploadRequest
-                    {
-                        BucketName = Place.Bucket,
-                        Key = upload.Key,
-                        UploadId = upload.UploadId,
-                    };
-                    await connection.CallAsync(
-                        "abort an unfinished upload",
-                        (store, cancellationToken) => store.AbortMultipartUploadAsync(abort, cancellationToken),
-                        cancellationToken
-                    );
-                }
+                    await connection.AbortUploadAsync("abort an unfinished upload", upload.Key, upload.UploadId, cancellationToken);
 
                 // Stop if S3 repeats a pagination marker, which would otherwise loop forever.
                 goesOn =

@@ -1,6 +1,5 @@
-using System.Globalization;
 using Cpctl.Api.Contract;
-using Cpctl.NodeLocal;
+using Cpctl.Etcd.Restoration;
 using Cpctl.NodeLocal.Phases;
 using Cpctl.Recovery.Quorum;
 using Cpctl.Recovery.Restore;
@@ -17,6 +16,9 @@ internal sealed class BuildEtcdDataPhase(RecoveryContext recovery, InPlaceReques
 
     public string Name => InPlacePhaseNames.Data;
 
+    /// <param name="highest">The highest revision that the cluster has reached, up to which clients have seen changes.</param>
+    public static RevisionBump BumpAbove(long highest) => new(RestoredDirBuilder.Bump, RenewsKeys: true, Above: highest);
+
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         if (InPlaceRecord.TryLoad(recovery.Paths) is not null)
@@ -25,21 +27,19 @@ internal sealed class BuildEtcdDataPhase(RecoveryContext recovery, InPlaceReques
             return;
         }
 
-        var building = recovery.Files.Building;
+        var (building, snapshot, bump) = (recovery.Files.Building, backup.Bundle.Snapshot, BumpAbove(order.PresentRevision));
         if (Directory.Exists(building))
             Directory.Delete(building, recursive: true);
         try
         {
             var content = await Task.Run(
-                () => InPlaceDataBuilder.Build(backup.Bundle.Snapshot, order.PresentRevision, building, recovery.Member, cancellationToken),
+                () => RestoredDirBuilder.Build(snapshot, building, recovery.Member, bump, InPlaceKeyFilter.Edit, cancellationToken),
                 cancellationToken
             );
-            var built = string.Create(
-                CultureInfo.InvariantCulture,
+            var built =
                 $"{content.Keys} keys of revision {content.OldRevision}, revision {order.PresentRevision} became {content.Revision}, "
-                    + $"epoch {order.Record.Epoch}{(content.LeftOut is { } mode ? $"; left out: {mode}" : "")}"
-            );
-            recovery.Journal.Append(Name, Step, PhaseJournalState.Done, built);
+                + $"epoch {order.Record.Epoch}{(content.LeftOut is { } mode ? $"; left out: {mode}" : "")}";
+            recovery.Record(Name, Step, built);
             progress.Report(built);
             (order.Record with { Built = built }).Save(recovery.Paths);
         }

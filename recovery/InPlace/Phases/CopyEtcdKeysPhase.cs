@@ -1,4 +1,3 @@
-using System.Globalization;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Bootstrap.Install;
@@ -27,8 +26,7 @@ internal sealed class CopyEtcdKeysPhase(RecoveryContext recovery, InPlaceRequest
         // Skip this phase if the keys were already copied, because API servers may have changed them since then.
         if (File.Exists(recovery.Files.Filled))
             return;
-        var manifests = new StoppedManifests(recovery.Paths, recovery.Files);
-        manifests.PutBack(ComponentNames.Etcd);
+        new StoppedManifests(recovery.Paths, recovery.Files).PutBack(ComponentNames.Etcd);
         using var etcd = EtcdConnection.Connect(EtcdConnection.LocalUrl, recovery.Paths);
         await recovery
             .Wait(ComponentNames.Etcd)
@@ -38,10 +36,7 @@ internal sealed class CopyEtcdKeysPhase(RecoveryContext recovery, InPlaceRequest
                 async token =>
                     await EtcdConnection.FaultAsync(etcd.Member, token) is null
                         ? null
-                        : await recovery.Pods.DescribeAsync(
-                            manifests.PodsOf(ComponentNames.Etcd) is [.., var pod] ? pod : ComponentNames.Etcd,
-                            token
-                        ),
+                        : await recovery.DescribeAsync(ComponentNames.Etcd, token),
                 progress.Report,
                 "Correct the problem that its log shows, then run the same command again.",
                 cancellationToken
@@ -105,11 +100,6 @@ internal sealed class CopyEtcdKeysPhase(RecoveryContext recovery, InPlaceRequest
             ),
             cancellationToken
         );
-        recovery.Journal.Append(
-            Name,
-            "filled",
-            PhaseJournalState.Done,
-            string.Create(CultureInfo.InvariantCulture, $"{present.Values.Count} keys")
-        );
+        recovery.Record(Name, "filled", $"{present.Values.Count} keys");
     }
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Status;
@@ -28,7 +27,7 @@ internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool 
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        if (recovery.Files.IsRebuilt || Directory.Exists(recovery.Files.Leaving) || DataSwapCheck.IsInPlace(recovery))
+        if (recovery.Files.IsRebuilt || Directory.Exists(recovery.Files.Leaving) || recovery.HasNewData)
             return;
         var stop = new ComponentStopper(recovery);
         if (!File.Exists(recovery.Files.Present))
@@ -41,12 +40,7 @@ internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool 
             var present = await ReadAsync(cancellationToken);
             NodeDirectory.Ensure(recovery.Paths.RecoveryDirectory, FileModes.SecretDirectory);
             present.Save(recovery.Files.Present);
-            recovery.Journal.Append(
-                Name,
-                "read",
-                PhaseJournalState.Done,
-                string.Create(CultureInfo.InvariantCulture, $"{present.Values.Count} keys stay as they are at revision {present.Revision}")
-            );
+            recovery.Record(Name, "read", $"{present.Values.Count} keys stay as they are at revision {present.Revision}");
         }
 
         await stop.RunAsync(StoppedManifests.Order, progress, cancellationToken);
@@ -118,7 +112,7 @@ internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool 
             case ShrinkToOneStep.Lead lead:
                 return $"moving leadership here from {lead.Name}";
             case ShrinkToOneStep.Remove remove:
-                recovery.Journal.Append(Name, "removed", PhaseJournalState.Done, $"{remove.Name} ({MemberId.ToText(remove.MemberId)})");
+                recovery.Record(Name, "removed", $"{remove.Name} ({MemberId.ToText(remove.MemberId)})");
                 return $"removing {remove.Name} from etcd";
             case ShrinkToOneStep.Wait wait:
                 return wait.Reason;

@@ -17,7 +17,7 @@ internal sealed class SwapEtcdDataPhase(RecoveryContext recovery, long epoch) : 
     {
         var directory = recovery.Paths.EtcdDataDirectory;
         var (data, leaving) = (Path.Combine(directory, "member"), recovery.Files.Leaving);
-        if (!DataSwapCheck.IsInPlace(recovery))
+        if (!recovery.HasNewData)
         {
             recovery.RequireStoppedEtcd();
             RestoredDataCheck.Require(recovery);
@@ -37,12 +37,7 @@ internal sealed class SwapEtcdDataPhase(RecoveryContext recovery, long epoch) : 
         if (Directory.Exists(leaving))
         {
             progress.Report("archiving the previous data");
-            recovery.Journal.Append(
-                Name,
-                "archived",
-                PhaseJournalState.Done,
-                recovery.Archive.Move(leaving, "etcd", recovery.Paths.EtcdArchiveDirectory)
-            );
+            recovery.Record(Name, "archived", recovery.Archive.Move(leaving, "etcd", recovery.Paths.EtcdArchiveDirectory));
         }
 
         progress.Report("recording the identity of the new data");

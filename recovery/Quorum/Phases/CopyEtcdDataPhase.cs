@@ -1,7 +1,5 @@
-using System.Globalization;
 using Cpctl.Api.Contract;
 using Cpctl.Etcd.Restoration;
-using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Phases;
 
 namespace Cpctl.Recovery.Quorum.Phases;
@@ -25,11 +23,8 @@ internal sealed class CopyEtcdDataPhase(RecoveryContext recovery) : IPhase
                 () => FullWalCopy.Make(recovery.Paths.EtcdDataDirectory, recovery.Files.Copy, cancellationToken),
                 cancellationToken
             );
-            var found = string.Create(
-                CultureInfo.InvariantCulture,
-                $"last entry {log.LastIndex} of term {log.LastTerm}, recorded as committed {log.RecordedCommit}"
-            );
-            recovery.Journal.Append(Name, Step, PhaseJournalState.Done, found);
+            var found = $"last entry {log.LastIndex} of term {log.LastTerm}, recorded as committed {log.RecordedCommit}";
+            recovery.Record(Name, Step, found);
             progress.Report(found);
         }
         catch (InvalidDataException e)

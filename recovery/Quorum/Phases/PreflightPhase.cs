@@ -1,5 +1,4 @@
 using Cpctl.Bootstrap.Members;
-using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Phases;
 
 namespace Cpctl.Recovery.Quorum.Phases;
@@ -18,11 +17,6 @@ internal sealed class PreflightPhase(RecoveryContext recovery, SavedRecoverySett
         if (!recovery.Files.IsRebuilt)
             await check(cancellationToken);
         record.Save(recovery.Paths);
-        recovery.Journal.Append(
-            Name,
-            "confirmed",
-            PhaseJournalState.Done,
-            $"as off: {(record.AbsentAreOff.Count == 0 ? "none" : string.Join(", ", record.AbsentAreOff))}"
-        );
+        recovery.Record(Name, "confirmed", $"as off: {(record.AbsentAreOff.Count == 0 ? "none" : string.Join(", ", record.AbsentAreOff))}");
     }
 }

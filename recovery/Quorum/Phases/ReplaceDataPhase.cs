@@ -1,7 +1,9 @@
 using System.Globalization;
 using Cpctl.Api.Contract;
+using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
+using Cpctl.Etcd.Restoration;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Phases;
 
@@ -22,13 +24,13 @@ internal sealed class ReplaceDataPhase(RecoveryContext recovery, long knownEpoch
     {
         if (recovery.Files.IsRebuilt)
             return;
-        var (directory, member) = (recovery.Paths.EtcdDataDirectory, recovery.Member);
-        var isBefore = WalMetadata.TryRead(directory)?.ClusterId != member.ClusterId;
+        var (directory, isBefore) = (recovery.Paths.EtcdDataDirectory, !recovery.HasNewData);
         if (isBefore && Directory.Exists(Path.Combine(directory, "member")))
             await check(cancellationToken);
         using var database = new FileByteSource(new DataDirectory(recovery.Files.Copy).Database);
         var floor = SavedRevisionFloor.Load(recovery.Files).With(knownEpoch, 0);
-        var epoch = await Task.Run(() => RecoveredDataDirBuilder.NextEpoch(database, floor.Epoch, cancellationToken), cancellationToken);
+        var stored = await Task.Run(() => ControlPlaneInSnapshot.Read(database, cancellationToken), cancellationToken);
+        var epoch = Math.Max(stored.Epoch, floor.Epoch) + 1;
         if (isBefore)
         {
             progress.Report("archiving the previous data");
@@ -36,7 +38,7 @@ internal sealed class ReplaceDataPhase(RecoveryContext recovery, long knownEpoch
 
             // Archive the old etcd data, even the remains of an interrupted move across file systems, whose full copy is already archived.
             if (Directory.Exists(Path.Combine(directory, "member")))
-                Archived(recovery.Archive.Move(directory, "etcd", recovery.Paths.EtcdArchiveDirectory));
+                recovery.Record(Name, "archived", recovery.Archive.Move(directory, "etcd", recovery.Paths.EtcdArchiveDirectory));
             NodeDirectory.Ensure(directory, FileModes.SecretDirectory);
             progress.Report("building the new cluster's data");
             await Task.Run(() => Build(database, epoch, floor.Revision, cancellationToken), cancellationToken);
@@ -54,15 +56,9 @@ internal sealed class ReplaceDataPhase(RecoveryContext recovery, long knownEpoch
         // Delete the half-built data directory of a killed run. That is safe, because no etcd has ever started on it.
         if (Directory.Exists(recovery.Files.Building))
             Directory.Delete(recovery.Files.Building, recursive: true);
-        var content = RecoveredDataDirBuilder.Build(
-            database,
-            recovery.Files.Building,
-            recovery.Member,
-            epoch,
-            above,
-            PausesBackups,
-            cancellationToken
-        );
+        var bump = new RevisionBump(RestoredDirBuilder.Bump, Above: above);
+        var editor = new RecoveryEtcdKeyEditor(recovery.Member, epoch, PausesBackups);
+        var content = RestoredDirBuilder.Build(database, recovery.Files.Building, recovery.Member, bump, editor.Edit, cancellationToken);
         var served = long.Parse(File.ReadAllText(recovery.Files.Replayed), CultureInfo.InvariantCulture);
         if (content.OldRevision < served)
         {
@@ -77,17 +73,7 @@ internal sealed class ReplaceDataPhase(RecoveryContext recovery, long knownEpoch
             );
         }
 
-        recovery.Journal.Append(
-            Name,
-            "built",
-            PhaseJournalState.Done,
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"{content.Keys} keys, revision {content.OldRevision} became {content.Revision}, "
-                    + $"epoch {epoch}{(content.LeftOut is { } mode ? $"; left out: {mode}" : "")}"
-            )
-        );
+        var built = $"{content.Keys} keys, revision {content.OldRevision} became {content.Revision}, epoch {epoch}";
+        recovery.Record(Name, "built", content.LeftOut is { } mode ? $"{built}; left out: {mode}" : built);
     }
-
-    private void Archived(string? where) => recovery.Journal.Append(Name, "archived", PhaseJournalState.Done, where);
 }

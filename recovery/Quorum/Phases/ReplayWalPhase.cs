@@ -29,21 +29,20 @@ internal sealed class ReplayWalPhase(RecoveryContext recovery) : IPhase
 
             AtomicFile.Write(manifest, WalReplayEtcd.Manifest(manifests.Text(node), recovery.Paths.OnNode(files.Copy)), FileModes.Secret);
             var revision = await ServeAsync(progress, cancellationToken);
-            File.Delete(manifest);
-            await recovery.Stop.UntilGoneAsync([WalReplayEtcd.PodName], Grace, progress.Report, cancellationToken);
+            await StopAsync(recovery, progress, cancellationToken);
             await SavedRevisionFloor.SaveAsync(recovery, progress.Warn, cancellationToken);
             AtomicFile.Write(files.Replayed, revision.ToString(CultureInfo.InvariantCulture), FileModes.Secret);
-            recovery.Journal.Append(
-                Name,
-                "database",
-                PhaseJournalState.Done,
-                string.Create(CultureInfo.InvariantCulture, $"revision {revision}")
-            );
+            recovery.Record(Name, "database", $"revision {revision}");
         }
 
         // Remove the temporary etcd's manifest and pod, which a killed earlier run may have left behind.
-        File.Delete(manifest);
-        await recovery.Stop.UntilGoneAsync([WalReplayEtcd.PodName], Grace, progress.Report, cancellationToken);
+        await StopAsync(recovery, progress, cancellationToken);
+    }
+
+    public static Task StopAsync(RecoveryContext context, IPhaseProgress progress, CancellationToken cancellationToken)
+    {
+        File.Delete(context.Paths.Manifest(WalReplayEtcd.PodName));
+        return context.Stop.UntilGoneAsync([WalReplayEtcd.PodName], Grace, progress.Report, cancellationToken);
     }
 
     /// <returns>The revision after the whole WAL was applied.</returns>

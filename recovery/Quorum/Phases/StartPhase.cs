@@ -16,8 +16,7 @@ internal sealed class StartPhase(RecoveryContext recovery) : IPhase
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        var manifests = new StoppedManifests(recovery.Paths, recovery.Files);
-        manifests.PutBack();
+        new StoppedManifests(recovery.Paths, recovery.Files).PutBack();
         using var etcd = EtcdConnection.Connect(EtcdConnection.LocalUrl, recovery.Paths);
         using var api = LocalApi.Connect(recovery.Paths, recovery.Time);
         await recovery
@@ -27,8 +26,8 @@ internal sealed class StartPhase(RecoveryContext recovery) : IPhase
                 Limit,
                 async token =>
                     await EtcdConnection.FaultAsync(etcd.Member, token) is not null
-                        ? await AboutAsync(manifests, ComponentNames.Etcd, token)
-                    : await LocalApi.FaultAsync(api, token) is not null ? await AboutAsync(manifests, ComponentNames.ApiServer, token)
+                        ? await recovery.DescribeAsync(ComponentNames.Etcd, token)
+                    : await LocalApi.FaultAsync(api, token) is not null ? await recovery.DescribeAsync(ComponentNames.ApiServer, token)
                     : null,
                 progress.Report,
                 "Correct the problem that its log shows, then run the same command again to continue. "
@@ -36,7 +35,4 @@ internal sealed class StartPhase(RecoveryContext recovery) : IPhase
                 cancellationToken
             );
     }
-
-    private Task<string> AboutAsync(StoppedManifests manifests, string component, CancellationToken cancellationToken) =>
-        recovery.Pods.DescribeAsync((manifests.PodsOf(component) is [.., var pod] ? pod : component), cancellationToken);
 }

@@ -82,8 +82,11 @@ internal sealed class ForeignSnapshot : IRestoredCluster
 
     public CredentialsFile? RegistryCredentials => null;
 
-    public void Build(RestoredSpec spec, string directory, RestoredMember member, CancellationToken cancellationToken) =>
-        ForeignDataDirBuilder.Build(_file, Facts.RestoredOn(spec.Node?.Name), _prefix, _keys, directory, member, cancellationToken);
+    public void Build(RestoredSpec spec, string directory, RestoredMember member, CancellationToken cancellationToken)
+    {
+        var editor = new ForeignEtcdKeyEditor(Facts.RestoredOn(spec.Node?.Name), new EtcdPrefixMapper(_prefix), new ValueDecryptor(_keys));
+        RestoredDirBuilder.Build(_file, directory, member, new RevisionBump(RestoredDirBuilder.Bump), editor.Edit, cancellationToken);
+    }
 
     /// <summary>Closes the snapshot's file, unless it belongs to a bundle, which stays open.</summary>
     public void Dispose() => (_file as FileByteSource)?.Dispose();

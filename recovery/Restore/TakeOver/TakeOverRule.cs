@@ -59,23 +59,11 @@ internal static class TakeOverRule
     private static CpctlException? Newer(ControlPlaneSpec backup, ControlPlaneSpec running)
     {
         const string remedy = "Stop the nodes (run `cpctl reset` on each), restore without --take-over, and join them again.";
-        if (
-            ReleaseVersion.TryParse(backup.Version) is { } then
-            && ReleaseVersion.TryParse(running.Version) is { } now
-            && now.IsNewerMinorThan(then)
-        )
-        {
-            return Refused(
-                "the running nodes have a newer Kubernetes than the backup",
-                $"they run v{now}, and the backup is from v{then}",
-                remedy
-            );
-        }
-        return
-            ReleaseVersion.TryParse(backup.EtcdVersion) is { } before
-            && ReleaseVersion.TryParse(running.EtcdVersion) is { } runs
-            && runs.IsNewerMinorThan(before)
-            ? Refused("the running nodes have a newer etcd than the backup", $"they run {runs}, and the backup is from {before}", remedy)
+        const string what = "the running nodes have a newer";
+        if (ReleaseVersion.IfNewerMinor(running.Version, backup.Version) is var (now, then))
+            return Refused($"{what} Kubernetes than the backup", $"they run v{now}, and the backup is from v{then}", remedy);
+        return ReleaseVersion.IfNewerMinor(running.EtcdVersion, backup.EtcdVersion) is var (runs, before)
+            ? Refused($"{what} etcd than the backup", $"they run {runs}, and the backup is from {before}", remedy)
             : null;
     }
 

@@ -6,6 +6,7 @@ using Cpctl.NodeLocal.Tests.Phases;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.InPlace;
+using Cpctl.Recovery.InPlace.Phases;
 using Cpctl.Recovery.Quorum;
 using Cpctl.Recovery.Quorum.Phases;
 using Cpctl.Recovery.Restore;
@@ -108,7 +109,8 @@ public sealed class RevisionFloorTests : IDisposable
         var (bare, inPlace) = (_release.Paths.At("bare"), _release.Paths.At("in-place"));
 
         backup.Build(new("192.0.2.1:6443", "cpctl:test", 1, 2) { HighestEtcdRevision = highest }, bare, Member, Cancellation);
-        InPlaceDataBuilder.Build(backup.Bundle.Snapshot, highest, inPlace, Member, Cancellation);
+        var bump = BuildEtcdDataPhase.BumpAbove(highest);
+        RestoredDirBuilder.Build(backup.Bundle.Snapshot, inPlace, Member, bump, InPlaceKeyFilter.Edit, Cancellation);
 
         var expected = Math.Max(highest, backup.Bundle.Revision) + RestoredDirBuilder.Bump;
         Assert.Equal((expected, expected), (RevisionOf(bare), RevisionOf(inPlace)));
