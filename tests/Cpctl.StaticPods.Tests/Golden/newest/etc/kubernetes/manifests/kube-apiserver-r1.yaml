@@ -8,6 +8,7 @@ metadata:
     tier: control-plane
     cpctl.dev/component: kube-apiserver
     cpctl.dev/revision: '1'
+    cpctl.dev/agent-feature: port-rewrite
 spec:
   hostNetwork: true
   priority: 2000001000

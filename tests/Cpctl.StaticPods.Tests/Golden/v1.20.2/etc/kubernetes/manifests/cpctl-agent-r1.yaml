@@ -80,6 +80,10 @@ spec:
       mountPropagation: HostToContainer
     - name: registries
       mountPath: /etc/containerd/certs.d
+    - name: cni
+      mountPath: /etc/cni/net.d
+    - name: cni-data
+      mountPath: /run/cni
     - name: kubelet-unit
       mountPath: /etc/systemd/system/kubelet.service.d
     - name: run
@@ -111,6 +115,14 @@ spec:
   - name: registries
     hostPath:
       path: /etc/containerd/certs.d
+      type: DirectoryOrCreate
+  - name: cni
+    hostPath:
+      path: /etc/cni/net.d
+      type: DirectoryOrCreate
+  - name: cni-data
+    hostPath:
+      path: /run/cni
       type: DirectoryOrCreate
   - name: kubelet-unit
     hostPath:
