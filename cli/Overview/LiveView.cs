@@ -12,8 +12,7 @@ internal static class LiveView
         ClusterChoice kubeconfig,
         Func<LiveClusterOverview, CancellationToken, Task> show,
         CancellationToken cancellationToken
-    ) =>
-        ClusterConnection.UseAsync(services, kubeconfig, async api =>
+    ) => ClusterConnection.UseAsync(services, kubeconfig, async api =>
         {
             using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             var cluster = new LiveClusterOverview(api, services.Time);

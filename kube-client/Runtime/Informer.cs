@@ -84,10 +84,7 @@ public sealed partial class Informer<T>(
             cancellationToken.ThrowIfCancellationRequested();
             if (await ListAndWatchAsync(cancellationToken) is { } trouble)
             {
-                var delay = Backoff.Jitter(
-                    Backoff.Delay(_failures++, options.MinBackoff, options.MaxBackoff),
-                    Random.Shared.NextDouble()
-                );
+                var delay = Backoff.Jitter(Backoff.Delay(_failures++, options.MinBackoff, options.MaxBackoff), Random.Shared.NextDouble());
                 LogBroken(logger, type.Plural, delay.TotalMilliseconds, trouble);
                 await Task.Delay(delay, time, cancellationToken);
             }
