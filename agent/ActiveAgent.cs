@@ -26,7 +26,7 @@ using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Registries;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Room;
+using Cpctl.StaticPods.Reservations;
 
 namespace Cpctl.Agent;
 

@@ -21,7 +21,7 @@ using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Host;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Room;
+using Cpctl.StaticPods.Reservations;
 
 namespace Cpctl.Adoption.Adopt;
 

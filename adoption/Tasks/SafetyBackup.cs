@@ -4,7 +4,7 @@ using Cpctl.NodeLocal.Phases;
 using Cpctl.Recovery.Creation;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Drills;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Adoption.Tasks;
 

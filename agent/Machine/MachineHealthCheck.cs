@@ -3,7 +3,7 @@ using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Planning;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
-using Cpctl.StaticPods.Room;
+using Cpctl.StaticPods.Reservations;
 
 namespace Cpctl.Agent.Machine;
 

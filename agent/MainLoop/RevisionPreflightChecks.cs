@@ -6,8 +6,8 @@ using Cpctl.KubeClient.Runtime;
 using Cpctl.NodeLocal;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rendering.Components;
+using Cpctl.StaticPods.Reservations;
 using Cpctl.StaticPods.RevisionStorage;
-using Cpctl.StaticPods.Room;
 
 namespace Cpctl.Agent.MainLoop;
 

@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rendering.Components;
-using Cpctl.StaticPods.Room;
+using Cpctl.StaticPods.Reservations;
 
 namespace Cpctl.Agent.Planning;
 

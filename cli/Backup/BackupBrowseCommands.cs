@@ -6,9 +6,9 @@ using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.Browsing;
 using Cpctl.Recovery.Objects;
-using Cpctl.Recovery.Past;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Workstation.Runner;
 
 namespace Cpctl.Cli.Backup;

@@ -2,9 +2,9 @@ using System.CommandLine;
 using Cpctl.Cli.Services;
 using Cpctl.KubeClient.Http;
 using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Browsing;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Moments;
-using Cpctl.Recovery.Past;
+using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Cli.Backup;
 

@@ -5,7 +5,7 @@ using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
 using Cpctl.Recovery.Creation;
 using Cpctl.Recovery.Drills;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Cli.Backup;
 

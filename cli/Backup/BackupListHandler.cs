@@ -4,7 +4,7 @@ using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.KubeClient;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Cli.Backup;
 

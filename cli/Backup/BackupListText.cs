@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Cli.Terminal;
 using Cpctl.Recovery.Bundles;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Cli.Backup;
 

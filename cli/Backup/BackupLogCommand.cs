@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Cli.Backup;
 

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Cli.Backup;
 

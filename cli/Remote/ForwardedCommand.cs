@@ -6,7 +6,7 @@ using Cpctl.KubeClient;
 using Cpctl.NodeLocal.Jobs;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Handover;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Runner;
 using Cpctl.Workstation.Ssh;

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Cluster.Manifests;
 using Cpctl.KubeClient;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Room;
+using Cpctl.StaticPods.Reservations;
 
 namespace Cpctl.Cluster.Dns;
 

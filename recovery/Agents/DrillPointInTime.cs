@@ -4,7 +4,7 @@ using Cpctl.NodeLocal;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Continuous;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Recovery.Agents;
 

@@ -7,7 +7,7 @@ using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Host;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Reading;
 using Cpctl.Recovery.Status;
 using Microsoft.Extensions.Logging.Abstractions;

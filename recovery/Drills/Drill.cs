@@ -10,7 +10,7 @@ using Cpctl.NodeLocal.Cri;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
-using Cpctl.StaticPods.Room;
+using Cpctl.StaticPods.Reservations;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Recovery.Drills;

@@ -3,7 +3,7 @@ using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Quorum;
 using Cpctl.Recovery.Segments;
 

@@ -2,9 +2,9 @@ using Cpctl.Api.Contract;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.Planning;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Segments;
-using Cpctl.Recovery.Ways;
 
 namespace Cpctl.Recovery.Handover;
 

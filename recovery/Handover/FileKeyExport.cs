@@ -3,7 +3,7 @@ using Cpctl.Api.Contract;
 using Cpctl.KubeClient;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Recovery.Handover;
 

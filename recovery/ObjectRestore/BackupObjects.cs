@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract;
+using Cpctl.Recovery.Browsing;
 using Cpctl.Recovery.Objects;
-using Cpctl.Recovery.Past;
 
 namespace Cpctl.Recovery.ObjectRestore;
 

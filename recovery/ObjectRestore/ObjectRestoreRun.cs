@@ -3,9 +3,9 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Http;
 using Cpctl.NodeLocal.Phases;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.Browsing;
 using Cpctl.Recovery.Objects;
-using Cpctl.Recovery.Past;
+using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Recovery.ObjectRestore;
 

@@ -1,8 +1,8 @@
 using Cpctl.Api.Contract;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Http;
-using Cpctl.Recovery.Moments;
-using Cpctl.Recovery.Past;
+using Cpctl.Recovery.Browsing;
+using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Recovery.Objects;
 

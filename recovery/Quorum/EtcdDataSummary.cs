@@ -6,7 +6,7 @@ using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Restoration;
-using Cpctl.Recovery.Ways;
+using Cpctl.Recovery.Planning;
 
 namespace Cpctl.Recovery.Quorum;
 

@@ -7,8 +7,8 @@ using Cpctl.NodeLocal;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Destinations.S3;
+using Cpctl.Recovery.Planning;
 using Cpctl.Recovery.Restore;
-using Cpctl.Recovery.Ways;
 
 namespace Cpctl.Recovery.Quorum;
 

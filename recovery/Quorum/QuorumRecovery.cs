@@ -8,8 +8,8 @@ using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Host;
 using Cpctl.NodeLocal.Phases;
 using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Planning;
 using Cpctl.Recovery.Restore;
-using Cpctl.Recovery.Ways;
 
 namespace Cpctl.Recovery.Quorum;
 

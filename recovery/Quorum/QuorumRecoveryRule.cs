@@ -1,5 +1,5 @@
 using Cpctl.Api.Contract;
-using Cpctl.Recovery.Ways;
+using Cpctl.Recovery.Planning;
 
 namespace Cpctl.Recovery.Quorum;
 

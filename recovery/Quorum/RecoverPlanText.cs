@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Text;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Etcd.Restoration;
+using Cpctl.Recovery.Planning;
 using Cpctl.Recovery.Restore;
-using Cpctl.Recovery.Ways;
 
 namespace Cpctl.Recovery.Quorum;
 

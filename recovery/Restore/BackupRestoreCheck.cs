@@ -6,9 +6,9 @@ using Cpctl.NodeLocal.Phases;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.Planning;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Reading;
-using Cpctl.Recovery.Ways;
 
 namespace Cpctl.Recovery.Restore;
 

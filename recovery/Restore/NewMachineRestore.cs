@@ -7,7 +7,7 @@ using Cpctl.NodeLocal.Host;
 using Cpctl.NodeLocal.Phases;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Reading;
 using Cpctl.Recovery.Restore.Foreign;
 using Cpctl.Recovery.Restore.Present;

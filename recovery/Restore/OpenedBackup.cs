@@ -12,7 +12,7 @@ using Cpctl.NodeLocal.Registries;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Reading;
 using Cpctl.StaticPods.ExtraFiles;
 using Cpctl.StaticPods.Rendering;

@@ -6,7 +6,7 @@ using Cpctl.KubeClient;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Restore;

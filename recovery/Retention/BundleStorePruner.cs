@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Retention;

@@ -1,5 +1,5 @@
 using Cpctl.Recovery.Bundles;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Retention;

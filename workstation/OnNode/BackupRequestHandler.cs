@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.Planning;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Restore;
-using Cpctl.Recovery.Ways;
 
 namespace Cpctl.Workstation.OnNode;
 

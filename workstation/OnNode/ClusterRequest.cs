@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
-using Cpctl.Recovery.Ways;
+using Cpctl.Recovery.Planning;
 using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Workstation.OnNode;

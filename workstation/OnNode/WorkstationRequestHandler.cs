@@ -7,7 +7,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Http;
 using Cpctl.Pki.Leaves;
-using Cpctl.Recovery.Ways;
+using Cpctl.Recovery.Planning;
 using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.Workstation.OnNode;

@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient.Resilience;
 using Cpctl.NodeLocal;
 using Cpctl.Recovery.Destinations;
-using Cpctl.Recovery.Ways;
+using Cpctl.Recovery.Planning;
 using Cpctl.Workstation.Apply;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Hosts;

@@ -1,6 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.NodeLocal;
-using Cpctl.Recovery.Ways;
+using Cpctl.Recovery.Planning;
 using Cpctl.Workstation.Hosts;
 
 namespace Cpctl.Workstation.Recover;

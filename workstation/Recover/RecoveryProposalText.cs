@@ -1,4 +1,4 @@
-using Cpctl.Recovery.Ways;
+using Cpctl.Recovery.Planning;
 using Cpctl.Workstation.Hosts;
 
 namespace Cpctl.Workstation.Recover;

@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Recovery.Bundles;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Restore;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Hosts;

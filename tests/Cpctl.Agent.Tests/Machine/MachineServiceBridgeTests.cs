@@ -10,7 +10,7 @@ using Cpctl.Etcd.Membership;
 using Cpctl.KubeClient;
 using Cpctl.Machines.Configuration;
 using Cpctl.Pki.Sealing;
-using Cpctl.StaticPods.Room;
+using Cpctl.StaticPods.Reservations;
 using Cpctl.TestSupport;
 using static Cpctl.Api.Contract.Status.MachinePhases;
 

@@ -3,7 +3,7 @@ using Cpctl.Agent.Tests.Simulated;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Room;
+using Cpctl.StaticPods.Reservations;
 
 namespace Cpctl.Agent.Tests.MainLoop;
 

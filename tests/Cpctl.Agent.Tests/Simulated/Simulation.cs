@@ -25,7 +25,7 @@ using Cpctl.NodeLocal.Registries;
 using Cpctl.Pki.Sealing;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Room;
+using Cpctl.StaticPods.Reservations;
 using Cpctl.TestSupport;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -6,7 +6,7 @@ using Cpctl.Cli.Terminal;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Tests;
 using Cpctl.Recovery.Age;
-using Cpctl.Recovery.Ways;
+using Cpctl.Recovery.Planning;
 using Cpctl.Releases;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Hosts;

@@ -8,7 +8,7 @@ using Cpctl.Recovery.Agents;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Status;
 using Cpctl.Recovery.Tests.Drills;
-using Cpctl.Recovery.Tests.Moments;
+using Cpctl.Recovery.Tests.PointsInTime;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 

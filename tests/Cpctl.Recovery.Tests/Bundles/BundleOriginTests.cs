@@ -3,8 +3,8 @@ using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Etcd.Tests.Database;
 using Cpctl.Pki.Signers;
+using Cpctl.Recovery.Browsing;
 using Cpctl.Recovery.Bundles;
-using Cpctl.Recovery.Past;
 using Cpctl.Recovery.Restore;
 
 namespace Cpctl.Recovery.Tests.Bundles;

@@ -13,7 +13,7 @@ using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Continuous;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Segments;
-using Cpctl.Recovery.Tests.Moments;
+using Cpctl.Recovery.Tests.PointsInTime;
 using Mvccpb;
 
 namespace Cpctl.Recovery.Tests.Continuous;

@@ -10,12 +10,12 @@ using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Handover;
 using Cpctl.Recovery.Inspection;
-using Cpctl.Recovery.Moments;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Quorum;
 using Cpctl.Recovery.Segments;
 using Cpctl.Recovery.Tests.Age;
 using Cpctl.Recovery.Tests.Bundles;
-using Cpctl.Recovery.Tests.Moments;
+using Cpctl.Recovery.Tests.PointsInTime;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Recovery.Tests.Handover;

@@ -10,7 +10,7 @@ using Cpctl.Recovery.Drills;
 using Cpctl.Recovery.Reading;
 using Cpctl.Recovery.Restore;
 using Cpctl.Recovery.Restore.Foreign;
-using Cpctl.Recovery.Tests.Moments;
+using Cpctl.Recovery.Tests.PointsInTime;
 
 namespace Cpctl.Recovery.Tests.Kubeadm;
 

@@ -1,6 +1,6 @@
 using System.Text;
+using Cpctl.Recovery.Browsing;
 using Cpctl.Recovery.ObjectRestore;
-using Cpctl.Recovery.Past;
 using Cpctl.Recovery.Tests.Continuous;
 using Cpctl.Recovery.Tests.Objects;
 

@@ -1,8 +1,8 @@
 using System.Net;
 using Cpctl.Api.Contract;
+using Cpctl.Recovery.Browsing;
 using Cpctl.Recovery.ObjectRestore;
 using Cpctl.Recovery.Objects;
-using Cpctl.Recovery.Past;
 using Cpctl.Recovery.Tests.Objects;
 using Microsoft.Extensions.Time.Testing;
 

@@ -1,8 +1,8 @@
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Tests.Real;
+using Cpctl.Recovery.Planning;
 using Cpctl.Recovery.Quorum;
 using Cpctl.Recovery.Tests.Continuous;
-using Cpctl.Recovery.Ways;
 
 namespace Cpctl.Recovery.Tests.Quorum;
 

@@ -2,7 +2,7 @@ using Cpctl.NodeLocal.Phases;
 using Cpctl.NodeLocal.Tests;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Restore;
-using Cpctl.Recovery.Tests.Moments;
+using Cpctl.Recovery.Tests.PointsInTime;
 
 namespace Cpctl.Recovery.Tests.Restore;
 

@@ -4,7 +4,7 @@ using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Restore;
 using Cpctl.Recovery.Restore.Present;
 using Cpctl.Recovery.Restore.TakeOver;
-using Cpctl.Recovery.Tests.Moments;
+using Cpctl.Recovery.Tests.PointsInTime;
 using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Recovery.Tests.Restore;

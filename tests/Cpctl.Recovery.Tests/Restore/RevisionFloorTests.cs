@@ -11,7 +11,7 @@ using Cpctl.Recovery.Quorum;
 using Cpctl.Recovery.Quorum.Phases;
 using Cpctl.Recovery.Restore;
 using Cpctl.Recovery.Tests.Bundles;
-using Cpctl.Recovery.Tests.Moments;
+using Cpctl.Recovery.Tests.PointsInTime;
 using Cpctl.Recovery.Tests.Quorum;
 using Cpctl.Releases;
 

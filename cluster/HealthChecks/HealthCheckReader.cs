@@ -1,0 +1,110 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.Manifests;
+using Cpctl.KubeClient;
+
+namespace Cpctl.Cluster.HealthChecks;
+
+/// <summary>
+/// Fetches the objects that show whether components and add-ons work, and passes them to the checks. Lists come from the API server's
+/// cache. Polling costs less than watching, because leases change every two seconds.
+/// </summary>
+/// <param name="reapply">Asks for the manifests to be applied again.</param>
+internal sealed class HealthCheckReader(IKubernetesClient client, Action reapply, TimeProvider time)
+{
+    /// <summary>A list of up to this many pods is fetched in every round of health checks; longer lists are fetched less often.</summary>
+    private const int ShortList = 100;
+
+    private static readonly TimeSpan LongListInterval = TimeSpan.FromMinutes(1);
+    private static readonly ListOptions Cached = new() { ResourceVersion = "0" };
+
+    private readonly StuckDeploymentSampler _deployments = new(client);
+    private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
+    private int _addOns;
+    private long? _longQueueAt;
+
+    public async Task<IReadOnlyList<TimedFinding>> CheckAsync(ObservedCluster cluster, CancellationToken cancellationToken)
+    {
+        List<TimedFinding> findings = [];
+        foreach (var component in StuckComponentCheck.WithLease(cluster.Spec))
+        {
+            var lease = await client.TryGetAsync(ResourceTypes.Leases, AddOn.Namespace, component, cancellationToken);
+            findings.AddRange(StuckComponentCheck.OfLease(cluster, component, lease));
+        }
+
+        findings.AddRange(await CheckSchedulerAsync(cluster, cancellationToken));
+        AddOn[] addOns =
+        [
+            .. await ReadAsync(ResourceTypes.DaemonSets, cluster, cancellationToken),
+            .. await ReadAsync(ResourceTypes.Deployments, cluster, cancellationToken),
+        ];
+        if (addOns.Length < _addOns)
+            reapply();
+        _addOns = addOns.Length;
+        _seen.UnionWith(addOns.Select(addOn => addOn.Set));
+        findings.AddRange(AddOnCheck.Missing(cluster, addOns, _seen));
+        findings.AddRange(addOns.SelectMany(addOn => AddOnCheck.Of(cluster, addOn)));
+
+        // Do not blame the controller manager for DaemonSets whose pods are rejected: older Kubernetes writes no status for them.
+        foreach (var addOn in addOns.Where(addOn => addOn is { IsDaemonSet: true, Workload.IsUnobserved: true, Refusal: null }))
+            findings.AddRange(StuckComponentCheck.OfControllers(cluster, ResourceTypes.DaemonSets.Kind, addOn.Workload));
+        if (await _deployments.NextAsync(cancellationToken) is { } lagging)
+            findings.AddRange(StuckComponentCheck.OfControllers(cluster, ResourceTypes.Deployments.Kind, lagging));
+        return findings;
+    }
+
+    /// <summary>Returns the namespace and name of one NetworkPolicy; null if the cluster has none.</summary>
+    public async Task<string?> FirstNetworkPolicyAsync(CancellationToken cancellationToken)
+    {
+        var policies = await client.ListAsync(ResourceTypes.NetworkPolicies, null, new ListOptions { Limit = 1 }, cancellationToken);
+        return policies.Items.Select(policy => $"{policy.Metadata.Namespace}/{policy.Metadata.Name}").FirstOrDefault();
+    }
+
+    private async Task<IReadOnlyList<TimedFinding>> CheckSchedulerAsync(ObservedCluster cluster, CancellationToken cancellationToken)
+    {
+        if (_longQueueAt is { } at && time.GetElapsedTime(at) < LongListInterval)
+            return [];
+
+        var selection = Cached with { FieldSelector = "spec.nodeName=,spec.schedulerName=default-scheduler,status.phase=Pending" };
+        var pending = (await client.ListAsync(ResourceTypes.Pods, null, selection, cancellationToken)).Items;
+        TimedFinding[] findings = [.. StuckComponentCheck.OfScheduler(cluster, pending)];
+
+        // List a long queue of pending pods less often, because many pods that fit no node may wait for a long time.
+        _longQueueAt = pending.Count > ShortList && findings.Length == 0 ? time.GetTimestamp() : null;
+        return findings;
+    }
+
+    private async Task<IReadOnlyList<AddOn>> ReadAsync(
+        ResourceType<Workload> type,
+        ObservedCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var set = type == ResourceTypes.DaemonSets ? ManifestsReference.KubeProxy : ManifestsReference.Dns;
+        var own = Cached with { LabelSelector = $"{ManifestForApply.Label}={set}" };
+        List<AddOn> addOns = [];
+        foreach (var workload in (await client.ListAsync(type, AddOn.Namespace, own, cancellationToken)).Items)
+        {
+            var addOn = new AddOn(set, workload with { Kind = type.Kind }, null);
+            var isLargeAndWell =
+                addOn is { IsDaemonSet: true, Desired: > ShortList }
+                && workload.Status.NumberAvailable >= addOn.Desired - cluster.KubeNodes.Count(node => !node.IsReady());
+            addOns.Add(isLargeAndWell ? addOn : await WithPodsAsync(addOn, cluster, cancellationToken));
+        }
+
+        return addOns;
+    }
+
+    private async Task<AddOn> WithPodsAsync(AddOn addOn, ObservedCluster cluster, CancellationToken cancellationToken)
+    {
+        if (addOn.Workload.Spec.Selector?.MatchLabels is not { Count: > 0 } labels)
+            return addOn;
+
+        var selection = Cached with { LabelSelector = string.Join(',', labels.Select(label => $"{label.Key}={label.Value}")) };
+        var found = addOn with { Pods = (await client.ListAsync(ResourceTypes.Pods, AddOn.Namespace, selection, cancellationToken)).Items };
+        if (!found.Workload.IsUnobserved && !AddOnCheck.Of(cluster, found).Any())
+            return found;
+
+        var warnings = new ListOptions { FieldSelector = "type=Warning" };
+        return found with { Warnings = await client.ListSelectedAsync(ResourceTypes.Events, AddOn.Namespace, warnings, cancellationToken) };
+    }
+}

@@ -1,0 +1,92 @@
+using Cpctl.NodeLocal.Host;
+
+namespace Cpctl.Recovery.Planning;
+
+/// <summary>What remains of a lost cluster, as far as a command can see: its hosts and its backups.</summary>
+/// <param name="Hosts">In the order in which they are preferred for a restore.</param>
+/// <param name="Backups">The backups. Among copies with the same data, the first is preferred.</param>
+public sealed record RecoveryInventory(IReadOnlyList<InventoryHost> Hosts, IReadOnlyList<InventoryBackup> Backups)
+{
+    /// <summary>Whether the cluster's API answers.</summary>
+    public bool Serves { get; init; }
+
+    /// <summary>The earlier point in time that the user asked for; null for the newest data.</summary>
+    public string? At { get; init; }
+}
+
+/// <summary>The observed state of a reachable host. Unreachable hosts are not listed.</summary>
+/// <param name="Name">The name that the host has as a node, and so as a member of etcd.</param>
+public sealed record InventoryHost(string Name)
+{
+    /// <summary>Whether an etcd of the cluster runs on the host, or could start there.</summary>
+    public bool MayRunEtcd { get; init; }
+
+    /// <summary>Whether the host may receive a backup and its decryption keys, in order to restore it.</summary>
+    public bool MayRestore { get; init; }
+
+    /// <summary>
+    /// Whether the host is a worker or has started to join. It is used for a restore only if no other host can be, and is reset first.
+    /// </summary>
+    public bool IsOccupied { get; init; }
+
+    public bool IsRestoring { get; init; }
+
+    /// <summary>Whether the user has chosen to recover from this host's etcd data.</summary>
+    public bool IsAsked { get; init; }
+
+    /// <summary>The host's etcd data; null if it has none, or was not examined.</summary>
+    public SurvivingMember? Disk { get; init; }
+}
+
+/// <summary>The state of a surviving control-plane node's etcd data, from which the quorum could be recovered.</summary>
+/// <param name="Term">The Raft term of the last entry in the node's log.</param>
+/// <param name="Absent">The voters that do not answer the node.</param>
+/// <param name="Objection">Why the node would refuse the recovery; null if it would not.</param>
+/// <param name="IsResumed">Whether the node has an unfinished recovery.</param>
+public sealed record SurvivingMember(ulong Term, ulong Index, IReadOnlyList<string> Absent, string? Objection, bool IsResumed)
+{
+    /// <summary>The epoch of the node's data. Every restore and recovery starts a new epoch, in which Raft terms start again.</summary>
+    public long Epoch { get; init; } = 1;
+
+    /// <summary>Why the node's data can't be read; null if it can.</summary>
+    public string? Damage { get; init; }
+
+    /// <summary>The last write in the node's data; null if it is unknown.</summary>
+    public LastWrite? LastWrite { get; init; }
+
+    /// <summary>The other etcd voters that answer this node; null if they are unknown.</summary>
+    public IReadOnlyList<string>? Present { get; init; }
+
+    /// <summary>Whether the node refuses the recovery because it sees an etcd majority or a working cluster.</summary>
+    public bool SeesQuorum { get; init; }
+}
+
+/// <summary>A backup that could be restored: a bundle, or a point in time that a bundle and its segments reach.</summary>
+/// <param name="Location">The argument for <c>cpctl restore</c>.</param>
+/// <param name="At">The value for its option --at; null for a bundle as it is.</param>
+public sealed record InventoryBackup(string Location, string? At, LastWrite? LastWrite)
+{
+    /// <summary>The host whose directory has the backup; null if any host can get it.</summary>
+    public string? Host { get; init; }
+
+    /// <summary>The Kubernetes version that a restore starts; null if the backup was not opened, or is of a kubeadm cluster.</summary>
+    public string? Version { get; init; }
+
+    /// <summary>The names and addresses of the backup's nodes; null if <see cref="Version"/> is.</summary>
+    public IReadOnlyList<NodeNaming>? Nodes { get; init; }
+
+    /// <summary>Whether the user asked for this backup by name.</summary>
+    public bool IsAsked { get; init; }
+
+    /// <summary>Why the backup can't be restored; null if no problem is known.</summary>
+    public string? Damage { get; init; }
+
+    /// <summary>
+    /// A problem that the user must resolve before this backup is restored. The recovery does not fall back to older data meanwhile.
+    /// </summary>
+    public string? Objection { get; init; }
+}
+
+/// <summary>The last write that a disk or a backup has. Each value is null if it is unknown.</summary>
+/// <param name="History">etcd's cluster id. Revisions compare only within one history; every restore and recovery begins another.</param>
+public sealed record LastWrite(DateTimeOffset? Time, string? History = null, long? Revision = null);
