@@ -14,7 +14,8 @@ internal static class NetworkProbeFindings
                 Severity.Error,
                 from,
                 $"its pod does not reach the pod on {peer.Node} ({peer.Ip}): {result.Problem}",
-                $"Check the network plugin on {from} and {peer.Node}, and the firewall between them."
+                $"Check the network plugin on {from} and {peer.Node}, and the firewall and the MTU between them. "
+                    + "With spec.podNetwork, set `vxlan: Always` if the network drops packets with pod addresses, as clouds do."
             );
 
     /// <param name="node">The node of the probing pod.</param>

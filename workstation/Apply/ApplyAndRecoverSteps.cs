@@ -49,6 +49,9 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     /// <summary>How long the cluster's components may need to reconnect to the API, and may therefore fail the verification.</summary>
     public TimeSpan ReconnectLimit { get; init; }
 
+    /// <summary>Waits for the rollout before a verification, which would otherwise judge the old settings.</summary>
+    public Func<CancellationToken, Task> FollowRollout { get; set; } = _ => Task.CompletedTask;
+
     /// <summary>Whether nodes missing from the cluster file are drained before removal. False in a recovery, where they are dead.</summary>
     public bool Drains { get; init; }
 
@@ -332,6 +335,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         else if (Fleet.Hosts.All(host => host.Failure is null))
         {
             await apiHost.WaitForNodesAsync(Fleet.Hosts.Select(host => host.Name), cancellationToken);
+            await FollowRollout(cancellationToken);
             if (hasPruned)
                 await apiHost.WaitForDnsAsync(cancellationToken);
             await apiHost.VerifyAsync(ReconnectLimit, cancellationToken);

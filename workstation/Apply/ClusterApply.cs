@@ -46,6 +46,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
             var (apiHost, found) = await ApiHost.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
             apiHost.Fleet = IsDryRun ? null : run.Fleet;
             var spec = new SpecConvergence(file, run, apiHost, IsDryRun, RolloutLimit, time);
+            run.FollowRollout = spec.FollowAsync;
             found = await spec.ApplyAsync(found, cancellationToken);
             await run.RunAsync(apiHost, found, member => Prunes && member.WasListed, cancellationToken);
             if (IsDryRun)

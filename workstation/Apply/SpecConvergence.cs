@@ -166,7 +166,7 @@ internal sealed class SpecConvergence(
     }
 
     /// <summary>Waits for the rollout's end, unless a host has failed or a node is not ready: the rollout may then never end.</summary>
-    private async Task<RolloutReport> FollowAsync(CancellationToken cancellationToken)
+    public async Task<RolloutReport> FollowAsync(CancellationToken cancellationToken)
     {
         var report = await apiHost.RolloutAsync(cancellationToken);
         if (limit is not { } longest)

@@ -105,6 +105,7 @@ public sealed class ServiceChecksTests
 
         Assert.Equal("cp1", problem.About);
         Assert.Contains("cp2 (10.244.0.2): no answer", problem.What, StringComparison.Ordinal);
+        Assert.Contains("`vxlan: Always`", problem.Remedy, StringComparison.Ordinal);
     }
 
     [Fact]
