@@ -16,7 +16,13 @@ public static class TestPodProgram
 {
     internal const int Port = 8080;
 
+    /// <summary>The port that answers with <see cref="Filler"/>. Older probes accept only the run's name on <see cref="Port"/>.</summary>
+    private const int FillerPort = 8081;
+
     private const int Usage = 2;
+
+    /// <summary>Enough for three jumbo frames, and little enough for a socket's buffer, so that sending never waits.</summary>
+    internal static readonly string Filler = new('x', 27_000);
 
     private static readonly TimeSpan Again = TimeSpan.FromMilliseconds(100);
 
@@ -60,7 +66,8 @@ public static class TestPodProgram
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         try
         {
-            await ServeAsync(run, log, TcpListener.Create(Port), stop.Token);
+            var filling = ServeAsync(Filler, TextWriter.Null, TcpListener.Create(FillerPort), stop.Token);
+            await await Task.WhenAny(filling, ServeAsync(run, log, TcpListener.Create(Port), stop.Token));
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
@@ -153,8 +160,28 @@ public static class TestPodProgram
         await socket.ConnectAsync(endpoint, cancellationToken);
         if (target.Kind == ProbeKind.Answer && await ReadAsync(socket, run.Length, cancellationToken) != run)
             throw new IOException("something else answers");
+        if (target.Kind == ProbeKind.Answer && endpoint.Port == Port)
+            await ReceiveFullPacketsAsync(new IPEndPoint(endpoint.Address, FillerPort), cancellationToken);
 
         return null;
+    }
+
+    internal static async Task ReceiveFullPacketsAsync(IPEndPoint endpoint, CancellationToken cancellationToken)
+    {
+        using var socket = new Socket(endpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            await socket.ConnectAsync(endpoint, cancellationToken);
+            await ReadAsync(socket, Filler.Length, cancellationToken);
+        }
+        catch (SocketException e) when (e.SocketErrorCode == SocketError.ConnectionRefused)
+        {
+            // The pod runs an older image, which does not listen on this port.
+        }
+        catch (OperationCanceledException e)
+        {
+            throw new IOException("small packets arrive, but full ones don't: the path's MTU may be smaller than the pods'", e);
+        }
     }
 
     private static async Task<string> ReadAsync(Socket socket, int length, CancellationToken cancellationToken)

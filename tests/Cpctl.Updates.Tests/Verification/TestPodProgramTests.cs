@@ -54,6 +54,34 @@ public sealed class TestPodProgramTests
     }
 
     [Fact]
+    public async Task FullPackets_ArriveOrThePodIsOlder_Pass()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        var serving = TestPodProgram.ServeAsync(TestPodProgram.Filler, TextWriter.Null, listener, end.Token);
+        var endpoint = (IPEndPoint)listener.LocalEndpoint;
+
+        Assert.Null(await Record.ExceptionAsync(() => TestPodProgram.ReceiveFullPacketsAsync(endpoint, cancel)));
+        await end.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => serving);
+        Assert.Null(await Record.ExceptionAsync(() => TestPodProgram.ReceiveFullPacketsAsync(endpoint, cancel)));
+    }
+
+    [Fact]
+    public async Task FullPackets_NeverArrive_NamesTheMtu()
+    {
+        using var attempt = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        var receiving = TestPodProgram.ReceiveFullPacketsAsync((IPEndPoint)listener.LocalEndpoint, attempt.Token);
+
+        await attempt.CancelAsync();
+
+        Assert.Contains("MTU", (await Assert.ThrowsAsync<IOException>(() => receiving)).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Run_Probe_WritesAResultForEachTarget()
     {
         await using var output = new StringWriter();
