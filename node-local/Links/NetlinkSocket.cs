@@ -10,6 +10,8 @@ internal static partial class NetlinkSocket
     private const int Netlink = 16;
     private const int RawAndCloseOnExec = 3 | 0x80000;
     private const int Route = 0;
+    private const int Ethtool = 0x8946;
+    private const int SetTransmitChecksum = 0x17;
 
     // The types of the last reply. It holds the negated errno, which is 0 on success.
     private const ushort Error = 2;
@@ -66,6 +68,19 @@ internal static partial class NetlinkSocket
         }
     }
 
+    /// <summary>Does what <c>ethtool -K NAME tx off</c> does, and ignores a failure. Any socket takes this ioctl.</summary>
+    /// <param name="name">The interface's name, of at most 16 bytes.</param>
+    internal static void TryDisableChecksumOffload(byte[] name)
+    {
+        // The request is a struct ifreq that points to a struct ethtool_value: the command, and 0 for off.
+        var value = GCHandle.Alloc(new[] { SetTransmitChecksum, 0 }, GCHandleType.Pinned);
+        var pointer = BitConverter.GetBytes(value.AddrOfPinnedObject().ToInt64());
+        var descriptor = Socket(Netlink, RawAndCloseOnExec, Route);
+        _ = Control(descriptor, Ethtool, [.. name, .. new byte[16 - name.Length], .. pointer, .. new byte[16]]);
+        _ = Close(descriptor);
+        value.Free();
+    }
+
     private static IOException LastError(string call) =>
         new($"the kernel can't be asked to change the network: {call}: {new Win32Exception(Marshal.GetLastPInvokeError()).Message}");
 
@@ -77,6 +92,9 @@ internal static partial class NetlinkSocket
 
     [LibraryImport("libc", EntryPoint = "recv", SetLastError = true)]
     private static partial nint Receive(int descriptor, [Out] byte[] data, nint length, int flags);
+
+    [LibraryImport("libc", EntryPoint = "ioctl")]
+    private static partial int Control(int descriptor, nint command, [In] byte[] request);
 
     [LibraryImport("libc", EntryPoint = "close", SetLastError = true)]
     private static partial int Close(int descriptor);

@@ -60,6 +60,8 @@ public static class VxlanLink
         ];
         NetlinkSocket.Change(RtnetlinkMessage.Message(NewLink, RtnetlinkMessage.Create, link), $"create the interface {name}", Remedy);
 
+        // VMware's vmxnet3 and some kernels get the checksums of tunnelled packets wrong if they are offloaded.
+        NetlinkSocket.TryDisableChecksumOffload(Text(name));
         var index = NetworkLink.All.First(created => created.Name == name).Index;
         foreach (var address in addresses)
             NetlinkSocket.Change(RtnetlinkMessage.AddForever(address, index), $"add {address} to {name}", Remedy);
