@@ -83,6 +83,8 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
             host.Variables = HostProxy.Variables(host, _file.Hosts.Proxy, _file.Spec);
             if (HostCompatibility.Unfit(host) is { } unfit)
                 host.Fail(unfit);
+            if (FollowsFile && HostCompatibility.AddressWarning(host) is { } warning)
+                Warn(host, warning);
         }
 
         await Fleet.EachAsync(ControlPlaneNodes, host => Setup.InstallCpctlAsync(host, cancellationToken), cancellationToken);

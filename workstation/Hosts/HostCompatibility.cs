@@ -60,6 +60,22 @@ internal static class HostCompatibility
             _ => null,
         };
 
+    /// <summary>Warns of a node whose recorded address is not the host's or the file's, and says what to do; null if all agree.</summary>
+    public static string? AddressWarning(RemoteHost host)
+    {
+        if (host.Facts is not { IsNode: true, Node: { } node } facts)
+            return null;
+        var recorded = node.Addresses.Split(',').Select(ip => IpAddressRules.Normal(ip) ?? ip).ToList();
+        var move = host.IsControlPlane
+            ? "give the host the new address in place of the old, and the node follows"
+            : "run `cpctl reset` on the host, and apply again";
+        if (facts.Has("addresses") && recorded.Find(ip => !facts.Owns(ip)) is { } lost)
+            return $"the host no longer has the node's address {lost}: restore it. To move the node instead, {move}";
+        return host.Entry.NodeIP?.Split(',').All(ip => recorded.Contains(IpAddressRules.Normal(ip) ?? ip)) == false
+            ? $"the node keeps {node.Addresses}, although its nodeIP is {host.Entry.NodeIP}: correct the file. To move the node, {move}"
+            : null;
+    }
+
     private static CpctlException Refused(string what, string why, string remedy) => new(ExitCode.Refused, what, why, remedy);
 
     private static IEnumerable<string> Shared(List<RemoteHost> hosts, Func<RemoteHost, string?> valueOf, string what, string remedy) =>

@@ -277,6 +277,19 @@ public sealed class HostDecisionTests
                 .ToJsonString()
         );
 
+    [Theory]
+    [InlineData(null, "10.0.0.1", NodeRole.Worker, "^$")]
+    [InlineData("10.0.0.1", "", NodeRole.Worker, "^$")]
+    [InlineData("10.0.0.9", "10.0.0.1 10.0.0.9", NodeRole.Worker, "keeps 10.0.0.1, .* is 10.0.0.9: .*cpctl reset")]
+    [InlineData(null, "10.0.0.9", NodeRole.ControlPlane, "no longer has the node's address 10.0.0.1: .*the node follows")]
+    public void Node_AddressDiffersFromTheFileOrTheHost_IsWarnedOf(string? nodeIp, string addresses, NodeRole role, string pattern)
+    {
+        var facts = HostFacts.Parse($"addresses={addresses}", DateTimeOffset.UnixEpoch) with { Node = Node(1).Facts!.Node };
+        var host = new RemoteHost(new HostEntry("host1", role, NodeIP: nodeIp), new SilentProgress()) { Facts = facts };
+
+        Assert.Matches(pattern, HostCompatibility.AddressWarning(host) ?? "");
+    }
+
     private static Member Voter(int number, bool isHealthy = true) => new($"cp{number}", $"10.0.0.{number}", true, true, isHealthy);
 
     private static RemoteHost Host(int number, NodeRole role = NodeRole.ControlPlane) =>
