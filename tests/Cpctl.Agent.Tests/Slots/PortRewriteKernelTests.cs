@@ -226,13 +226,13 @@ public sealed class PortRewriteKernelTests : IAsyncLifetime
 
     private Process Start(NetworkNamespace network, params string[] command)
     {
+        string[] all = [.. network.Enter, .. command];
         var start = new ProcessStartInfo(all[0], all[1..])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             UseShellExecute = false,
         };
-        var start = new ProcessStartInfo(all[0], all[1..]) { RedirectStandardInput = true, RedirectStandardOutput = true };
         var process = Process.Start(start)!;
         _processes.Add(process);
         return process;
