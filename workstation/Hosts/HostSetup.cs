@@ -37,8 +37,9 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
 
     /// <summary>
     /// Where cpctl waits while it checks a host. Other folders may forbid programs. A dry run has its own, because it takes no lock.
+    /// The file is not hidden, because System.CommandLine fails in a program whose name has nothing before its only dot.
     /// </summary>
-    private string StagedCpctl => $"/usr/local/bin/.cpctl-{(isDryRun ? "dry-run" : "new")}";
+    private string StagedCpctl => $"/usr/local/bin/cpctl.{(isDryRun ? "dry-run" : "new")}";
 
     /// <summary>Installs the workstation's cpctl on the host. On a node, this replaces only the CLI, not the agent.</summary>
     public async Task InstallCpctlAsync(RemoteHost host, CancellationToken cancellationToken)
