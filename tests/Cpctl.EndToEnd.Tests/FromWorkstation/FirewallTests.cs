@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.FromWorkstation;
@@ -26,7 +27,7 @@ public sealed class FirewallTests(FreshNodes fresh)
             var w1 = await workstation.AddAsync("w1", isBare: true, Cancel);
             await cp1.BashAsync($"systemctl mask polkit; {Install} firewalld; systemctl enable --now firewalld; firewall-cmd --state");
             await w1.BashAsync($"{Install} ufw; {EnableUfw}");
-            await workstation.WriteAsync([cp1, w1]);
+            await workstation.WriteAsync([cp1, w1], (_, hosts) => hosts["images"] = new JsonArray(fresh.Toolchain.CpctlImage!.Path));
 
             (await workstation.ApplyAsync()).Says(0, "--add-port=6443/tcp", "ufw route allow", "The cluster passed `cpctl verify`.");
             Assert.Equal("ok", await AskAsync(w1, cp1));
