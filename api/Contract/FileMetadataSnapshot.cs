@@ -12,7 +12,7 @@ public sealed class FileMetadataSnapshot(IEnumerable<string> paths)
     {
         public static Stamp Of(string path)
         {
-            // Follow symbolic links: when a directory is swapped by renaming a link, the file's target changes but its link does not.
+            // Read the metadata of a symbolic link's final target, because the link stays unchanged when its target is replaced.
             var named = new FileInfo(path);
             var file = named.LinkTarget is null ? named : named.ResolveLinkTarget(returnFinalTarget: true) as FileInfo ?? named;
             return file.Exists ? new(path, file.Length, file.LastWriteTimeUtc, file.UnixFileMode) : new(path, -1, default, default);

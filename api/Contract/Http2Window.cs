@@ -1,8 +1,8 @@
 namespace Cpctl.Api.Contract;
 
 /// <summary>
-/// The flow-control window of every HTTP/2 client. It is fixed, as in Go, because .NET's dynamic sizing pings each receiving connection
-/// every two seconds. Cpctl.Cli.csproj turns dynamic sizing off, so a client that does not set this window gets 64 KiB.
+/// The fixed flow-control window for cpctl's HTTP/2 clients (Go also uses a fixed one). Cpctl.Cli.csproj turns off .NET's dynamic sizing,
+/// which pings each receiving connection every two seconds. A client that does not set this window therefore gets only 64 KiB.
 /// </summary>
 public static class Http2Window
 {

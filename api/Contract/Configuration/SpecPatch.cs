@@ -17,7 +17,7 @@ public sealed class SpecPatch
 
     /// <param name="text">YAML or JSON.</param>
     /// <param name="file">The file name to show in problems.</param>
-    /// <exception cref="CpctlException">Bad input (2): the text is not a patch of a spec.</exception>
+    /// <exception cref="CpctlException">The text is not a patch of a spec (exit code 2, bad input).</exception>
     public static SpecPatch Read(string text, string file)
     {
         try

@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// The ranges in <c>podSubnet</c> and <c>serviceSubnet</c>: one, or one of each address family. The first is the primary: nodes talk to
-/// each other in its family.
+/// Parses <c>podSubnet</c> and <c>serviceSubnet</c>. Each holds one CIDR, or one IPv4 and one IPv6 CIDR. The first CIDR determines the
+/// primary IP family, which nodes use to talk to each other.
 /// </summary>
 public static class Subnets
 {

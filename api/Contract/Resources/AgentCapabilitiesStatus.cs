@@ -4,13 +4,13 @@ namespace Cpctl.Api.Contract.Resources;
 public sealed record AgentCapabilitiesStatus
 {
     /// <summary>
-    /// The capability of an agent that writes every encrypted resource into the API server's configuration. With other agents, the API
-    /// server can decrypt only Secrets.
+    /// The agent lists all encrypted resource types in the API server's EncryptionConfiguration. If an agent lacks this capability, its
+    /// node's API server can decrypt only Secrets.
     /// </summary>
     public const string EncryptedResources = "encrypted-resources";
 
     /// <summary>
-    /// The capability of an agent that probes KMS plugins, and starts no API server while a plugin that it needs is not responding.
+    /// The agent probes KMS plugins, and does not start an API server until the plugins that the API server needs respond.
     /// </summary>
     public const string KmsPlugins = "kms-plugins";
 
@@ -18,8 +18,8 @@ public sealed record AgentCapabilitiesStatus
     public IReadOnlyList<string> Names { get; set; } = [];
 
     /// <summary>
-    /// The version of the agent that reported these capabilities. They may be stale, because an older agent that does not report
-    /// capabilities leaves them in the status.
+    /// The version of the agent that reported these capabilities. If the node now runs another version, they are stale: an agent that is
+    /// too old to report capabilities leaves the previous list in the status.
     /// </summary>
     public string? AgentVersion { get; set; }
 }

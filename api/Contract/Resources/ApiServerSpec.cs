@@ -35,14 +35,14 @@ public sealed record ApiServerSpec : ComponentSpec
     /// <summary>The socket of an external token signer on every control-plane node; null signs with cpctl's key.</summary>
     public string? ServiceAccountSigningEndpoint { get; set; }
 
-    /// <summary>Extra PEM public keys that verify service account tokens while cpctl's key signs them; null for none.</summary>
+    /// <summary>Extra PEM public keys whose service account tokens are accepted while no external signer is set; null for none.</summary>
     public string? ServiceAccountPublicKeys { get; set; }
 
     /// <summary>Settings of OpenID Connect authentication; null disables it.</summary>
     public OidcSpec? Oidc { get; set; }
 
     /// <summary>
-    /// An apiserver.config.k8s.io AuthenticationConfiguration without its anonymous part; if null, only <see cref="Oidc"/> applies.
+    /// An apiserver.config.k8s.io AuthenticationConfiguration without the field <c>anonymous</c>; if null, only <see cref="Oidc"/> applies.
     /// </summary>
     public JsonObject? AuthenticationConfiguration { get; set; }
 

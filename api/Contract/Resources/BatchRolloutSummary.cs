@@ -1,7 +1,8 @@
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// The progress of one rollout outside the control-plane revisions: workers, a pool, registries, kube-proxy, DNS or manifests.
+/// The progress of rolling out a change to workers, a NodePool, registry settings, kube-proxy, DNS or manifests. Changes to the control
+/// plane's static pods are not covered: they are rolled out as revisions.
 /// </summary>
 public sealed record BatchRolloutSummary
 {
@@ -33,9 +34,7 @@ public sealed record BatchRolloutSummary
 
     public int Total { get; set; }
 
-    /// <summary>
-    /// The nodes that are to apply the new settings now. A worker that finds its name here fetches its settings within seconds.
-    /// </summary>
+    /// <summary>The nodes whose turn it is to apply the new settings. A worker that is listed here fetches them within seconds.</summary>
     public IReadOnlyList<string> Changing { get; set; } = [];
 
     public long? ObservedGeneration { get; set; }

@@ -1,9 +1,9 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>Records a node that gets a rollout's change first, or on which it failed. The record survives node deletion.</summary>
+/// <summary>A node that tests a rollout's change first, or on which the change failed. The record outlives the node.</summary>
 public sealed record CanaryNodeRecord
 {
-    /// <summary>The name of the rollout, such as revision, workers or pool/NAME/machine.</summary>
+    /// <summary>The name of the rollout, such as "revision", "workers" or "pool/NAME/machine".</summary>
     public string Change { get; set; } = "";
 
     /// <summary>Identifies the settings that are rolled out.</summary>
@@ -24,7 +24,8 @@ public sealed record CanaryNodeRecord
     public bool HasLeft { get; set; }
 
     /// <summary>
-    /// The value of <see cref="BatchRolloutSummary.RetryAnnotation"/> when this canary was recorded. A change of it voids the record.
+    /// The value of <see cref="BatchRolloutSummary.RetryAnnotation"/> when this canary was recorded. When a user retries the rollout, the
+    /// annotation changes and this record no longer counts.
     /// </summary>
     public string Retry { get; set; } = "";
 }

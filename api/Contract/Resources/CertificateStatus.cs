@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>One certificate on a node, as its agent last observed it. Readers compare its dates with the current time.</summary>
+/// <summary>One certificate on a node, as the node's agent last saw it. To tell whether it has expired, check its dates.</summary>
 public sealed record CertificateStatus
 {
     /// <summary>
@@ -44,6 +44,6 @@ public static class CertificateRenewers
     /// <summary>The node's agent renews the certificate, signing it with the CA keys on its disk.</summary>
     public const string Agent = "agent";
 
-    /// <summary>The leading operator renews the certificate, at the request of a worker's agent.</summary>
+    /// <summary>The operator that holds the leader-election Lease renews the certificate when a worker's agent asks.</summary>
     public const string Operator = "operator";
 }

@@ -29,7 +29,7 @@ public sealed record BackupSegmentsStatus
     /// <summary>Why the continuous backup needs a new full backup from the operator; null if it needs none.</summary>
     public string? NeedsBundle { get; set; }
 
-    /// <summary>The newest time ranges that the continuous backup can restore, oldest first, within its keepFor period.</summary>
+    /// <summary>The last few time ranges within spec.backup.continuous.keepFor that can be restored, sorted oldest first.</summary>
     public IReadOnlyList<RestorableRangeStatus>? Spans { get; set; }
 }
 
@@ -52,6 +52,6 @@ public sealed record BackupSegmentWriterStatus
 {
     public string Node { get; set; } = "";
 
-    /// <summary>The time since which some node has been assigned to the continuous backup without interruption.</summary>
+    /// <summary>Since when the continuous backup has had an assigned node. Moving it to another node does not reset this time.</summary>
     public DateTimeOffset Since { get; set; }
 }

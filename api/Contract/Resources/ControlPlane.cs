@@ -82,7 +82,7 @@ public sealed record ControlPlaneSpec
 
     public RolloutSpec Rollout { get; set; } = new();
 
-    /// <summary>The desired number of control-plane nodes and their spare workers; null if the administrator manages both.</summary>
+    /// <summary>How many control-plane nodes to keep, and which workers may replace one; null leaves both to the administrator.</summary>
     public ControlPlaneSizeSpec? ControlPlane { get; set; }
 
     /// <summary>The user's manifest sets, in the order in which they are applied.</summary>
@@ -124,8 +124,8 @@ public sealed record ImagesSpec
     public string? Etcd { get; set; }
 
     /// <summary>
-    /// The kube-apiserver image; null means {imageRepository}/kube-apiserver:{version}. The next three image fields default in the same
-    /// way.
+    /// The kube-apiserver image; null means {imageRepository}/kube-apiserver:{version}. The images of kube-controller-manager,
+    /// kube-scheduler and kube-proxy default in the same way.
     /// </summary>
     public string? ApiServer { get; set; }
 
@@ -138,7 +138,7 @@ public sealed record ImagesSpec
     /// <summary>The CoreDNS image; null means the CoreDNS that belongs to the Kubernetes release, from imageRepository.</summary>
     public string? CoreDNS { get; set; }
 
-    /// <summary>The image of cpctl's agent and operator; null until bootstrap writes the image that it runs from.</summary>
+    /// <summary>The image of cpctl's agent and operator; if null, <c>cpctl bootstrap</c> fills in the image that it runs from.</summary>
     public string? Cpctl { get; set; }
 
     /// <summary>The pause (pod sandbox) image; null leaves the choice to the container runtime.</summary>
@@ -150,12 +150,12 @@ public sealed record ImagesSpec
 public sealed record KubeletSpec
 {
     /// <summary>
-    /// Extra kubelet flags, by name without leading dashes; null for none. The field must stay absent by default, because agents of earlier
-    /// cpctl releases would mistake it for a KubeletConfiguration field.
+    /// Extra kubelet flags, by name without leading dashes; null for none. The default is null rather than empty, because agents of earlier
+    /// cpctl releases would mistake even an empty extraArgs for a KubeletConfiguration field.
     /// </summary>
     public IReadOnlyDictionary<string, string>? ExtraArgs { get; set; }
 
-    /// <summary>Where the kubelet binary comes from; null uses the one on the machine. Like ExtraArgs, it has no default.</summary>
+    /// <summary>Where the kubelet binary comes from; null uses the machine's. ExtraArgs explains why the default must be null.</summary>
     public KubeletSourceSpec? Source { get; set; }
 
     /// <summary>The KubeletConfiguration fields of spec.kubelet, which override those that cpctl generates.</summary>

@@ -54,12 +54,12 @@ public sealed record ControlPlaneNodeSpec
     public NodeDrain? Drain { get; set; }
 
     /// <summary>
-    /// The id of the restart, reboot or machine configuration that the operator has approved for this node. A control-plane node's agent
-    /// carries out such an operation only if its id matches.
+    /// The id of the restart, reboot or machine configuration that the operator has approved for this node. On a control-plane node, the
+    /// agent starts such an operation only if the operation's id equals this value.
     /// </summary>
     public string? AllowedRestart { get; set; }
 
-    /// <summary>The id of a one-time request to restart the kubelet, so that it recreates its deleted Node.</summary>
+    /// <summary>The id of a request that the agent restart the kubelet once, so that the kubelet recreates a deleted Node object.</summary>
     public string? RegisterNode { get; set; }
 
     public CertificateRenewal? RenewCertificates { get; set; }

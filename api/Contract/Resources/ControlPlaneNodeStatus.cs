@@ -10,7 +10,8 @@ public sealed record ControlPlaneNodeStatus
     public long? FailedRevision { get; set; }
 
     /// <summary>
-    /// The highest control-plane revision ever assigned to the node, from its disk. It is reported so that no number is reused.
+    /// The highest control-plane revision number ever assigned to the node, as recorded on its disk. The operator numbers new revisions
+    /// above it, so that no number is reused.
     /// </summary>
     public long? HighestRevision { get; set; }
 
@@ -54,8 +55,8 @@ public sealed record ControlPlaneNodeStatus
     public string? Restarted { get; set; }
 
     /// <summary>
-    /// The id of the last request (spec.registerNode) for which the agent restarted the kubelet to recreate its deleted Node. It proves
-    /// that the machine was alive after the deletion.
+    /// The id of the last spec.registerNode request that the agent carried out, by restarting the kubelet to recreate a deleted Node
+    /// object. It tells the operator that the machine was still running after the Node was deleted.
     /// </summary>
     public string? RegisteredNode { get; set; }
 
@@ -83,8 +84,8 @@ public sealed record ControlPlaneNodeStatus
     public MachineStatus? Machine { get; set; }
 
     /// <summary>
-    /// The id of the registry settings that the node uses; null if its agent applies such settings at once instead of waiting for a
-    /// rollout.
+    /// The id of the registry settings that the node uses; null if its agent does not take part in their rollout, and applies each change
+    /// of them without waiting for the node's turn.
     /// </summary>
     public string? RegistriesId { get; set; }
 
@@ -106,7 +107,7 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>A random id of the reporting machine's current boot; null when the agent does not report it.</summary>
     public string? BootId { get; set; }
 
-    /// <summary>A second machine that uses this node's identity; null if none. That machine or the operator sets the field.</summary>
+    /// <summary>A second machine, such as a clone, that claims to be this node; null if none. The clone or the operator sets it.</summary>
     public DuplicateNodeStatus? Duplicate { get; set; }
 
     /// <summary>The state of the node's operator; null for workers, and until the agent has probed it.</summary>
@@ -134,7 +135,7 @@ public sealed record DuplicateNodeStatus
     /// <summary>The duplicate machine's boot id, which tells it apart from the original when both have the same IP address.</summary>
     public string? BootId { get; set; }
 
-    /// <summary>Why the machine that duplicates this node's identity can't stop its pods; null if it can stop them.</summary>
+    /// <summary>Why the duplicate machine can't stop the pods that it runs under this node's identity; null if it can.</summary>
     public string? Problem { get; set; }
 
     /// <summary>
@@ -198,8 +199,7 @@ public sealed record EtcdNodeStatus
 }
 
 /// <summary>
-/// The state of the signers (the cluster's CA and signing keys) on a control-plane node's disk, as its agent finds them each time it
-/// reports.
+/// The state of the cluster's CA and signing keys on a control-plane node's disk. The agent checks them for every status report.
 /// </summary>
 public sealed record NodeSigningKeysStatus
 {

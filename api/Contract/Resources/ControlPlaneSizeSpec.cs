@@ -18,7 +18,7 @@ public sealed record SparesAndPromotionsStatus
     /// <summary>The number of spare workers that could become control-plane nodes now; null without spec.controlPlane.</summary>
     public int? Spares { get; set; }
 
-    /// <summary>The workers being promoted. A worker can't watch its ControlPlaneNode, so it rereads it when listed here.</summary>
+    /// <summary>The workers being promoted. A worker can't watch its ControlPlaneNode; this list tells it to fetch that object.</summary>
     public IReadOnlyList<string> Promoting { get; set; } = [];
 
     /// <summary>What the operator waits for before it promotes or demotes the next node; null if nothing.</summary>

@@ -16,7 +16,7 @@ public sealed record ControlPlaneStatus
     /// </summary>
     public long? ProvenGeneration { get; set; }
 
-    /// <summary>When the leading operator last wrote this status, by its own clock, even if nothing had changed.</summary>
+    /// <summary>The operator's heartbeat: when it last wrote this status, by its clock. It writes even if nothing has changed.</summary>
     public DateTimeOffset? RenewedAt { get; set; }
 
     /// <summary>The node of the operator that last wrote this status.</summary>

@@ -34,8 +34,8 @@ public static class CoreDnsReleases
     }
 
     /// <summary>
-    /// Returns an image's path in a repository, following kubeadm. Kubernetes' own registry keeps CoreDNS in a subfolder, except the oldest
-    /// release. Every other image, and CoreDNS in a mirror, is directly below the repository.
+    /// Returns an image's path in a repository, following kubeadm. In registry.k8s.io and k8s.gcr.io, CoreDNS is at coredns/coredns, except
+    /// for the oldest tag in <see cref="Tags"/>. Every other image, and CoreDNS in a mirror, is directly below the repository.
     /// </summary>
     /// <param name="repository">The value of spec.imageRepository.</param>
     /// <param name="component">A name such as kube-apiserver or coredns.</param>

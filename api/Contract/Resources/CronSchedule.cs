@@ -13,7 +13,7 @@ public sealed class CronSchedule
 
     private CronSchedule(CronExpression[] alternatives, TimeZoneInfo zone) => (_alternatives, _zone) = (alternatives, zone);
 
-    /// <summary>True if both day fields are restricted, so that a day counts when either of them matches.</summary>
+    /// <summary>Whether the schedule restricts both the day of the month and the weekday, and so fires when either matches.</summary>
     public bool MatchesEitherDay => _alternatives.Length > 1;
 
     /// <param name="fields">Minute, hour, day of the month, month, day of the week.</param>

@@ -20,7 +20,7 @@ public sealed record DisruptionGateEntry
     /// <summary>The kind of disruptive operation, such as Reboot.</summary>
     public string Operation { get; set; } = "";
 
-    /// <summary>What the node is disrupted for, as in "revision 5".</summary>
+    /// <summary>The purpose of the disruption, such as "revision 5".</summary>
     public string Reason { get; set; } = "";
 
     public DateTimeOffset? Since { get; set; }

@@ -13,8 +13,8 @@ internal static class KubeletFieldRules
     private const string Watched = "the node's agent uses it to check the kubelet after a configuration change";
 
     /// <summary>
-    /// The only value accepted for <c>spec.kubelet.containerRuntimeEndpoint</c>: containerd's default socket. The socket is configured for
-    /// each node instead, but existing specs with this value must stay valid.
+    /// containerd's default socket. Users set the socket for each node with --cri-socket, so <c>spec.kubelet.containerRuntimeEndpoint</c>
+    /// is rejected unless it has this value, which is allowed so that existing specs stay valid.
     /// </summary>
     private const string UsualRuntime = "unix://" + RuntimeSockets.Containerd;
 

@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Rejects kubelet flag values that its environment file can't hold, and node labels that stop a kubelet from starting or registering.
+/// Rejects flag values that the kubelet's environment file can't hold, and node labels that stop a kubelet from starting or registering.
 /// </summary>
 internal static partial class KubeletFlagRules
 {

@@ -56,8 +56,8 @@ internal static class LifetimeAndTimeoutRules
     }
 
     /// <summary>
-    /// Checks the intervals of automatic key rotation. The service-account key's interval must be at least <c>tokenRetirement</c>, because
-    /// each rotation invalidates even unexpired tokens of the key that the previous rotation retired.
+    /// Checks the intervals of automatic key rotation. Tokens signed with a replaced service-account key stay valid for
+    /// <c>tokenRetirement</c>, but the next rotation drops that key. That key's interval must therefore be at least as long.
     /// </summary>
     private static IEnumerable<ConfigProblem> CheckRotations(CertificatesSpec certificates)
     {

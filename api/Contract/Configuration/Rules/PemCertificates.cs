@@ -8,8 +8,8 @@ namespace Cpctl.Api.Contract.Configuration;
 public static partial class PemCertificates
 {
     /// <summary>
-    /// Whether the text has at least one certificate and all of them can be parsed. Go programs such as containerd skip PEM blocks whose
-    /// lines are joined or indented.
+    /// Whether the text has at least one certificate and all of them can be parsed. A PEM block with joined or indented lines counts as
+    /// invalid, because Go programs such as containerd would skip it.
     /// </summary>
     public static bool AreIn(string pem)
     {

@@ -7,8 +7,8 @@ namespace Cpctl.Api.Contract.Configuration;
 internal static partial class PemPublicKeys
 {
     /// <summary>
-    /// Whether the text consists of one or more RSA or ECDSA public keys and nothing else. Go programs skip PEM blocks whose lines are
-    /// joined or indented.
+    /// Whether the text consists of one or more RSA or ECDSA public keys and nothing else. A PEM block with joined or indented lines counts
+    /// as invalid, because Go programs would skip it.
     /// </summary>
     public static bool AreIn(string pem) =>
         PemBlock().Matches(pem) is { Count: > 0 } keys

@@ -29,7 +29,7 @@ public static class ServiceAccountIssuer
 
     internal static IEnumerable<ConfigProblem> CheckChange(ControlPlaneSpec from, ControlPlaneSpec to)
     {
-        // Derive the default issuer of both specs from the old DNS domain; another rule rejects a change of the domain.
+        // Use the old spec's default issuer for both specs: it depends on the DNS domain, whose change another rule already rejects.
         var byDefault = Default(from);
         var signs = All(from, byDefault)[0];
         if (!All(to, byDefault).Contains(signs, StringComparer.Ordinal))

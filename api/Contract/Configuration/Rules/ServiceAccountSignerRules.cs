@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Validates the signer of service account tokens: cpctl's key or an external signer. An API server accepts the tokens of both only if it
-/// has both public keys, from the signer or from the spec.
+/// Validates the settings that choose who signs service account tokens: the API server with cpctl's key, or an external signer. To accept
+/// tokens of both kinds, an API server needs both public keys, which it gets from the external signer or from the spec.
 /// </summary>
 internal static class ServiceAccountSignerRules
 {

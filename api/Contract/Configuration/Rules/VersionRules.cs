@@ -5,8 +5,8 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Validates the versions in a spec. A minor version newer than the newest known is allowed; `cpctl upgrade plan` and the Upgradeable
-/// condition report what can't be checked.
+/// Validates the versions in a spec. A minor version that is newer than any that cpctl knows is allowed; `cpctl upgrade plan` and the
+/// Upgradeable condition then report what cpctl can't check.
 /// </summary>
 public static partial class VersionRules
 {
@@ -17,7 +17,7 @@ public static partial class VersionRules
     internal const string KubernetesPattern = @"^v[0-9]+\.[0-9]+\.[0-9]+$";
     internal const string EtcdPattern = @"^[0-9]+\.[0-9]+\.[0-9]+(-[0-9]+)?$";
 
-    /// <summary>True for a text of the form that spec.version takes: v1.20.2 and nothing after it.</summary>
+    /// <summary>Whether the text has the format of spec.version, such as v1.20.2, without a suffix.</summary>
     public static bool IsKubernetesVersion(string text) => Kubernetes().IsMatch(text);
 
     /// <summary>True for a text of the form that spec.etcd.version takes: 3.5.24 or 3.5.24-0.</summary>

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Validates spec.virtualIP: at most one address per family, and none that is reserved, in a cluster subnet or a node's own.
+/// Validates spec.virtualIP: at most one address per IP family. None may be reserved, lie in the pod or service subnet, or be a node's IP.
 /// </summary>
 internal static class VirtualIPRules
 {
@@ -67,7 +67,7 @@ internal static class VirtualIPRules
     /// </summary>
     public static IEnumerable<ConfigProblem> CheckChange(ControlPlaneSpec from, ControlPlaneSpec to)
     {
-        // Check the current spec's endpoint, because the cluster may never switch to the endpoint that the new spec requests.
+        // Check the old endpoint even if the new spec names another: the cluster keeps using the old one until the new one works.
         var endpoint = from.ControlPlaneEndpoint ?? "";
         var host = endpoint[..Math.Max(endpoint.LastIndexOf(':'), 0)].Trim('[', ']');
         if (from.VirtualAddresses.Contains(host, StringComparer.Ordinal) && !to.VirtualAddresses.Contains(host, StringComparer.Ordinal))

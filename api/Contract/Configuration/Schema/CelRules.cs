@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// Adapts a CRD's x-kubernetes-validations so that they reject only the edit that breaks a rule. An object that already breaks it can still
-/// be recreated, get a status and be fixed field by field.
+/// Adapts a CRD's CEL rules (x-kubernetes-validations) so that they reject only an update that makes a valid value invalid. An object that
+/// is already invalid can then still be recreated, have its status updated, and be fixed field by field.
 /// </summary>
 internal static class CelRules
 {
@@ -32,8 +32,8 @@ internal static class CelRules
     }
 
     /// <summary>
-    /// Rewrites a CEL rule so that it rejects only an update from a valid value to an invalid one. API servers skip the result on create,
-    /// because it uses oldSelf. An unchanged value always passes, even if evaluating it is an error, as for a duration of 1,000 years.
+    /// Rewrites a CEL rule to reject only an update from a valid value to an invalid one. The new rule uses oldSelf, so API servers skip it
+    /// on create. An unchanged value always passes, even if the original rule can't evaluate it, such as a duration of 1,000 years.
     /// </summary>
     private static string ForEdits(string rule) =>
         rule.Contains("oldSelf", StringComparison.Ordinal)

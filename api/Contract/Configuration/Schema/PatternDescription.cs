@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Describes the CRDs' regular expressions in words, for error messages and the reference.</summary>
+/// <summary>Describes the CRDs' regular expressions in words, for error messages and the reference documentation.</summary>
 internal static partial class PatternDescription
 {
     private static readonly Dictionary<string, string> Meanings = new(StringComparer.Ordinal)

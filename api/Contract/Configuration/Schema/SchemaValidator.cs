@@ -21,7 +21,7 @@ internal sealed class SchemaValidator
 
     /// <param name="path">The path of the value within the enclosing document.</param>
     /// <param name="written">
-    /// Returns the source text of a scalar by its path, because 1.30 parses as the number 1.3. Null for a generated document.
+    /// Returns a scalar as the user typed it, so that errors quote 1.30 and not the parsed 1.3. Null for a generated document.
     /// </param>
     public static IReadOnlyList<SchemaProblem> Validate(
         JsonNode value,
