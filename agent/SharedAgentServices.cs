@@ -34,7 +34,7 @@ internal sealed class SharedAgentServices : IDisposable
     private readonly Stack<IDisposable> _owned = new();
     private readonly LocalEndpoint _endpoint;
 
-    /// <param name="endpoint">The loopback proxy for the API. The process owns it, and it outlives this agent.</param>
+    /// <param name="endpoint">The loopback proxy for the API. The caller disposes it, because it outlives these services.</param>
     /// <param name="api">Creates the role's access to the API. It may use the client, the node's state and the wakeup.</param>
     /// <param name="holdsAddress">Whether this node holds the virtual IP.</param>
     public SharedAgentServices(

@@ -13,7 +13,7 @@ internal sealed record EtcdFacts
     /// <summary>Whether membership.json records that this etcd member has started before.</summary>
     public bool HasStarted { get; init; }
 
-    /// <summary>membership.json says that etcd starts without its initial check that its data matches its peers' data.</summary>
+    /// <summary>Whether membership.json tells etcd to skip the startup check that compares its data with its peers' data.</summary>
     public bool SkipsContentCheck { get; init; }
 
     /// <summary>Whether etcd's data directory holds a raft log.</summary>
@@ -36,7 +36,7 @@ internal sealed record EtcdFacts
     /// <summary>The log line in which etcd reported damaged data.</summary>
     public string? Damage { get; init; }
 
-    /// <summary>Whether this member agrees with the majority, after etcd exited because of inconsistent data.</summary>
+    /// <summary>The result of comparing this member's data with the majority's, after etcd exited over inconsistent data.</summary>
     public CorruptionDiagnosis? Content { get; init; }
 
     /// <summary>
@@ -57,9 +57,7 @@ internal sealed record EtcdFacts
 
     public bool IsHealthyVoter => Health.IsHealthy && State == MemberState.Voter;
 
-    /// <summary>
-    /// Whether the API server depends on this healthy member alone, with no redirect to another, so that requests wait as soon as it stops.
-    /// </summary>
+    /// <summary>Whether this member is the only healthy etcd voter, so that the API server can't fail over when it stops.</summary>
     public bool ServesAlone => IsHealthyVoter && Backends.Count == 0;
 
     /// <summary>Whether this etcd member may stop now without endangering the quorum.</summary>
@@ -77,7 +75,7 @@ internal enum EtcdStartRefusal
 {
     None,
 
-    /// <summary>The data belongs to another cluster, member or epoch.</summary>
+    /// <summary>The data belongs to another cluster or member, or to another epoch (each restore or recovery starts one).</summary>
     ForeignData,
 
     /// <summary>The member has run before and its data is absent or damaged: it must not run again under this id.</summary>

@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Redirects the API server to another member before this node's etcd is stopped, and back once it serves again. Decides from the
-/// observation alone, so that after an interruption the next agent opens or closes the failover as needed.
+/// Plans the etcd failover: the API server is redirected to another etcd member before this node's etcd stops, and back once that serves
+/// again. The plan depends only on the node's observed state, so a restarted agent continues an interrupted failover.
 /// </summary>
 internal static class EtcdFailoverSteps
 {
@@ -16,8 +16,8 @@ internal static class EtcdFailoverSteps
             : null;
 
     /// <summary>
-    /// Connects a joining node's API server to another node's etcd, so that it can start while the node's own member is still a learner.
-    /// Port 6443 is redirected only once the member is a voter. The first node uses the temporary etcd instead.
+    /// Connects a joining node's API server to another node's etcd, so that it can start while the local member is still a learner. It gets
+    /// clients on port 6443 only once that member is a voter. A cluster's first node uses the temporary bootstrap etcd instead.
     /// </summary>
     public static ApplyStep? OpenForLearner(NodeObservation node) =>
         node is { LastGood: null, HasBootstrapData: false, Failover: EtcdFailoverState.Closed or EtcdFailoverState.Left }
@@ -54,8 +54,8 @@ internal static class EtcdFailoverSteps
         !node.IsLeaving && node.Etcd.State is not (MemberState.NotListed or MemberState.Invited or MemberState.Foreign);
 
     /// <summary>
-    /// Whether the target revision's etcd serves and no requested restart of it is pending. In a first install such a restart is ignored:
-    /// it runs only after the revision is committed, and the commit waits for the API server to use this etcd.
+    /// Whether the target revision's etcd serves and is not about to be restarted on request. A first install ignores such a request, to
+    /// avoid a deadlock: the restart waits for the revision's commit, and the commit waits for the API server to use this etcd.
     /// </summary>
     private static bool IsBack(NodeObservation node) =>
         node.Target.Pod(ComponentNames.Etcd) is { } pod

@@ -5,8 +5,8 @@ using Cpctl.Etcd.Consistency;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Plans etcd: first this node's membership, then the pod. A replacement starts beside the old pod and waits in the launcher for the ports
-/// and the data, so removing the old manifest completes the switch.
+/// Plans the steps for this node's etcd: first its membership, then its pod. A new pod starts beside the old one, and its launcher (etcd's
+/// wrapper) waits for the ports and the data directory. Removing the old manifest therefore completes the switch.
 /// </summary>
 internal static class EtcdSteps
 {
@@ -19,7 +19,7 @@ internal static class EtcdSteps
 
     /// <summary>
     /// Returns the step to take when the target revision's etcd version can't read this node's data. The running etcd is kept. A new
-    /// revision fails as a whole; a fallback to an older revision continues with the other components.
+    /// revision is marked as failed. If the node is returning to an older revision instead, the other components still return to it.
     /// </summary>
     private static ApplyStep? Staying(NodeObservation node, string problem) =>
         !node.IsCommitted && node.LastGood is not null ? new ApplyStep.FallBack(node.Target.Number, ComponentNames.Etcd, problem)
@@ -143,9 +143,9 @@ internal static class EtcdSteps
     }
 
     /// <summary>
-    /// Stops an API server whose member is gone. It can't serve, and it blocks the node's kubelet for 34 s per request, whereas a closed
-    /// port fails at once. It is started again with the new member. In a first install it stays, because it uses the temporary etcd and the
-    /// install depends on it.
+    /// Stops the API server of a node that has lost its etcd member, until the node has a new one. That server can't serve, and blocks the
+    /// kubelet for 34 s per request, whereas a closed port fails at once. During a first install the server keeps running, because it uses
+    /// the temporary etcd and the install depends on it.
     /// </summary>
     private static ApplyStep.RemoveManifest? WithoutMember(NodeObservation node) =>
         !node.IsFirstInstall && node.ManifestsOf(ComponentNames.ApiServer).FirstOrDefault() is { } manifest

@@ -8,13 +8,13 @@ using Cpctl.StaticPods.Validation;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Updates the kubelet's files and restarts it. The kubelet goes first, because it starts everything else. A healthy kubelet may still be
-/// unable to start pods (with a missing resolvConf, for example), which would show only at the next boot, when the agent does not start
-/// either. So it must start a test pod.
+/// Updates the kubelet's files and restarts it, before the other components, because it starts them. The restarted kubelet must then start
+/// a test pod, because a healthy kubelet may be unable to start pods (with a missing resolvConf, for example). Without the test that would
+/// show only at the next boot, when the agent's pod could not start to repair it.
 /// </summary>
 internal static class KubeletSteps
 {
-    /// <summary>How long to wait for a kubelet restart. Its request file is deleted shortly before the old kubelet exits.</summary>
+    /// <summary>The wait after a kubelet restart request was picked up, because the old kubelet exits only shortly afterwards.</summary>
     private static readonly TimeSpan RestartTakes = TimeSpan.FromSeconds(3);
 
     public static ApplyStep? Next(NodeObservation node)
@@ -101,8 +101,8 @@ internal static class KubeletSteps
             + "starts the kubelet. With systemd, reboot the node; or leave it its own kubelet with source.type None in a NodePool";
 
     /// <summary>
-    /// Returns why the kubelet installed on the machine is too old for the cluster; null if it is not. Its package can fall behind while
-    /// the node runs kubelets extracted from images.
+    /// Returns why the kubelet from the machine's OS package is too old for the cluster; null if it is not. The package can become outdated
+    /// unnoticed while the node runs a kubelet that cpctl extracted from an image.
     /// </summary>
     private static string? OwnKubeletFault(NodeObservation node) =>
         node is { KubeletIsRewritten: true, KubeletRestartIsPending: false, Target.Version: { } servers }

@@ -4,9 +4,9 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Plans a node's departure. The API server stops first, while its etcd still works, so that it drains and withdraws its address. The
-/// operator then removes the member. Finally everything but the agent stops, so that no operator, controller manager or scheduler of a
-/// removed node can lead.
+/// Plans how a node leaves the cluster. The API server stops first, while its etcd still works, so that it drains and withdraws its
+/// address. The operator then removes the node's etcd member. Finally everything but the agent stops, so that the operator, controller
+/// manager and scheduler of a removed node can't win a leader election.
 /// </summary>
 internal static class NodeLeaveSteps
 {

@@ -11,7 +11,7 @@ internal sealed record NodeObservation
     /// <summary>The revision to run: the operator's target, or the last good one if that has failed.</summary>
     public required TargetRevision Target { get; init; }
 
-    /// <summary>The revision this node committed last; null before the first.</summary>
+    /// <summary>The revision to run: the one that the operator assigned or, if that failed here, the last good revision.</summary>
     public long? LastGood { get; init; }
 
     /// <summary>
@@ -30,15 +30,13 @@ internal sealed record NodeObservation
     /// <summary>The next component to restart for a user's restart request; null if there is none.</summary>
     public string? RestartNext { get; init; }
 
-    /// <summary>
-    /// Certificates, encryption configuration and the launcher's files have been brought up to date for the target revision.
-    /// </summary>
+    /// <summary>Whether the certificates, encryption configuration and etcd launcher files are ready for the target revision.</summary>
     public bool IsPrepared { get; init; }
 
     /// <summary>Images that the target revision needs and the node does not have.</summary>
     public IReadOnlyCollection<string> MissingImages { get; init; } = [];
 
-    /// <summary>A missing image of <see cref="RestartNext"/>, without which it would not start again.</summary>
+    /// <summary>An image that is missing on the node and that the component <see cref="RestartNext"/> needs to start again.</summary>
     public string? ImageMissingForRestart { get; init; }
 
     /// <summary>
@@ -73,8 +71,8 @@ internal sealed record NodeObservation
     public bool KubeletTrialIsOpen { get; init; }
 
     /// <summary>
-    /// Whether the host's guard script has reverted the target revision's kubelet files, because no test pod started in time and the agent
-    /// did not revert them itself.
+    /// Whether a watchdog script on the host has reverted the target revision's kubelet files. It does so when no test pod starts in time
+    /// and the agent does not revert the files itself.
     /// </summary>
     public bool KubeletWasPutBack { get; init; }
 
@@ -96,7 +94,7 @@ internal sealed record NodeObservation
     /// <summary>The pods whose containers mount a directory that was deleted and has been rebuilt.</summary>
     public IReadOnlyList<string> StaleMounts { get; init; } = [];
 
-    /// <summary>The ports of components on which other programs listen.</summary>
+    /// <summary>The ports that cpctl's components need but other programs listen on.</summary>
     public IReadOnlyList<int> TakenPorts { get; init; } = [];
 
     /// <summary>The health of the target revision's running pods, by pod name. A pod without an entry counts as unhealthy.</summary>
@@ -141,7 +139,7 @@ internal sealed record NodeObservation
     /// <summary>The temporary etcd's data directory is still there.</summary>
     public bool HasBootstrapData { get; init; }
 
-    /// <summary>How long each wait has lasted for the target revision, by its key; time spent on other things does not count.</summary>
+    /// <summary>How long the agent has waited for each condition (see <see cref="WaitKeys"/>) while applying the target revision.</summary>
     public IReadOnlyDictionary<string, TimeSpan> Waited { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
 
     public RolloutTimeouts Settings { get; init; } = RolloutTimeouts.Default;
@@ -178,7 +176,7 @@ internal sealed record NodeObservation
     public RuntimePod? RunOf(TargetPod pod) =>
         Pods.FirstOrDefault(run => run.PodName == pod.PodName && run.IsRunning && !IsOutdated(run, pod));
 
-    /// <summary>The result of the pod's probe, unless another program holds its port and so has answered in its place.</summary>
+    /// <summary>The result of the pod's health probe. If another program holds the pod's port, the pod counts as unhealthy.</summary>
     public PodHealth HealthOf(TargetPod pod) =>
         PodPorts.Problem(this, pod) is { } taken
             ? PodHealth.Bad(taken)

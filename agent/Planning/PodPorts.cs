@@ -5,8 +5,8 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Lists the local ports on which the agent probes components, and which of them no container of the node can be holding. etcd is omitted,
-/// because its member id is verified over mutual TLS. Pure.
+/// Detects that another program holds a component's port, and would answer the agent's health probes in its place. etcd's ports need no
+/// such check, because its probe verifies the member id over mutual TLS. Does no I/O.
 /// </summary>
 internal static class PodPorts
 {
@@ -29,12 +29,12 @@ internal static class PodPorts
             ? $"port {port} is in use by another program (find it with `ss -ltnp 'sport = :{port}'` on the node, and stop or move it)"
             : null;
 
-    /// <summary>Whether a socket on this port conflicts with a component, and can't belong to one of the node's live containers.</summary>
+    /// <summary>Whether a listener on this port blocks a component and must be another program, not one of cpctl's containers.</summary>
     public static bool IsForeign(NodeObservation node, int port, bool servesLoopback)
     {
         if (port is ApiServerSlots.First or ApiServerSlots.Second)
         {
-            // Only the API server behind port 6443 has a known port: another may still run after its manifest was removed or changed.
+            // Only the active API server's port is certain. Any other API server may have outlived its manifest, and may hold this port.
             return node.LiveRunsOf(ComponentNames.ApiServer)
                 .All(run => node.Manifest(run.PodName)?.Slot is { } slot && slot == node.Redirect && slot != port);
         }

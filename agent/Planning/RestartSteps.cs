@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Performs requested restarts, one component at a time and only when the node is otherwise in the desired state. The kubelet restarts the
-/// stopped container. etcd stops only if the quorum gate allows it, and after leadership has moved.
+/// Restarts components at a user's request, one at a time and only when the node is otherwise in the desired state. The agent stops the
+/// container, and the kubelet starts it again. etcd stops only if the quorum can spare it, and after etcd's leadership has moved away.
 /// </summary>
 internal static class RestartSteps
 {

@@ -3,9 +3,9 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Hands the node's work over before a shutdown: first the operator's lease, so that the next leader removes this API server from the
-/// Service; then the API server's clients, while its etcd still works; then the virtual IP and etcd's leadership. The kubelet has stopped
-/// or is terminating these pods, so containers stay stopped. Manifests stay for the next boot.
+/// Moves a node's work to other nodes before the machine shuts down. The operator stops first, so that another node's operator removes this
+/// API server from the kubernetes Service. Then the API server drains, while its etcd still works. Last, the virtual IP and etcd's
+/// leadership move. The kubelet is shutting down too, so it restarts no stopped container. Manifests stay for the next boot.
 /// </summary>
 internal static class ShutdownSteps
 {

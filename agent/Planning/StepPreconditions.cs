@@ -40,9 +40,7 @@ internal static class StepPreconditions
             _ => false,
         };
 
-    /// <summary>
-    /// Whether the virtual IP must be checked before this step, which applies the revision's settings or leads to its commit.
-    /// </summary>
+    /// <summary>Whether the virtual IP must be checked before this step: true if it prepares or commits a new revision.</summary>
     public static bool NeedsAddress(ApplyStep step, NodeObservation node) =>
         IsOnTrial(node)
         && node.Target.Pod(ComponentNames.ApiServer) is not null
@@ -114,5 +112,5 @@ internal sealed record NodeCapacityFacts(ResourceAmounts Available, string? Prob
 
 /// <summary>Why the revision's virtual IP does not work on this node.</summary>
 /// <param name="Reason">A human-readable clause.</param>
-/// <param name="IsFinal">The settings do not fit the machine, so only a short wait can help.</param>
+/// <param name="IsFinal">Whether the settings do not fit the machine's network, so that the revision fails after a short wait.</param>
 internal sealed record VirtualIPFault(string Reason, bool IsFinal = false);

@@ -14,11 +14,12 @@ public static class CniConfiguration
     internal const string Network = "cpctl";
 
     /// <summary>
-    /// A configuration in which no pod can start, because portmap needs a plugin before it. Pods that stop still lose their host ports.
+    /// The CNI configuration used while the pod network is being removed. No pod can start with it, because portmap alone fails. portmap
+    /// still removes the host port rules of pods that stop.
     /// </summary>
     internal const string Closed = $$"""{ "cniVersion": "0.4.0", "name": "{{Network}}", "plugins": [{{PortMap}}] }""";
 
-    /// <summary>containerd uses the file whose name comes first. Those of network plugins precede this one, and Podman's follows.</summary>
+    /// <summary>containerd uses the first file by name. This name sorts after other CNI plugins' files, and before Podman's.</summary>
     private const string FileName = "20-cpctl.conflist";
 
     private const string PortMap = """{ "type": "portmap", "capabilities": { "portMappings": true } }""";
@@ -26,7 +27,7 @@ public static class CniConfiguration
     /// <summary>The plugins that containerd must find. It calls loopback by itself.</summary>
     public static IReadOnlyList<string> Plugins { get; } = ["ptp", "host-local", "portmap", "loopback"];
 
-    /// <summary>Lists the machine's CNI configurations in containerd's order. Packages leave other files in their directory.</summary>
+    /// <summary>Lists the machine's CNI configuration files in containerd's order, without unrelated files left by packages.</summary>
     public static IEnumerable<string> Files(NodePaths paths) =>
         (Directory.Exists(paths.CniConfigDirectory) ? Directory.GetFiles(paths.CniConfigDirectory) : [])
             .Where(file => Path.GetExtension(file) is ".conf" or ".conflist" or ".json")

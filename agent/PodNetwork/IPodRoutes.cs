@@ -3,7 +3,7 @@ namespace Cpctl.Agent.PodNetwork;
 /// <summary>The kernel's routes to the pods of other nodes. They stay when the agent ends.</summary>
 internal interface IPodRoutes
 {
-    /// <summary>Corrects what differs from the plan. A route that the kernel refuses fails the attempt, but not the other routes.</summary>
+    /// <summary>Makes the routes match the plan. If the kernel refuses one, that is reported and the others are still written.</summary>
     void Apply(PodNetworkPlan plan);
 
     void Remove();

@@ -8,8 +8,8 @@ using Cpctl.NodeLocal.Links;
 namespace Cpctl.Agent.PodNetwork;
 
 /// <summary>
-/// Keeps this node's part of spec.podNetwork in place. It follows the settings on the node's disk, so a change arrives with a rollout.
-/// While it does not know the Nodes, it leaves the network as it is.
+/// Sets up and repairs the pod network (spec.podNetwork) on this node. It reads the settings from the node's disk, so a change takes effect
+/// when a rollout reaches the node. Until it has listed the Node objects, it leaves the network as it is.
 /// </summary>
 /// <param name="nodes">The cache of all Nodes. This controller runs it, but only once the node has a pod network.</param>
 /// <param name="committed">Reads the settings of the node's last good revision; null if there is none.</param>
@@ -54,7 +54,7 @@ internal sealed class PodNetworkController(
 
         if (spec.PodNetwork is not { } network)
         {
-            // Stop pods only for a committed revision: one on trial may fall back, and a damaged settings file is repaired.
+            // Remove the network only if the committed revision has none: a new revision may be rolled back, or the file be damaged.
             if (setup.IsInstalled && committed() is { PodNetwork: null })
                 await setup.StopPodsAndRemoveAsync(cancellationToken);
             return Interval;

@@ -11,7 +11,7 @@ using Cpctl.NodeLocal.Links;
 
 namespace Cpctl.Agent.PodNetwork;
 
-/// <summary>One node's part of the pod network. Each node derives it from the Nodes alone, and needs no agreement. Pure.</summary>
+/// <summary>The pod subnets and routes of one node. Each node computes them from the Node objects, without coordination.</summary>
 /// <param name="Link">The interface that has the node's address.</param>
 /// <param name="Family">The family of the node's address, which VXLAN uses for pods of both families.</param>
 /// <param name="Mac">The MAC address of the node's VXLAN interface.</param>
@@ -31,7 +31,7 @@ internal sealed record PodNetworkPlan(
     /// </summary>
     public int Mtu => Link.Mtu - (Family == AddressFamily.InterNetwork ? 50 : 70);
 
-    /// <returns>Null if this node has no Node.</returns>
+    /// <returns>Null if the cluster has no Node object for this machine.</returns>
     /// <exception cref="CpctlException">The node has no subnet for its pods, or no interface has its address.</exception>
     public static PodNetworkPlan? Of(
         NetworkingSpec networking,
@@ -134,8 +134,8 @@ internal sealed record PodNetworkPlan(
 internal sealed record PeerRoute(IPNetwork Subnet, IPAddress Node, PhysicalAddress? Tunnel)
 {
     /// <summary>
-    /// The next hop. In the tunnel it only selects the MAC address. For IPv6 it is link-local there, because the kernel refuses another
-    /// address if any route leads it to another interface.
+    /// The route's next hop. In a VXLAN tunnel it only serves to look up the peer's MAC address. An IPv6 tunnel uses a link-local address,
+    /// because the kernel refuses any other next hop that an existing route sends through a different interface.
     /// </summary>
     public IPAddress Gateway =>
         Tunnel is null ? Node

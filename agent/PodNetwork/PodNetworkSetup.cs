@@ -51,8 +51,8 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
     }
 
     /// <summary>
-    /// Stops the pods of this network, and removes it. The kubelet starts them again in the next network. Left running, they would be cut
-    /// off but look healthy, and the next plugin would not remove the rules of their host ports.
+    /// Stops the pods that use cpctl's pod network, and removes the network. The kubelet restarts them once a network is configured again.
+    /// Left running, they would be cut off but look healthy, and another CNI plugin would not remove the rules of their host ports.
     /// </summary>
     internal async Task StopPodsAndRemoveAsync(CancellationToken cancellationToken)
     {
@@ -69,7 +69,7 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
 
     internal async Task ApplyAsync(PodNetworkPlan plan, CancellationToken cancellationToken)
     {
-        // A Node that was deleted and has registered again gets other subnets. Nobody routes to its pods' old addresses.
+        // Stop the pods if a removal was interrupted, or if the Node was recreated with other subnets, which leaves them unreachable.
         var installed = File.Exists(_file) ? await File.ReadAllTextAsync(_file, cancellationToken) : "";
         if (installed == CniConfiguration.Closed || IsForOtherSubnets(installed, plan))
             await StopPodsAndRemoveAsync(cancellationToken);
@@ -111,8 +111,8 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
         && plan.OwnSubnets.Any(subnet => !configuration.Contains($"\"{subnet}\"", StringComparison.Ordinal));
 
     /// <summary>
-    /// The nft script that gives packets the node's address when they leave the pod network. The plugin's own option would also do so
-    /// between nodes. The chain runs after those of kube-proxy and portmap (100).
+    /// The nft script that masquerades packets that leave the pod network. The CNI plugin's ipMasq option is not used, because it would
+    /// also masquerade pod traffic between nodes. The chain runs after those of kube-proxy and portmap (priority 100).
     /// </summary>
     private static string Masquerading(PodNetworkPlan plan)
     {

@@ -10,7 +10,7 @@ internal sealed class PodRoutes : IPodRoutes
     /// <summary>The VXLAN interface. NetworkManager is told to leave names alone that begin with "cni".</summary>
     public const string Interface = "cni-cpctl";
 
-    /// <summary>The peers that this process has written. A route does not show to which address the tunnel sends.</summary>
+    /// <summary>The peer routes that this process has written. The kernel's route list does not show a tunnel's remote address.</summary>
     private HashSet<PeerRoute> _written = [];
 
     public void Remove()

@@ -13,8 +13,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Registries;
 
 /// <summary>
-/// Watches Secret cpctl-system/registry-credentials, so that nobody has to log in to change a password. It offers changed credentials to
-/// the main loop, and repairs the file of those that the node has taken.
+/// Watches Secret cpctl-system/registry-credentials, so that a registry password can change without a login to any node. It passes new
+/// credentials to the agent's main loop, which tests them. If the node already uses them, it restores their file when that is damaged.
 /// </summary>
 internal sealed class RegistryCredentialsWatch : IController
 {
@@ -30,7 +30,7 @@ internal sealed class RegistryCredentialsWatch : IController
     private Secret? _pending;
 
     /// <param name="client">A client with the agent's identity.</param>
-    /// <param name="changed">Called when the node's credentials have changed, or others are offered.</param>
+    /// <param name="changed">Called when the node's credentials file has changed, or new credentials wait for the main loop.</param>
     /// <param name="logger">Logs problems with the Secret.</param>
     public RegistryCredentialsWatch(
         IKubernetesClient client,

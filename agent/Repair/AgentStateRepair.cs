@@ -34,7 +34,7 @@ internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, FileR
 
     private AgentState Rebuild(List<Step> steps, long? committed)
     {
-        // After an undo, the journal's last step belongs to a revision older than the last commit. That revision is then the good one.
+        // If the journal's last step is for an older revision than the last commit, that commit was undone: the older one is the last good.
         var worked = steps.Count == 0 ? committed : steps[^1].Revision;
         var good = committed > worked ? worked : committed;
         var fallBack = steps.FindLast(step => step.Text.StartsWith(FallBackText(step.Revision), StringComparison.Ordinal));

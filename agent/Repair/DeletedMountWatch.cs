@@ -6,8 +6,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Agent.Repair;
 
 /// <summary>
-/// Detects that a directory which the agent's container mounts, or its lock file, was deleted or moved on the host. The agent would go on
-/// working on what nobody else sees, so its process must end; the kubelet starts it again with new mounts.
+/// Detects that a directory which the agent's container mounts, or the agent's lock file, was deleted or moved on the host. The agent would
+/// keep using files that the host no longer sees, so it must exit; the kubelet starts it again with fresh mounts.
 /// </summary>
 /// <param name="readMounts">Reads the lines of /proc/self/mountinfo.</param>
 internal sealed class DeletedMountWatch(NodePaths paths, Func<IEnumerable<string>> readMounts)

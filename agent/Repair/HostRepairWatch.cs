@@ -6,9 +6,9 @@ using Cpctl.NodeLocal.Kubelets;
 namespace Cpctl.Agent.Repair;
 
 /// <summary>
-/// Keeps the host's repair unit running, and reports what that unit can't repair. The agent can't reach systemd, so it adds
-/// <see cref="KubeletPreStartHook"/> to the kubelet's start and restarts the kubelet. A node of an earlier release gets the unit in this
-/// way.
+/// Keeps cpctl-repair.service running on the host, and reports what that service can't repair. The agent can't reach systemd, so it starts
+/// the service indirectly: it makes <see cref="KubeletPreStartHook"/> run before each kubelet start, and restarts the kubelet. This also
+/// installs the service on nodes that an earlier cpctl release set up.
 /// </summary>
 /// <param name="isResting">Whether the node runs its revision and nothing is under way.</param>
 internal sealed class HostRepairWatch(NodePaths paths, Func<bool> isResting, FailureTracker failures, TimeProvider time) : IController
@@ -41,8 +41,8 @@ internal sealed class HostRepairWatch(NodePaths paths, Func<bool> isResting, Fai
         var isSilent = _heard is { } heard && time.GetElapsedTime(heard.At) >= Silence;
         if (isResting())
         {
-            // Restart the kubelet for a new hook only if its start record shows that systemd runs the guard script. Otherwise wait for a
-            // boot.
+            // A newly added hook runs at the kubelet's next start. Restart the kubelet for that only if KubeletStartedFile shows that
+            // systemd runs the script that calls the hook. Otherwise the hook waits for the next boot.
             var isNew = AddHook() && report is null && File.Exists(paths.KubeletStartedFile);
             if (isNew || (isSilent && !_hasRestarted))
             {
@@ -59,7 +59,7 @@ internal sealed class HostRepairWatch(NodePaths paths, Func<bool> isResting, Fai
             failures.Succeeded(Activity);
     }
 
-    /// <summary>Appends text to a file that lacks <paramref name="line"/>. The host's repair then rewrites the whole file.</summary>
+    /// <summary>Appends <paramref name="line"/> to a file that lacks it. cpctl-repair.service later rewrites the whole file.</summary>
     private static bool Append(string file, string before, string line)
     {
         var text = File.Exists(file) ? File.ReadAllText(file) : "";

@@ -84,8 +84,9 @@ internal sealed class NodeFileMaintenance(
     public IReadOnlyList<string> StaleMountsOf(IReadOnlyList<RuntimePod> runs) => _mounts.Observe(runs);
 
     /// <summary>
-    /// Reports pods that mount a deleted directory and need a restart by a user. Returns the observation without the lost mounts of an etcd
-    /// or API server that has only just begun to fail. Otherwise an etcd election would get these pods restarted on every node at once.
+    /// Reports pods that mount a deleted directory and need a restart by a user. The returned observation lists the stale mount of a
+    /// failing etcd or API server only once the failure has lasted. Otherwise a brief etcd election would restart them on all nodes at
+    /// once.
     /// </summary>
     public NodeObservation CheckStaleMounts(NodeObservation observed)
     {

@@ -143,7 +143,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         if (state.LastGood is null || (Staged(node, state.Effective) ?? Staged(node, state.LastGood)) is not { } target)
             return;
 
-        // Restore missing or damaged settings. The agent writes a revision's settings first, so they must exist.
+        // Rewrite missing or damaged settings files. They are the first files that a rollout writes, so a missing one was lost.
         if (target.FilesOf(ComponentNames.Settings).Any(file => !File.Exists(paths.At(file.Path))) || hadDamagedKeys)
             RevisionSettingsFile.Write(target, paths);
     }
@@ -219,7 +219,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         log($"restored {paths.OnNode(stamp)}");
     }
 
-    /// <summary>Removes files that keep the kubelet from starting. Its unit retries every second.</summary>
+    /// <summary>Moves away damaged files that keep the kubelet from starting. systemd retries the kubelet every second.</summary>
     private void Kubelet()
     {
         foreach (var file in KubeletCheckpoints.Select(name => Path.Combine(paths.KubeletDirectory, name)))
@@ -286,7 +286,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         foreach (var file in files)
             _files.KeepAccess(file, FileModes.Secret);
 
-        // Certificates and their keys are in directories whose names begin with two dots. Other files there are not cpctl's.
+        // cpctl keeps each certificate and its key in a subdirectory named "..*". Leave the rest of the PKI directories alone.
         var stores = new[] { paths.PkiDirectory, paths.EtcdPkiDirectory, paths.KubeletPkiDirectory }.Where(Directory.Exists);
         var pairs = new EnumerationOptions { AttributesToSkip = FileAttributes.ReparsePoint };
         foreach (var pair in stores.SelectMany(store => Directory.EnumerateDirectories(store, "..*", pairs)))

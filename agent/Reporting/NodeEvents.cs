@@ -47,7 +47,7 @@ internal sealed class NodeEvents(NodeIdentity identity, Func<ControlPlaneNode?> 
         Enqueue(EventText.Warning(EventReasons.StepFailed, $"{step.Text}: failed and will be retried: {error.Message}"));
     }
 
-    /// <summary>Queues an Event without blocking. A worker has no permission to record Events.</summary>
+    /// <summary>Queues an Event without blocking. Does nothing on a worker node, which has no permission to record Events.</summary>
     public void Enqueue(EventText progress)
     {
         if (identity.Role == NodeRole.Worker)

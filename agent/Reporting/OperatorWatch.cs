@@ -37,7 +37,7 @@ public sealed partial class OperatorWatch(
     private static readonly TimeSpan DirectReadAfter = TimeSpan.FromSeconds(15);
 
     /// <summary>
-    /// How long an operator problem must last before it is reported. Short ones occur whenever a rollout replaces it or an API server.
+    /// How long a problem of the operator must last to be reported. Replacing an operator or API server causes brief ones.
     /// </summary>
     private static readonly TimeSpan ProblemGrace = TimeSpan.FromSeconds(10);
 

@@ -15,7 +15,7 @@ internal static class StatusDiagnostics
 
     /// <param name="age">The time since the observation; null if there was none.</param>
     /// <param name="failures">The agent's lasting failures.</param>
-    /// <param name="isApiSteady">Whether failed requests can't be explained by a recent outage of the API.</param>
+    /// <param name="isApiSteady">Whether the API has had no recent outage that could explain failed requests.</param>
     public static ControlPlaneNodeStatus Of(
         ControlPlaneNodeStatus status,
         TimeSpan? age,

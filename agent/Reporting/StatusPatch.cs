@@ -45,7 +45,7 @@ internal static class StatusPatch
         if (status.Diagnostics is { ObservedAt: null })
             patch = new() { ["lastHeartbeat"] = patch["lastHeartbeat"]!.DeepClone(), ["diagnostics"] = patch["diagnostics"]!.DeepClone() };
 
-        // A new agent has not probed any endpoint yet. Keep the last report: a worker without one counts as restored from a backup.
+        // A new agent has probed no endpoint yet. Keep the stored results: cpctl takes a worker without any for one restored from a backup.
         if (status.Endpoints.Count == 0)
             patch.Remove("endpoints");
         foreach (var (name, names) in ClearableParts)
@@ -57,7 +57,7 @@ internal static class StatusPatch
         return new JsonObject { ["status"] = patch };
     }
 
-    /// <summary>The fields whose change is reported at once: all but the heartbeat and values that grow continuously.</summary>
+    /// <summary>The status without the heartbeat and ever-growing values. If this changes, it is sent before the next heartbeat.</summary>
     public static string SignificantFields(ControlPlaneNodeStatus status) =>
         JsonSerializer.Serialize(
             status with

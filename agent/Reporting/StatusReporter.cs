@@ -42,8 +42,8 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
     public TimeSpan Heartbeat { get; init; } = AgentLiveness.ControlPlaneHeartbeat;
 
     /// <summary>
-    /// Returns the machine's current status; null while it is unknown. It does not wait for an observation of the node, which fails when an
-    /// update has broken the container runtime.
+    /// Returns the machine's current status; null while it is unknown. It is read separately from the rest of the node's status, so that it
+    /// is still reported when an OS update has broken the container runtime and the node's pods can't be observed.
     /// </summary>
     public Func<MachineStatus?> Machine { get; set; } = () => null;
 

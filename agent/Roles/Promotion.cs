@@ -18,8 +18,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Roles;
 
 /// <summary>
-/// The worker's side of a promotion. It makes the same request as a joining control-plane node, with its worker's identity in place of a
-/// token, and stages what it receives. The node stays a working worker until it has everything.
+/// Promotes this worker to a control-plane node. It sends the same request as a joining control-plane node, but authenticates as the worker
+/// instead of with a token. It stores the answer in a staging directory, and keeps running as a worker until that is complete.
 /// </summary>
 /// <param name="isSettled">Whether the worker runs a committed revision, so that no kubelet change is being tested.</param>
 internal sealed class Promotion(

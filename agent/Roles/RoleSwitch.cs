@@ -68,7 +68,7 @@ internal sealed class RoleSwitch(NodePaths paths, TimeProvider time)
         else
             InstallSigners(settings, next, revision);
 
-        // Save the spare copy first: if the roles differ, the repair restores node.json from the spare copy.
+        // Save the spare copy of node.json first: after a crash between the two writes, the file repair trusts the spare copy's role.
         next.Save(paths.SparesOf(paths.NodeIdentityFile));
         next.Save(paths);
         ReplaceAgent(next, revision);
@@ -130,8 +130,8 @@ internal sealed class RoleSwitch(NodePaths paths, TimeProvider time)
         var (manifests, agent) = (new ManifestDirectory(paths, time), target.Pod(ComponentNames.Agent)!);
         if (manifests.Read().Any(manifest => manifest.PodName == agent.PodName && manifest.Text != agent.Manifest))
         {
-            // The kubelet waits ten seconds before it reuses a pod's name, and would have no API server meanwhile. So the new agent starts
-            // under an unused revision number, and is later replaced as in a rollout.
+            // The new agent pod would have the old one's name, which the kubelet reuses only after ten seconds, with no API server
+            // meanwhile. So name the pod after the unused revision 0; it is later replaced as in a rollout.
             var source = revision.Content.Files.Single(IsAgent);
             var interim = NodePlaceholders.Fill(source, next, ApiServerSlots.First, componentRevision: 0);
             agent = agent with { PodName = Path.GetFileNameWithoutExtension(interim.Path), Manifest = interim.Text };

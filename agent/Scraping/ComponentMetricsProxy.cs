@@ -21,7 +21,7 @@ internal sealed class ComponentMetricsProxy : IDisposable
                 UseProxy = false,
                 AllowAutoRedirect = false,
 
-                // Reconnect periodically: a component keeps validating the certificate with which the connection was opened.
+                // Reconnect periodically to present the agent's renewed certificate: an open connection keeps the old one, which expires.
                 PooledConnectionLifetime = TimeSpan.FromMinutes(5),
                 SslOptions = new SslClientAuthenticationOptions
                 {

@@ -18,8 +18,8 @@ internal sealed class ConnectionLimiter(TimeProvider time)
 
     /// <summary>
     /// The minimum time for which a metrics connection can't be displaced by a new client: enough for a handshake, a request and the access
-    /// review. A rejected client counts against the connection limit for as long, which limits the rate of attempts at the agent and the
-    /// API server.
+    /// review. A rejected client also counts against the connection limit for this long. That throttles how often unauthorized clients can
+    /// cause work for the agent and the API server.
     /// </summary>
     internal static readonly TimeSpan Least = TimeSpan.FromMilliseconds(500);
 

@@ -12,8 +12,8 @@ using Cpctl.StaticPods.Rendering.Components;
 namespace Cpctl.Agent.Shutdown;
 
 /// <summary>
-/// Answers the hook of <see cref="GracefulShutdown"/>; the kubelet stops a pod when the answer arrives. Any local process can call the
-/// hook, so it acts only on files that root has written: the kubelet's shutdown record and the manifests.
+/// Serves the HTTP preStop hook that <see cref="GracefulShutdown"/> defines; the kubelet stops the pod once the hook returns. Any local
+/// process can call the hook, so this class trusts only files that root has written: the kubelet's shutdown state file and the manifests.
 /// </summary>
 internal sealed class PreStopHook(
     NodePaths paths,
@@ -56,8 +56,8 @@ internal sealed class PreStopHook(
     }
 
     /// <summary>
-    /// Stops an etcd that a rollout replaces, without waiting out the pod's grace period. That period is long enough for a node shutdown,
-    /// and etcd would spend all of it waiting for watches to end.
+    /// Stops an etcd container whose manifest a rollout has removed, with a shorter grace period than the pod's. The pod's period is sized
+    /// for a node shutdown, and etcd would spend all of it waiting for watches to end.
     /// </summary>
     private async Task StopReplacedEtcdAsync(CancellationToken cancellationToken)
     {

@@ -14,7 +14,7 @@ public sealed class ApiServerSlots : IApiServerSlots
     public const int First = ComponentPorts.ApiServerFirstSlot;
     public const int Second = ComponentPorts.ApiServerSecondSlot;
 
-    /// <summary>Serializes reading the slot and writing the rules. Otherwise a renewal could revert a concurrent redirect.</summary>
+    /// <summary>Serializes reading and writing the redirect. Otherwise <see cref="RenewAsync"/> could undo a concurrent change.</summary>
     private static readonly SemaphoreSlim Table = new(1, 1);
 
     /// <summary>
@@ -140,9 +140,9 @@ public sealed class ApiServerSlots : IApiServerSlots
     }
 
     /// <summary>
-    /// Leads new connections to the slot by <see cref="PortRewrite"/>. Only a switch starts that for a slot, because it would break the
-    /// open connections that an earlier release has translated to the slot. A kernel that refuses the rules, as newer ones do in a user
-    /// namespace, gets NAT.
+    /// Sends new connections to the API server on port <paramref name="slot"/> by <see cref="PortRewrite"/>. Only this method turns port
+    /// rewriting on for a port, because doing so for the active port would break connections that an earlier cpctl release redirected by
+    /// NAT. Uses NAT instead if the kernel refuses the rewrite rules, as newer kernels do in a user namespace.
     /// </summary>
     private async Task SwitchAsync(int slot, CancellationToken cancellationToken)
     {

@@ -9,8 +9,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Agent.Slots;
 
 /// <summary>
-/// Sends this node's connections to the Service default/kubernetes to its own API server. Where NAT leads to the slot, kube-proxy would
-/// send some to this node's port 6443, where nothing listens, because the kernel translates a connection's destination only once.
+/// Sends this node's connections to the Service default/kubernetes straight to the local API server. Without this, kube-proxy would DNAT
+/// some to this node's port 6443, where nothing listens: the kernel does not apply cpctl's NAT redirect from 6443 as a second DNAT.
 /// </summary>
 /// <param name="Node">The node's address.</param>
 /// <param name="Service">The service's address, of the same family; null to leave the service to kube-proxy.</param>

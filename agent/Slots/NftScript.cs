@@ -6,8 +6,8 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Agent.Slots;
 
 /// <summary>
-/// Builds nft scripts and parses nft's listings. The table has no sets, not even anonymous ones: both the host's nft and the image's write
-/// it, and the older of the two may crash on the other's sets.
+/// Builds nft scripts and parses nft's listings. cpctl's nftables table uses no sets, not even anonymous ones: the nft binaries of the host
+/// and of the agent's image both write the table, and the older binary may crash on sets that the newer one created.
 /// </summary>
 internal static partial class NftScript
 {
@@ -44,8 +44,8 @@ internal static partial class NftScript
         $"    chain {name} {{\n        type {type}; policy accept;\n{string.Concat(rules.Select(rule => $"        {rule}\n"))}    }}\n";
 
     /// <summary>
-    /// The nft script that exempts the loopback addresses from the redirect. An API server that listens on the port itself connects to
-    /// them, and becomes ready only if it reaches itself there.
+    /// The nft script that exempts the loopback addresses from the redirect. An API server that listens directly on <paramref name="port"/>
+    /// connects to itself over loopback, and never becomes ready if that connection is redirected to another server.
     /// </summary>
     internal static string SpareLoopback(int port) =>
         $"""
