@@ -3,20 +3,20 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Agent.Slots;
 
 /// <summary>
-/// Builds the nftables chains that lead port 6443 to a slot without NAT. They rewrite the port after every filter has seen a packet, and
-/// rewrite it back before conntrack sees the reply. Firewalls, network policies and conntrack therefore see only port 6443. NAT would show
-/// them the slot, and firewalld accepts every translated connection before it consults its zones.
+/// Builds nftables chains that redirect port 6443 to the API server's real port (its slot: 6444 or 6445) without NAT. They rewrite the port
+/// after all filters have run, and back before conntrack sees the reply, so firewalls, network policies and conntrack see only port 6443.
+/// With NAT they would see the real port, and firewalld would accept the connection without consulting its zones.
 /// </summary>
 /// <remarks>Loopback addresses are exempt, because probes and the API server itself connect to a slot there.</remarks>
 internal static class PortRewrite
 {
     private const int Port = ComponentPorts.ApiServer;
 
-    /// <summary>The first slot's conntrack label, which keeps a connection on that slot after a switch. The second has the next.</summary>
+    /// <summary>The conntrack label that pins a connection to port 6444 when new ones go to 6445. Port 6445 uses the next label.</summary>
     private const int FirstLabel = 100;
 
-    /// <param name="current">The slot for new connections; null leaves them alone.</param>
-    /// <param name="slots">The slots whose connections are rewritten.</param>
+    /// <param name="current">The API server port (slot) that receives new connections; null if they are not rewritten.</param>
+    /// <param name="slots">The API server ports whose open connections are rewritten.</param>
     internal static string Chains(int? current, IReadOnlyList<int> slots) =>
         slots.Count == 0
             ? ""
@@ -26,7 +26,7 @@ internal static class PortRewrite
                 [.. ExceptLoopback("daddr"), .. slots.SelectMany(OpenConnections), .. current is { } slot ? NewConnections(slot) : []]
             ) + NftScript.Chain("replies", "filter hook output priority -400", [.. ExceptLoopback("saddr"), .. slots.Select(Replies)]);
 
-    /// <summary>Returns the slots whose connections the listed table rewrites.</summary>
+    /// <summary>Parses nft's listing of the table, and returns the API server ports (slots) whose connections it rewrites.</summary>
     internal static IReadOnlyList<int> ReadSlots(string? listing) =>
         [
             .. from slot in new[] { ApiServerSlots.First, ApiServerSlots.Second }
@@ -40,14 +40,14 @@ internal static class PortRewrite
 
     private static string Replies(int slot) => $"tcp sport {slot} tcp sport set {Port}";
 
-    /// <summary>Packets that a network plugin takes out of conntrack have no label, so they always go to the current slot.</summary>
+    /// <summary>Builds the rules that send new connections to the given port, and untracked packets too, as they have no label.</summary>
     private static string[] NewConnections(int slot) =>
         [
             $"tcp dport {Port} ct state new ct label set {Label(slot)} tcp dport set {slot}",
             $"tcp dport {Port} ct state untracked tcp dport set {slot}",
         ];
 
-    /// <summary>The first rule closes the slot itself, which would otherwise be a way around a firewall's rule for port 6443.</summary>
+    /// <summary>Keeps open connections on the given port. Drops direct connections to it, which would bypass rules for 6443.</summary>
     private static string[] OpenConnections(int slot) =>
         [
             $"tcp dport {slot} tcp flags & (syn | ack) == syn drop",
@@ -57,9 +57,9 @@ internal static class PortRewrite
         ];
 
     /// <summary>
-    /// Rewrites the source port in the packet that an ICMP error quotes; otherwise path MTU discovery would not find the socket. nft does
-    /// not update the checksum for that, so the rule writes the opposite difference into an unused word: ICMP's own, or the quoted urgent
-    /// pointer. Both offsets are bytes from the ICMP header.
+    /// Rewrites the source port in the packet that an ICMP error quotes, so that path MTU discovery finds the socket. nft does not update
+    /// the checksum, so the rule cancels out the change in an unused 16-bit field: one in the ICMP header, or the quoted urgent pointer.
+    /// Both offsets count bytes from the start of the ICMP header.
     /// </summary>
     private static string IcmpError(string type, int slot, int portAt, int unusedAt) =>
         $"ct label {Label(slot)} {type} @th,{portAt * 8},16 {Port} "

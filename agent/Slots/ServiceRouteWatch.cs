@@ -3,8 +3,8 @@ using Cpctl.KubeClient.Runtime;
 namespace Cpctl.Agent.Slots;
 
 /// <summary>
-/// Applies <see cref="KubernetesServiceRoute"/> only while this node's API server is ready. Otherwise kube-proxy sends the clients of the
-/// kubernetes Service to other nodes.
+/// Routes this node's connections to the kubernetes Service to the local API server (<see cref="KubernetesServiceRoute"/>) while that
+/// server is ready. While it is not, the route is removed, so that kube-proxy sends the connections to other nodes.
 /// </summary>
 /// <param name="isReady">Whether the node's API server is ready; null before the first observation.</param>
 /// <param name="renew">Writes the rules, with or without the one for the Service.</param>

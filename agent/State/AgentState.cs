@@ -21,13 +21,13 @@ internal sealed record AgentState
     /// <summary>The last observed spec.retry.</summary>
     public int? Retry { get; init; }
 
-    /// <summary>The revision committed last.</summary>
+    /// <summary>The last revision that this node committed, that is, applied and found to work.</summary>
     public long? LastGood { get; init; }
 
     /// <summary>The revision committed before <see cref="LastGood"/>; null when this node knows of none, or has gone back to it.</summary>
     public long? Previous { get; init; }
 
-    /// <summary>Whether no operator has been seen holding the leader Lease since <see cref="LastGood"/> was committed.</summary>
+    /// <summary>True from the commit of <see cref="LastGood"/> until a Lease renewal shows that operators can elect a leader.</summary>
     public bool IsUnconfirmed { get; init; }
 
     /// <summary>The last failed revision. It is not retried until the target changes or <see cref="Retry"/> increases.</summary>
@@ -42,7 +42,7 @@ internal sealed record AgentState
     /// <summary>The value of <see cref="Retry"/> when the revision failed.</summary>
     public int? FailedAtRetry { get; init; }
 
-    /// <summary>The revision that changed the kubelet's files last; null before the first.</summary>
+    /// <summary>The last revision for which the agent rewrote the kubelet's files; null if it never has.</summary>
     public long? KubeletRewrittenFor { get; init; }
 
     /// <summary>
@@ -75,10 +75,10 @@ internal sealed record AgentState
     /// <summary>The last observed spec.poolKubelet, from which a worker renders its kubelet's files.</summary>
     public string? PoolKubelet { get; init; }
 
-    /// <summary>The registry settings that the node uses and falls back to, as JSON; null before the first are read.</summary>
+    /// <summary>The image registry settings in use, as JSON; they are restored if new ones fail. Null until any have been read.</summary>
     public string? Registries { get; init; }
 
-    /// <summary>The <see cref="PendingCredentials.Version"/> of the registry credentials that the node has taken.</summary>
+    /// <summary>The <see cref="PendingCredentials.Version"/> of the image registry credentials that the node has applied.</summary>
     public string? CredentialsVersion { get; init; }
 
     /// <summary>The last known client URLs of the etcd members, for finding them while no API is up.</summary>

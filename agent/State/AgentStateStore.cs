@@ -2,7 +2,7 @@ using Cpctl.NodeLocal;
 
 namespace Cpctl.Agent.State;
 
-/// <summary>The agent's persistent state, kept identical to the file, and values that are lost when the agent restarts.</summary>
+/// <summary>Holds the agent's state and saves each change to agent-state.json. Also holds a few values in memory only.</summary>
 internal sealed class AgentStateStore(NodePaths paths)
 {
     private readonly Lock _gate = new();
@@ -16,8 +16,8 @@ internal sealed class AgentStateStore(NodePaths paths)
     public ImageProblem? ImageProblem { get; set; }
 
     /// <summary>
-    /// The id of the registry settings that failed on this node, with the retry request that was current then and the reason; null if none
-    /// failed.
+    /// The image registry settings that failed on this node: their id, the retry request in effect when they failed, and the reason for the
+    /// failure. Null if none failed.
     /// </summary>
     public (string? Id, string? Retry, string Reason)? FailedRegistries { get; set; }
 

@@ -3,7 +3,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Agent.State;
 
-/// <summary>Gives the first node's agent its revision before an API exists, so that its pods start alongside the API server.</summary>
+/// <summary>Puts the first revision on a node's disk, so that the agent can start the static pods without waiting for the API.</summary>
 public static class FirstRevisionSeeder
 {
     /// <summary>
@@ -11,7 +11,7 @@ public static class FirstRevisionSeeder
     /// reads its state only once. Idempotent until then.
     /// </summary>
     /// <param name="revision">The same revision that will be stored in the API.</param>
-    /// <param name="slot">The port of its API server.</param>
+    /// <param name="slot">The port that the API server listens on: 6444 or 6445.</param>
     public static void Assign(Revision revision, int slot, NodeIdentity node, NodePaths paths)
     {
         new StagedRevisions(paths, node).Stage(revision, slot, previous: null);

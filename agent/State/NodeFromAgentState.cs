@@ -21,8 +21,8 @@ internal static class NodeFromAgentState
             : null;
 
     /// <summary>
-    /// Whether the cluster has removed the node. The local endpoint then offers no API server, because the kubelet still has a certificate
-    /// and would register the machine again at boot.
+    /// Whether the cluster has removed the node. If so, the agent's local API proxy must forward nothing: the kubelet still has a valid
+    /// certificate, and would register the machine again at boot.
     /// </summary>
     internal static bool HasLeft(NodePaths paths) => SaysLeft(paths) || SaysLeft(paths.SparesOf(paths.AgentStateFile));
 

@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Agent.State;
 
-/// <summary>Stores a revision's settings and key generation on disk, so that the agent has them without an API.</summary>
+/// <summary>Stores a revision's settings and key fingerprints on disk, so that the agent can read them while the API is down.</summary>
 internal static class RevisionSettingsFile
 {
     public static void Write(TargetRevision target, NodePaths paths)
@@ -14,7 +14,7 @@ internal static class RevisionSettingsFile
         foreach (var file in files)
             AtomicFile.Write(paths.At(file.Path), file.Text, FileModes.Secret);
 
-        // Remove the key generation's file when the node falls back to a revision from before the first key rotation.
+        // Delete the file of key fingerprints if this revision has none, as after a fallback to before the first key rotation.
         var keys = paths.At(RevisionKeys.FilePath);
         if (File.Exists(keys) && !files.Any(file => file.Component == ComponentNames.Keys))
             File.Delete(keys);

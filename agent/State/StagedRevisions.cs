@@ -11,8 +11,8 @@ using Cpctl.StaticPods.RevisionStorage;
 namespace Cpctl.Agent.State;
 
 /// <summary>
-/// The revisions on this node's disk, each as published (revision.json) and as a tree of files with this node's placeholders filled in.
-/// Filled files are reused, so that a cpctl version that fills them differently does not restart unchanged components.
+/// Stores revisions on this node's disk, each as published (revision.json) and as files rendered with this node's values. An unchanged
+/// component keeps its rendered files, so that it does not restart merely because a new cpctl version renders them differently.
 /// </summary>
 internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
 {
@@ -66,7 +66,7 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
     /// Writes a revision's files to this node's disk. Components that are unchanged since <paramref name="previous"/> reuse that revision's
     /// files.
     /// </summary>
-    /// <param name="slot">The port for its API server, if that is new.</param>
+    /// <param name="slot">The API server's port. Ignored if the API server is unchanged, because it then keeps its port.</param>
     public void Stage(Revision revision, int slot, long? previous)
     {
         var before = previous is { } number ? ReadSource(number) : null;
@@ -238,7 +238,7 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
     private string Staged(long number, string pathOnNode) => Path.Combine(paths.Revision(number), pathOnNode.TrimStart('/'));
 }
 
-/// <summary>staged.json of a revision's directory: written last, so that a directory with one is complete.</summary>
+/// <summary>The index (staged.json) of a revision's directory. It is written last, so its presence marks the directory complete.</summary>
 /// <param name="Slot">The port its API server was given.</param>
 /// <param name="Components">The component of each file, by its path on the node.</param>
 /// <param name="Address">The node's addresses for which the files were filled in; null in an index of an older format.</param>

@@ -15,7 +15,7 @@ internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<Targe
     private ControlPlaneSpec? Settings { get; } =
         Files.FirstOrDefault(file => file.Component == ComponentNames.Settings) is { } settings ? NodeSettings.Read(settings.Text) : null;
 
-    /// <summary>Identifies the pool's overrides of the kubelet's settings; null if there are none.</summary>
+    /// <summary>The id of the kubelet settings that this node's NodePool overrides; null if it overrides none.</summary>
     public string? PoolKubeletId { get; } = PoolKubelet.IdIn(Files);
 
     /// <summary>The kubelet that the node extracts from an image; null for the one installed on the machine.</summary>

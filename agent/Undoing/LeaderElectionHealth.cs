@@ -1,6 +1,6 @@
 namespace Cpctl.Agent.Undoing;
 
-/// <summary>Whether operators can lead with the committed revision.</summary>
+/// <summary>Whether the operators' leader election still works under the revision that this node applied last.</summary>
 internal enum LeaderElectionHealth
 {
     Open,

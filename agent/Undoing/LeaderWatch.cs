@@ -8,11 +8,11 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Undoing;
 
 /// <summary>
-/// After a commit, watches the operators' lease and reverts the node if no operator leads for several minutes. Otherwise a revision that
-/// prevents leadership would be permanent, because no operator could roll out the fix.
+/// Watches the operators' Lease after this node has applied a revision, and reverts the revision if no operator is leader for minutes.
+/// Otherwise a revision that breaks leader election would be permanent, because no operator could roll out the fix.
 /// </summary>
 /// <param name="ownRank">This node's zero-based rank among the control-plane nodes.</param>
-/// <param name="canWrite">Whether the agent's own reports succeed. If etcd rejects writes, no operator can lead under any revision.</param>
+/// <param name="canWrite">Whether the agent's status updates succeed. If not, a stale Lease is not blamed on the revision.</param>
 internal sealed class LeaderWatch(
     IKubernetesClient client,
     AgentStateStore memory,
@@ -28,8 +28,8 @@ internal sealed class LeaderWatch(
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
     /// <summary>
-    /// The delay between successive nodes reverting a revision under which no operator becomes leader. Reverting and taking over the lease
-    /// take less than two minutes.
+    /// How much longer each node waits than the node before it to revert a revision that breaks the operators' leader election. This gives
+    /// the earlier node time to revert and its operator time to acquire the Lease, which together take less than two minutes.
     /// </summary>
     private static readonly TimeSpan Stagger = TimeSpan.FromMinutes(3);
 

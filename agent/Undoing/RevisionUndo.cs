@@ -3,8 +3,8 @@ using Cpctl.Agent.State;
 namespace Cpctl.Agent.Undoing;
 
 /// <summary>
-/// Reverts this node to the revision before its committed one. One node is enough: its operator can then lead and roll out the corrected
-/// spec. The revision is marked as failed here, so that the status shows it and no other node receives it meanwhile.
+/// Reverts this node's last revision, for example one that breaks the operators' leader election. Reverting one node lets its operator lead
+/// and roll out a fix. The reverted revision is marked as failed, so that the status shows it and no other node receives it.
 /// </summary>
 /// <param name="staged">Must not be shared, because it is not thread-safe.</param>
 internal sealed class RevisionUndo(AgentStateStore memory, StagedRevisions staged)

@@ -43,7 +43,7 @@ public sealed class AddressHolder(
     /// <summary>How long the election may fail before that is reported. An etcd election or member restart is shorter.</summary>
     private static readonly TimeSpan FailureTolerance = TimeSpan.FromSeconds(10);
 
-    /// <summary>The poll interval without a virtual IP, and after a problem that a user has to fix.</summary>
+    /// <summary>The slower poll interval, used while no virtual IP is configured or a problem waits for a user to fix it.</summary>
     private static readonly TimeSpan Idle = TimeSpan.FromSeconds(5);
 
     /// <summary>The timeout for clearing the etcd record of who holds the virtual IP when the process exits.</summary>
@@ -51,8 +51,8 @@ public sealed class AddressHolder(
     private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
-    /// For how many renewals after taking the virtual IP the node announces it to the network again, because frames can be lost. After
-    /// that, every tenth renewal announces the address and checks for conflicts.
+    /// How many times a node repeats its announcement of a newly taken virtual IP to the network (once per renewal), because frames can be
+    /// lost. After that, every tenth renewal announces the address and checks for conflicts.
     /// </summary>
     private const int FirstAnnouncements = 5;
     private const int BetweenAnnouncements = 10;
@@ -90,8 +90,8 @@ public sealed class AddressHolder(
             cancellationToken
         );
 
-    /// <summary>Runs one round of the election for the virtual IP, and returns the interval to the next round.</summary>
-    /// <returns>The time from the start of this iteration to the start of the next.</returns>
+    /// <summary>Runs one round of the election for the virtual IP.</summary>
+    /// <returns>The time from the start of this round to the start of the next.</returns>
     internal async Task<TimeSpan> TurnAsync(CancellationToken cancellationToken)
     {
         try
@@ -124,7 +124,7 @@ public sealed class AddressHolder(
         {
             GiveUp(_address, "its agent ends");
 
-            // Retry at another etcd member, because the local member also stops during a shutdown.
+            // Retry until the record in etcd is cleared. The local member may be shutting down too; a retry uses another member.
             while (!await TryFreeAsync(limit.Token))
                 await Task.Delay(BetweenTries, time, limit.Token);
         }
@@ -211,7 +211,7 @@ public sealed class AddressHolder(
         }
         catch (EtcdException e) when (e.IsNoSpace)
         {
-            // Back off while etcd is full, so that the virtual IP's holder writes first when there is space, which may not last.
+            // etcd is full. Back off, so that if space frees up briefly, the virtual IP's holder renews before this node challenges it.
             return Idle;
         }
     }
@@ -287,7 +287,7 @@ public sealed class AddressHolder(
         }
         catch (EtcdException e) when (e.IsNoSpace && record == record.For(node))
         {
-            // etcd is full, so only read the record: users need the virtual IP to free space, and a challenger waits out the term.
+            // etcd is full, and users need the virtual IP to fix that. A read suffices: to take over, a node must first write and wait.
             return await lease.ReadAsync(cancellationToken) == record ? record : null;
         }
     }

@@ -2,7 +2,7 @@ namespace Cpctl.Agent.VirtualIP;
 
 /// <summary>
 /// Debounces the API server's readiness for the virtual IP. Moving the address breaks every connection to it, so one failed probe must not
-/// move it, and a recovered server has to wait. Pure.
+/// move it, and a recovered server must stay ready for a while before it counts as ready. This type does no I/O.
 /// </summary>
 /// <param name="IsReady">Null before the first probe, whose result counts at once so that a replaced agent keeps the address.</param>
 /// <param name="Contradictions">The number of consecutive probes with the opposite result.</param>

@@ -1,9 +1,9 @@
 namespace Cpctl.Agent.VirtualIP;
 
 /// <summary>
-/// Decides which node holds the virtual IP. Two never hold it at once: a holder keeps it only for a <see cref="Term"/> after etcd confirmed
-/// its record, and others challenge the record and then wait longer than that. Each node uses its own monotonic clock; clocks of different
-/// machines are never compared. Pure.
+/// Decides, without I/O, which node holds the virtual IP. Two nodes never hold it at once: the holder keeps it for one <see cref="Term"/>
+/// after each renewal of a record in etcd, and a node that wants it marks that record (a challenge) and then waits longer than a term. Each
+/// node uses its own monotonic clock; clocks of different machines are never compared.
 /// </summary>
 internal static class Election
 {
@@ -45,7 +45,7 @@ internal static class Election
         var isHolder = record.Holder == node;
         if (!isEligible || (hasAddress && !isHolder))
         {
-            // A new agent can't tell whether the kernel still has the virtual IP, so it lets the etcd record expire instead of freeing it.
+            // A restarted agent lets its etcd record expire instead of releasing it, because the kernel may still have the virtual IP.
             return hasAddress ? ElectionStep.Release : ElectionStep.Wait;
         }
 
@@ -69,7 +69,7 @@ internal static class Election
 /// <param name="IsChallenged">Another node takes the address unless the holder renews the record.</param>
 public sealed record VirtualIPHolderRecord(string? Holder, long Revision, bool IsChallenged = false)
 {
-    /// <summary>The next version of the virtual IP's record in etcd, which names another node as its holder, or none.</summary>
+    /// <summary>Returns the record to write to etcd to make the given node the virtual IP's holder. It clears any challenge.</summary>
     /// <param name="holder">The new holder; null frees the address.</param>
     public VirtualIPHolderRecord For(string? holder) => new(holder, Revision);
 }
@@ -92,7 +92,7 @@ internal enum ElectionStep
     Renew,
 
     /// <summary>
-    /// Remove the virtual IP, and only then free its record in etcd if that names this node: the next node takes it at once.
+    /// Remove the virtual IP, then clear its record in etcd if this node is the holder. The order matters: another node takes over at once.
     /// </summary>
     Release,
 }

@@ -9,7 +9,7 @@ namespace Cpctl.Agent.VirtualIP;
 
 /// <inheritdoc cref="IVirtualAddress"/>
 /// <param name="spec">One address, or one of each family: both move together.</param>
-/// <param name="node">The node's own addresses, which must never get a lifetime.</param>
+/// <param name="node">The node's permanent addresses. None may serve as the virtual IP, which the kernel removes when it expires.</param>
 public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<string> node, TimeProvider time) : IVirtualAddress
 {
     private IReadOnlyList<ExpiringAddress> _addresses = [];

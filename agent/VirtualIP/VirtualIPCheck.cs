@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Agent.VirtualIP;
 
 /// <summary>
-/// Checks that a changed spec.virtualIP fits this node before it is applied, and that it answers before the revision is committed.
+/// Checks a changed spec.virtualIP: before it is applied, that this node can use the address; afterwards, that an API server answers there.
 /// </summary>
 /// <param name="open">Creates the handle for an address on this machine.</param>
 /// <param name="answers">Whether a ready API server of this cluster answers at an address.</param>
@@ -35,7 +35,7 @@ internal sealed class VirtualIPCheck(
             if (address.Locate() is { } problem)
                 return new(problem, IsFinal: !isApplied);
 
-            // Skip the conflict probe if the node had no virtual IP: there is none to lose, and the agent lacks the capability to probe.
+            // Don't probe a first virtual IP before it is applied: no working address is at risk, and the agent lacks the privilege so far.
             var isKept = from?.Address.Split(',').Contains(text, StringComparer.Ordinal) == true;
             if ((!isApplied && (from is null || isKept)) || await answers(text, cancellationToken))
                 continue;

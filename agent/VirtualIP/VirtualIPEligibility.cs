@@ -3,8 +3,8 @@ using System.Net;
 namespace Cpctl.Agent.VirtualIP;
 
 /// <summary>
-/// Decides whether the node may hold the virtual IP: its API server is ready, or it listens and no other is ready. When all servers are
-/// slow or lack their KMS plugin, users need the address to fix that.
+/// Decides whether the node may hold the virtual IP. It may if its API server is ready. If no node's API server is ready (all are slow or
+/// lack their KMS plugin), accepting connections is enough, because users need the address to repair the cluster.
 /// </summary>
 /// <param name="isReady">Probes the API server at an address; returns within <see cref="ProbeTimeout"/>.</param>
 /// <param name="isListening">Whether the node's own API server accepts connections.</param>
@@ -21,7 +21,7 @@ public sealed class VirtualIPEligibility(
     TimeProvider time
 )
 {
-    /// <summary>The timeout of one readiness probe. Two timeouts and moving the virtual IP take less than two seconds.</summary>
+    /// <summary>The timeout of one readiness probe, chosen so that two timed-out probes plus the failover take under two seconds.</summary>
     public static readonly TimeSpan ProbeTimeout = TimeSpan.FromMilliseconds(650);
 
     private DebouncedReadiness _readiness;
@@ -29,14 +29,14 @@ public sealed class VirtualIPEligibility(
     private long _probeStart;
 
     /// <summary>
-    /// Consumes the last probe if it has finished, and starts the next. Never waits, so that a slow server can't delay renewals.
+    /// Returns whether the node may hold the virtual IP. Probes run in the background, so that a slow API server can't delay its renewal.
     /// </summary>
     public async ValueTask<bool> PollAsync(CancellationToken cancellationToken)
     {
         if (_probe is { IsCompleted: true } ended)
         {
             _probe = null;
-            // Skip the debouncing while draining: the server won't return, and the address must move before TCP's SYN retry after 1 s.
+            // Don't debounce during a shutdown: the API server won't recover, and the virtual IP must move before clients resend SYN (1 s).
             _readiness = isDraining() ? new(await ended) : _readiness.After(await ended, time.GetElapsedTime(_probeStart));
         }
 

@@ -15,13 +15,13 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Worker;
 
 /// <summary>
-/// The API access of a worker's agent, which reads only the ControlPlane. It can't read the revisions' Secrets, so it renders and numbers
-/// its own revisions. What the operator assigns to it arrives in the responses to its status patches, so it needs no permission to read its
-/// own object.
+/// Connects a worker's agent to the Kubernetes API. The agent may not read the Secrets that hold revisions, so it renders and numbers its
+/// revisions itself, from the ControlPlane. It needs no permission to read its ControlPlaneNode either: the response to each status patch
+/// contains the spec that the operator has assigned.
 /// </summary>
 internal sealed class WorkerApi : IAgentApi
 {
-    /// <summary>The fields of the status that a demoted node's former agent has left behind.</summary>
+    /// <summary>Status fields that only control-plane nodes report. A worker clears them, because they remain after a demotion.</summary>
     private static readonly string[] ControlPlaneFields = ["etcd", "operator", "signers"];
 
     private static readonly string[] RoleFields = ["role", "currentRevision", "lastGoodRevision", "failedRevision", "highestRevision"];
@@ -118,7 +118,7 @@ internal sealed class WorkerApi : IAgentApi
     public async Task<ControlPlaneNodeSpec?> ReadAssignedAsync(CancellationToken cancellationToken) =>
         (await _client.MergePatchStatusAsync(ResourceTypes.ControlPlaneNodes, null, _node.Name, [], cancellationToken)).Spec;
 
-    /// <summary>Whether the worker has begun its promotion. It then reports neither a role nor revisions.</summary>
+    /// <summary>Whether the worker is being promoted to a control-plane node. Its status then omits the role and the revisions.</summary>
     public Func<bool> IsBeingPromoted { get; init; } = () => false;
 
     /// <summary>
@@ -151,7 +151,7 @@ internal sealed class WorkerApi : IAgentApi
         catch (KubernetesApiException e) when (e.IsNotFound || e.Status == HttpStatusCode.Forbidden)
         {
             await _client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
-            // Only NotFound proves that the node has no NodePool. A node whose patch is forbidden may still have one.
+            // On NotFound, stop waiting for a NodePool's registry settings: the node has no pool. Forbidden does not prove that.
             if (e.IsNotFound)
                 UpdatePoolRegistries(_poolRegistries);
         }
@@ -229,7 +229,7 @@ internal sealed class WorkerApi : IAgentApi
         if (last is not null && (!IsProven(controlPlane) || (_memory.State.IsRebuilt == true && Assigned is null)))
             return;
 
-        // A ControlPlane just created from a file without an image has no status yet. Keep the agent image from the join.
+        // A newly created ControlPlane may name the agent's image in neither spec nor status. Then keep the last revision's image.
         var image = controlPlane.Spec.Images.Cpctl ?? controlPlane.Status?.CpctlImage ?? (last is null ? null : Images.OfAgent(last));
         if (image is null)
             return;

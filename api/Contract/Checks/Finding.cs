@@ -14,7 +14,7 @@ public sealed record Finding(Severity Severity, string? About, string What, stri
     /// <summary>Whether the finding is reported without stopping anything, for example because of <c>--ignore</c>.</summary>
     public bool IsIgnored { get; init; }
 
-    /// <summary>Whether only the user can correct the finding, although its check has a fix for others.</summary>
+    /// <summary>Whether the user must fix this finding by hand, even if the check can fix its other findings automatically.</summary>
     public bool IsManual { get; init; }
 
     /// <summary>Whether the finding is an error or worse, which stops an installation or an upgrade.</summary>

@@ -26,7 +26,7 @@ public static class ComponentPorts
     public const int ControllerManager = 10257;
     public const int Scheduler = 10259;
 
-    /// <summary>The insecure port of kube-scheduler before 1.23, which always listens without TLS as well.</summary>
+    /// <summary>The plain HTTP port that kube-scheduler before 1.23 always opens in addition to its TLS port.</summary>
     public const int SchedulerWithoutTls = 10251;
 
     /// <summary>The port on which every node's agent proxies connections to a ready API server.</summary>
@@ -35,7 +35,7 @@ public static class ComponentPorts
     /// <summary>The UDP port on which the operator sends an API server's address to a worker that can't reach any.</summary>
     public const int ServerAnnouncements = 7443;
 
-    /// <summary>The UDP port on which the nodes of spec.podNetwork exchange encapsulated pod traffic.</summary>
+    /// <summary>The UDP port on which nodes exchange encapsulated pod traffic for cpctl's pod network (spec.podNetwork).</summary>
     public const int Vxlan = 4789;
 
     /// <summary>The port of the health and metrics endpoints of cpctl's agent.</summary>

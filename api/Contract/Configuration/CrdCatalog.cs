@@ -43,7 +43,7 @@ public static class CrdCatalog
     internal static JsonObject HostsSchema => Read("hosts-schema.yaml");
 
     /// <summary>Returns fresh copies of the CRDs, adapted to an API server of the given release.</summary>
-    /// <param name="server">The API server's version; null if unknown, in which case every release accepts the result.</param>
+    /// <param name="server">The API server's version. Pass null if it is unknown, to get CRDs that every supported release accepts.</param>
     public static IReadOnlyList<JsonObject> For(ReleaseVersion? server)
     {
         var definitions = All;

@@ -11,7 +11,7 @@ public static class KubectlDocuments
     private const string ListSuffix = "List";
 
     /// <summary>
-    /// Returns the first document, or null if there is none. kubectl reads only the first of a kubeconfig or a plugin's output.
+    /// Returns the first document, or null if there is none. kubectl ignores later documents in a kubeconfig or an exec plugin's output.
     /// </summary>
     /// <exception cref="YamlFormatException">The text is neither YAML nor JSON.</exception>
     public static JsonNode? FirstDocument(string text) => KubectlYamlReader.ReadAll(text) is [var first, ..] ? first : null;

@@ -83,7 +83,7 @@ public sealed class KubectlManifestFile
         }
         else if (kind == HostsKind)
         {
-            // Turn the short form of a manifest file into an object, because the schema allows one type for each item.
+            // Expand each plain path in spec.manifests to { file: path }, because the schema accepts only objects there.
             var manifests = (root["spec"] as JsonObject)?["manifests"] as JsonArray ?? [];
             foreach (var (index, item) in manifests.Index().Where(one => one.Item is JsonValue).ToList())
                 manifests[index] = new JsonObject { ["file"] = item!.DeepClone() };

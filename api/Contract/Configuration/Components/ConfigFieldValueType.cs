@@ -19,11 +19,11 @@ internal sealed class ConfigFieldValueType
     private ConfigFieldValueType(JsonObject schema) => Schema = new(schema);
 
     /// <summary>
-    /// The schema that validates the field's value, without looking inside a list, map or object. Nested values have their own kind.
+    /// The schema that validates the field's value. It does not cover the contents of a list, map or object, which are checked separately.
     /// </summary>
     public SchemaNode Schema { get; }
 
-    /// <summary>The kind of a list's or map's items; null if the field is neither a list nor a map.</summary>
+    /// <summary>The value type of a list's or map's items; null if the field is neither a list nor a map.</summary>
     public ConfigFieldValueType? Items { get; private init; }
 
     /// <summary>The name of an object field's type; null if the field is not an object.</summary>

@@ -15,7 +15,7 @@ internal sealed class KubectlYamlReader
     /// </summary>
     private const int MaxExpansion = 200_000;
 
-    /// <summary>How many characters of a long scalar count as one more node towards the limit on alias expansion.</summary>
+    /// <summary>A long scalar counts towards <see cref="MaxExpansion"/> as one extra YAML node per this many characters.</summary>
     private const int CharactersPerNode = 64;
 
     private readonly List<ParsingEvent> _events;

@@ -110,7 +110,7 @@ internal static partial class KubectlYamlScalar
             .AsValue();
 
     /// <summary>
-    /// Formats a floating-point key like Go's %g: the fewest digits, with an exponent below 0.0001 and from a million on.
+    /// Formats a floating-point key like Go's %g: with the fewest digits, and in exponent notation if it is below 0.0001 or at least 1e6.
     /// </summary>
     private static string FloatKey(float value)
     {

@@ -37,7 +37,7 @@ internal static class YamlEventParser
     public static Position PositionOf(Mark mark) => new(mark.Line + 1, mark.Column + 1);
 
     /// <summary>
-    /// Parses the text as YAML 1.2. Clusters may store manifests that only 1.2 allows, such as an unquoted ? between brackets.
+    /// Falls back to parsing as YAML 1.2. Manifests stored in a cluster may use syntax that only 1.2 allows, such as [http://h/?i].
     /// </summary>
     /// <returns>Null when the text is not valid YAML 1.2 either.</returns>
     private static List<ParsingEvent>? TryVersion12(string text)

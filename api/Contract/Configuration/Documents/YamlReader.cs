@@ -30,7 +30,7 @@ internal sealed class YamlReader
         }
         catch (YamlException ex)
         {
-            // YamlDotNet's errors about a tab have no position, or that of the value before the tab.
+            // For an error about a tab, use the scanner's position: YamlDotNet reports none, or that of the preceding value.
             var mark = ex.Message.Contains(" tab ", StringComparison.Ordinal) ? scanner.CurrentPosition : ex.Start;
             throw new YamlFormatException(ex.InnerException?.Message ?? ex.Message, PositionOf(mark), ex);
         }

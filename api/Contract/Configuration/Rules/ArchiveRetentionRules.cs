@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Validates spec.archives: nodes must keep replaced data long enough for an administrator to notice a loss.</summary>
+/// <summary>Validates spec.archives: nodes must keep replaced data directories and files long enough for someone to miss them.</summary>
 internal static class ArchiveRetentionRules
 {
     private static readonly TimeSpan Longest = TimeSpan.FromDays(365 * 100);

@@ -27,7 +27,7 @@ internal static class ComponentFieldRules
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec) =>
         Find(spec, finding => finding.State == FieldSupportInRelease.Wrong);
 
-    /// <summary>Returns the fields that only a later Kubernetes release has, or that cpctl can't check for the spec's.</summary>
+    /// <summary>Returns notes on fields that need a later Kubernetes release, or can't be checked as spec.version is too new.</summary>
     public static IEnumerable<ConfigProblem> Notes(ControlPlaneSpec spec) =>
         Find(spec, finding => finding.State != FieldSupportInRelease.Wrong);
 

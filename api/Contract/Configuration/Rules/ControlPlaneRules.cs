@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Validates a spec beyond its schema, which can't compare two fields in Kubernetes 1.20. Reports all problems at once.</summary>
+/// <summary>Checks rules that a CRD schema can't express in Kubernetes 1.20, such as comparing two fields. Lists all problems.</summary>
 public static class ControlPlaneRules
 {
     private static readonly Func<ControlPlaneSpec, IEnumerable<ConfigProblem>>[] Rules =

@@ -6,7 +6,7 @@ namespace Cpctl.Api.Contract.Configuration;
 internal sealed record DurationFieldRule(string Path, string Text)
 {
     /// <summary>
-    /// The parsed value; null if the text is not a duration. The schema's pattern already reports that, except for an overflow.
+    /// The parsed duration; null if the text is malformed (which schema validation also reports) or the duration is too long to represent.
     /// </summary>
     public TimeSpan? Value => GoDuration.TryParse(Text, out var value) ? value : null;
 

@@ -33,7 +33,7 @@ internal static class EncryptionRules
     private static readonly string[] ReadInEtcd = ["apiextensions.k8s.io", "apiregistration.k8s.io", "cpctl.dev"];
 
     /// <summary>
-    /// The built-in API groups. On Kubernetes releases that can't encrypt custom resources, resources of other named groups are rejected.
+    /// The built-in API groups besides core. Any other group contains custom resources, which old Kubernetes releases can't encrypt.
     /// </summary>
     private static readonly string[] BuiltIn =
     [
