@@ -7,7 +7,7 @@ public sealed record BootstrapArguments(string? Config, string? NodeName, string
     public string? Image { get; init; }
 
     /// <summary>
-    /// Whether only the preflight checks run, without an installation. A missing cpctl image is then a finding and not an immediate error.
+    /// Whether only the preflight checks run, without an installation. The checks then report a missing cpctl image; it does not throw.
     /// The user also need not repeat the file arguments of an unfinished installation.
     /// </summary>
     public bool ChecksOnly { get; init; }

@@ -31,7 +31,7 @@ public sealed class BootstrapRequestResolver(IHost host, ICri cri, NodePaths pat
         public CredentialsFile? RegistryCredentials { get; init; }
     }
 
-    /// <exception cref="CpctlException">Bad input (2), or refused (3): an installation was begun with other settings.</exception>
+    /// <exception cref="CpctlException">Exit code 2: bad input. Exit code 3: an installation began with other settings.</exception>
     public async Task<Resolved> ResolveAsync(BootstrapArguments arguments, CancellationToken cancellationToken)
     {
         var provided = Provided(arguments.Authorities);
@@ -111,7 +111,7 @@ public sealed class BootstrapRequestResolver(IHost host, ICri cri, NodePaths pat
         var version = await KubeletVersion.ReadAsync(host, cancellationToken);
         var standard = new ControlPlane { Metadata = { Name = ControlPlane.OnlyName }, Spec = { Version = version ?? "" } };
 
-        // Without a kubelet the version is unknown. Preflight reports the missing kubelet and stops the installation.
+        // Skip validation if no kubelet is installed to tell the Kubernetes version. Preflight reports that and stops the installation.
         return version is null ? standard : ConfigFile.RequireRunnable(standard, "the standard configuration");
     }
 

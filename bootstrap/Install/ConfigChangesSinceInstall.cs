@@ -4,7 +4,7 @@ namespace Cpctl.Bootstrap.Install;
 
 public static class ConfigChangesSinceInstall
 {
-    /// <summary>Returns one line per difference, such as "spec.version: v1.20.2, now v1.21.0".</summary>
+    /// <summary>Lists the settings changed since the installation began, such as "spec.version: v1.20.2, now v1.21.0".</summary>
     public static IReadOnlyList<string> Find(JsonNode? begun, JsonNode? now)
     {
         var found = new List<string>();

@@ -13,17 +13,17 @@ public static class ConfigFile
 {
     public const string StandardInput = "-";
 
-    /// <exception cref="CpctlException">Bad input (2): the file is missing, or has problems, each with its path and line.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the file is missing, or has problems, each with its path and line.</exception>
     public static async Task<ControlPlane> ReadAsync(string file, CancellationToken cancellationToken) =>
         (await ReadAsync(file, RunProblems, cancellationToken)).ControlPlane;
 
     /// <summary>Reads and validates the configuration of a new cluster.</summary>
-    /// <exception cref="CpctlException">Bad input (2): the file is missing or invalid.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the file is missing or invalid.</exception>
     public static async Task<ControlPlane> ReadNewClusterAsync(string file, CancellationToken cancellationToken) =>
         (await ValidateAsync(file, cancellationToken)).ControlPlane;
 
-    /// <summary>Like <see cref="ReadNewClusterAsync"/>, but also returns notes, which are not errors.</summary>
-    /// <exception cref="CpctlException">Bad input (2): the file is missing or invalid.</exception>
+    /// <summary>Like <see cref="ReadNewClusterAsync"/>, but also returns non-fatal remarks about the configuration.</summary>
+    /// <exception cref="CpctlException">Exit code 2: the file is missing or invalid.</exception>
     public static Task<(ControlPlane ControlPlane, IReadOnlyList<ConfigProblem> Notes)> ValidateAsync(
         string file,
         CancellationToken cancellationToken
@@ -38,13 +38,13 @@ public static class ConfigFile
         };
 
     /// <summary>Reads and validates the configuration for a cluster that another tool made and that cpctl takes over.</summary>
-    /// <exception cref="CpctlException">Bad input (2): the file is missing or invalid.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the file is missing or invalid.</exception>
     public static async Task<ControlPlane> ReadForeignClusterAsync(string file, CancellationToken cancellationToken) =>
         (await ReadAsync(file, spec => [.. RunProblems(spec), .. ForeignClusterProblems(spec)], cancellationToken)).ControlPlane;
 
     /// <summary>Like <see cref="ReadForeignClusterAsync"/>, for a spec that is in no file.</summary>
     /// <param name="source">Names the spec in the error.</param>
-    /// <exception cref="CpctlException">Bad input (2): the spec is invalid.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the spec is invalid.</exception>
     public static ControlPlane ForeignCluster(JsonObject spec, string source) =>
         ForeignClusterProblems(spec) is { Count: > 0 } problems
             ? throw Bad(source, problems)
@@ -61,19 +61,19 @@ public static class ConfigFile
     /// <summary>
     /// Reads the objects in a configuration file without filling in defaults, so that they can be merged over a running cluster's objects.
     /// </summary>
-    /// <exception cref="CpctlException">Bad input (2), as from <see cref="ReadAsync(string, CancellationToken)"/>.</exception>
+    /// <exception cref="CpctlException">Exit code 2, as for <see cref="ReadAsync(string, CancellationToken)"/>.</exception>
     public static async Task<KubectlManifestFile> ReadChangesAsync(string file, CancellationToken cancellationToken)
     {
         var changes = KubectlManifestFile.Read(await ReadTextAsync(file, cancellationToken), file);
         return changes.Problems.Count == 0 ? changes : throw Bad(file, changes.Problems);
     }
 
-    /// <exception cref="CpctlException">Bad input (2): the file is missing or is not a patch of a spec.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the file is missing or is not a patch of a spec.</exception>
     public static async Task<SpecPatch> ReadPatchAsync(string file, CancellationToken cancellationToken) =>
         SpecPatch.Read(await ReadTextAsync(file, cancellationToken), file);
 
     /// <summary>Converts the cpctl objects in a YAML file to the current API version and leaves other objects unchanged.</summary>
-    /// <exception cref="CpctlException">Bad input (2): the file is missing or is not YAML.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the file is missing or is not YAML.</exception>
     public static async Task<(string Text, int Objects)> MigrateAsync(string file, CancellationToken cancellationToken)
     {
         var text = await ReadTextAsync(file, cancellationToken);
@@ -96,7 +96,7 @@ public static class ConfigFile
     /// <summary>
     /// Sets the image of the agent and the operator, then parses the configuration again so that the schema validates the name.
     /// </summary>
-    /// <exception cref="CpctlException">Bad input (2): the image name is invalid.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the image name is invalid.</exception>
     public static ControlPlane WithImage(ControlPlane controlPlane, string image)
     {
         var changed = controlPlane with { Spec = controlPlane.Spec with { Images = controlPlane.Spec.Images with { Cpctl = image } } };
@@ -105,7 +105,7 @@ public static class ConfigFile
     }
 
     /// <summary>Rejects settings and versions that pass the schema but that no control plane can run with.</summary>
-    /// <exception cref="CpctlException">Bad input (2), with every problem.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the configuration can't run. The error lists every problem.</exception>
     public static ControlPlane RequireRunnable(ControlPlane controlPlane, string source)
     {
         var problems = RunProblems(controlPlane.Spec);

@@ -9,7 +9,7 @@ namespace Cpctl.Bootstrap.Install;
 /// <summary>Reads Secrets and ConfigMaps from manifests written for kubectl. Error messages never quote their data.</summary>
 internal static class ExtraFileReader
 {
-    /// <exception cref="CpctlException">Bad input (2): a file is missing or contains other kinds of objects. Lists all problems at
+    /// <exception cref="CpctlException">Exit code 2: a file is missing or contains other kinds of objects. Lists all problems at
     /// once.</exception>
     public static async Task<ExtraFileSources> ReadAsync(IReadOnlyList<string> files, CancellationToken cancellationToken)
     {

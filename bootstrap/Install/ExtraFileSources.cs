@@ -20,7 +20,7 @@ public sealed record ExtraFileSources(IReadOnlyList<Secret> Secrets, IReadOnlyLi
 
     public SourcedFiles FilesFor(ControlPlaneSpec spec) => FileSourceReader.Of(spec, Secrets, ConfigMaps);
 
-    /// <exception cref="CpctlException">Bad input (2): a component could not get its files.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the spec's extraFilesFrom needs files that these objects don't supply.</exception>
     public void RequireFor(ControlPlaneSpec spec)
     {
         var problems = FilesFor(spec).Problems;

@@ -46,7 +46,7 @@ internal sealed class InitialClusterObjects(Installation installation, ApiStartu
         await Task.WhenAll(ClusterRbac.Manifests().Select(manifest => ApplyAsync(manifest, cancellationToken)));
     }
 
-    /// <summary>Records the applied CRDs and roles, so that the operator does not apply them again. A restore keeps its record.</summary>
+    /// <summary>Records which CRDs and roles were applied, so that the operator skips them. Does nothing in a restore.</summary>
     public Task RecordDefinitionsAsync(CancellationToken cancellationToken) =>
         installation.Record.Restored is null
             ? ApplyAsync(CrdRbacManifests.BootstrapRecord(ReleaseVersion.Parse(installation.Spec.Version)), cancellationToken)

@@ -20,8 +20,8 @@ public static class InstallPreflightPhase
     /// <param name="record">The installation's settings, saved once the checks pass.</param>
     /// <param name="check">Runs the checks and throws when one fails.</param>
     /// <returns>The journal of all further phases.</returns>
-    /// <exception cref="CpctlException">Refused (3): an earlier build started the installation. Errors of the check pass
-    /// through.</exception>
+    /// <exception cref="CpctlException">Exit code 3: an older version of cpctl started the installation. Exceptions from
+    /// <paramref name="check"/> are rethrown.</exception>
     public static async Task<Journal> PassAsync(
         SavedBootstrapSettings record,
         NodeServices services,

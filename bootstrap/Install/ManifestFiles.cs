@@ -18,13 +18,13 @@ public static class ManifestFiles
 
     private const string Prefix = "manifests-";
 
-    /// <exception cref="CpctlException">Bad input (2): a file is missing, too large or contains no manifests. Lists all problems at
+    /// <exception cref="CpctlException">Exit code 2: a file is missing, too large or contains no manifests. Lists all problems at
     /// once.</exception>
     public static Task<IReadOnlyList<ConfigMap>> ReadAsync(IReadOnlyList<string> files, CancellationToken cancellationToken) =>
         ReadAsync(files, file => file, file => File.ReadAllTextAsync(file, cancellationToken));
 
     /// <summary>Reads manifests from anywhere, with the same checks as files.</summary>
-    /// <param name="fileOf">Returns the file name after which a source's set is named.</param>
+    /// <param name="fileOf">Returns a source's file name, from which the name of its spec.manifests entry is derived.</param>
     /// <param name="read">Returns a source's text, or throws <see cref="FormatException"/> with the problem.</param>
     public static async Task<IReadOnlyList<ConfigMap>> ReadAsync<T>(
         IReadOnlyList<T> sources,
@@ -57,7 +57,7 @@ public static class ManifestFiles
     /// <summary>
     /// Returns the configuration with a spec.manifests entry added for each ConfigMap. An identical existing entry is not repeated.
     /// </summary>
-    /// <exception cref="CpctlException">Bad input (2): the configuration has a set of the same name with another ConfigMap.</exception>
+    /// <exception cref="CpctlException">Exit code 2: a spec.manifests entry of the same name refers to another ConfigMap.</exception>
     public static ControlPlane AddTo(ControlPlane controlPlane, IReadOnlyList<ConfigMap> maps)
     {
         ManifestsReference[] sets = [.. maps.Select(SetOf).Except(controlPlane.Spec.Manifests)];

@@ -45,7 +45,7 @@ public static class NextStepsMessage
         );
     }
 
-    /// <summary>Joins paragraphs as indented text, because the line breaks of a plain string would be printed as escapes.</summary>
+    /// <summary>Joins paragraphs. Returns IndentedText, because cpctl's terminal output escapes the line breaks in a string.</summary>
     internal static IndentedText Paragraphs(IEnumerable<string> texts) => new(string.Concat(texts.Select(text => $"\n\n{text}")), 0);
 
     /// <summary>

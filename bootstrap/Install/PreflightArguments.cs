@@ -17,7 +17,7 @@ public sealed record PreflightArguments(string? Config, string? NodeName, string
     /// <summary>The machine will join as a worker.</summary>
     public bool IsWorker { get; init; }
 
-    /// <summary>The pods' ranges of the cluster to join, separated by commas.</summary>
+    /// <summary>The pod CIDRs of the cluster to join, separated by commas.</summary>
     public string? PodSubnet { get; init; }
 
     /// <summary>The cluster to join has spec.podNetwork.</summary>

@@ -12,7 +12,7 @@ namespace Cpctl.Bootstrap.Install;
 /// <summary>Builds the checks' input for <c>cpctl preflight</c>, in the same way as bootstrap or join would.</summary>
 public sealed class PreflightInputResolver(IHost host, ICri cri, NodePaths paths, TimeProvider time)
 {
-    /// <exception cref="CpctlException">Bad input (2), or refused (3): an installation was begun with other settings.</exception>
+    /// <exception cref="CpctlException">Exit code 2: bad input. Exit code 3: an installation began with other settings.</exception>
     public async Task<PreflightInput> ResolveAsync(PreflightArguments arguments, CancellationToken cancellationToken)
     {
         if (!arguments.IsJoin)

@@ -30,7 +30,7 @@ public sealed record SavedBootstrapSettings(
     /// <summary>The node's addresses in the format of --node-ip.</summary>
     public string Addresses => SecondIp is null ? NodeIp : $"{NodeIp},{SecondIp}";
 
-    /// <summary>Fingerprints of the CAs that the user provided, by kind. The record never holds the CAs themselves.</summary>
+    /// <summary>Fingerprints of the CAs that the user provided, by kind. The CAs themselves are never saved here.</summary>
     public IReadOnlyDictionary<string, string> Authorities { get; init; } = new Dictionary<string, string>();
 
     /// <summary>The ConfigMaps to create for spec.manifests.</summary>
@@ -45,7 +45,7 @@ public sealed record SavedBootstrapSettings(
     /// </summary>
     public bool HasRegistryCredentials { get; init; }
 
-    /// <exception cref="CpctlException">The record is damaged.</exception>
+    /// <exception cref="CpctlException">The file with the saved settings is damaged.</exception>
     public static SavedBootstrapSettings? TryLoad(NodePaths paths)
     {
         try

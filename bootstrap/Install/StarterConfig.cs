@@ -6,7 +6,7 @@ using Cpctl.Etcd.Versions;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>Generates the configuration file of <c>cpctl config init</c>, which enables features that are off by default. Pure.</summary>
+/// <summary>Generates, without I/O, the file of <c>cpctl config init</c>. That file enables features that are off by default.</summary>
 /// <param name="Version">The version of Kubernetes; null until it is known.</param>
 /// <param name="Recipients">The public keys to which backups are encrypted.</param>
 public sealed record StarterConfig(string? Version, IReadOnlyList<string> Recipients)
@@ -45,10 +45,10 @@ public sealed record StarterConfig(string? Version, IReadOnlyList<string> Recipi
     /// <summary>The user's merge patch, which is applied over all generated settings; null for none.</summary>
     public SpecPatch? Patch { get; init; }
 
-    /// <summary>Settings that suit the hosts, as a merge patch of the defaults.</summary>
+    /// <summary>Settings that cpctl proposes for these machines, as a merge patch over the default settings.</summary>
     public JsonObject Proposed { get; init; } = [];
 
-    /// <summary>The spec of the file's Hosts; null for a cluster that is installed by hand.</summary>
+    /// <summary>The spec of the Hosts object, which lists the machines for <c>cpctl apply</c>; null for an install by hand.</summary>
     public JsonObject? Hosts { get; init; }
 
     /// <summary>Whether the user has given an address that leads to all control-plane nodes.</summary>
@@ -76,7 +76,7 @@ public sealed record StarterConfig(string? Version, IReadOnlyList<string> Recipi
             : $"---\napiVersion: {CpctlApiGroup.Current}\nkind: Hosts\n{Yaml.Write(new JsonObject { ["spec"] = Hosts.DeepClone() })}";
 
     /// <summary>Renders the configuration file as YAML that passes <c>cpctl config validate</c>.</summary>
-    /// <exception cref="CpctlException">Bad input (2), with every problem.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the settings are invalid. The error lists every problem.</exception>
     public string Render()
     {
         var spec = SpecPatch.Merge(SpecPatch.Merge(SpecPatch.Merge(target: null, Fields()), Proposed), Patch?.Fields ?? []);
@@ -87,7 +87,7 @@ public sealed record StarterConfig(string? Version, IReadOnlyList<string> Recipi
         if (!spec.ContainsKey("etcd") && SaferEtcd(spec["version"]?.ToString() ?? "") is { } hint)
             sections.Add(Indent(hint));
 
-        // Separate sections by an empty line, unless one ends in a YAML block scalar that keeps empty lines: it would change the value.
+        // Add an empty line between sections, unless a section already ends in one: a second would change a YAML block scalar's value.
         var text = Head + sections.Aggregate((all, next) => all + (all.EndsWith("\n\n", StringComparison.Ordinal) ? "" : "\n") + next);
         var problems = ConfigFile.NewClusterProblems(text);
         return problems.Count == 0

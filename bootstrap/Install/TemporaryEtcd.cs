@@ -12,7 +12,7 @@ namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
 /// The temporary etcd that a new cluster starts with. It runs on separate ports until the first node's permanent member takes over. Until
-/// then, the API server's connections to the permanent member's port are redirected to it.
+/// then, the API server's connections to the permanent member's port are redirected to the temporary etcd.
 /// </summary>
 internal static class TemporaryEtcd
 {

@@ -34,9 +34,9 @@ internal static class EtcdPortCheck
         }
     }
 
-    /// <param name="ip">The node's address.</param>
-    /// <param name="apiServer">The result for port 6443. It distinguishes a firewall from a machine that is off, which is silent on all
-    /// ports.</param>
+    /// <param name="ip">The address of the control-plane node that was probed.</param>
+    /// <param name="apiServer">The result of probing port 6443. It distinguishes a firewall from a machine that is off, which is silent
+    /// on all ports.</param>
     /// <param name="etcd">The result for each etcd port. A refused connection means a restarting member, not a firewall.</param>
     internal static string? Judge(string ip, Reachability apiServer, IEnumerable<(int Port, Reachability Reach)> etcd)
     {

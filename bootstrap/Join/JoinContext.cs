@@ -67,7 +67,7 @@ public sealed class JoinContext(JoinInput input, NodePaths paths, IHost host, IC
         set => _controlPlane = value;
     }
 
-    /// <summary>The cluster's CAs, service-account keys and encryption keys; null on a worker. Set by the signers phase.</summary>
+    /// <summary>The cluster's CAs, service-account keys and encryption keys; null on a worker. Set by ClusterKeysPhase.</summary>
     public SignerSet? Signers { get; set; }
 
     /// <summary>This node's identity in the cluster. Set by the join phase that fetches the cluster's settings and keys.</summary>

@@ -29,7 +29,7 @@ public sealed record JoinInput(string Host, int Port, BootstrapToken Token, Auth
 
     public Uri Url => new($"https://{Endpoint}");
 
-    /// <exception cref="CpctlException">Bad input (2), with everything that is malformed.</exception>
+    /// <exception cref="CpctlException">Exit code 2: arguments are malformed. The error lists all of them.</exception>
     public static JoinInput Parse(JoinArguments arguments, NodeNaming node)
     {
         var problems = new List<string>();

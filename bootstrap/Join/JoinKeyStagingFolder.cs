@@ -7,7 +7,7 @@ namespace Cpctl.Bootstrap.Join;
 
 /// <summary>
 /// The folder in which a join keeps its keys until the cluster admits the node, so that a rejected machine is left unchanged. A resumed
-/// join reuses the keys, to which the token may already be bound.
+/// join reuses the keys, because the cluster may already have bound the join token to them and would refuse others.
 /// </summary>
 public sealed class JoinKeyStagingFolder(NodePaths node)
 {

@@ -26,7 +26,7 @@ public sealed class JoinSequence(JoinContext joining)
         }
         catch (CpctlException e) when (e.Code == ExitCode.BadInput && !JoinJournal.IsUnfinished(joining.Paths))
         {
-            // Delete the new keys, because the cluster rejected the node. Other errors keep them: the join token may be bound to them.
+            // Delete the keys of a rejected node. After other errors they stay, because the join token may now work only with them.
             joining.Staging.RemoveTraces();
             throw;
         }

@@ -21,7 +21,7 @@ public sealed class TokenCreation(IKubernetesClient api, TimeProvider time)
     /// <param name="lifetime">Null for the role's default.</param>
     /// <param name="description">Free text that the token list shows.</param>
     /// <param name="pool">The NodePool of the nodes that join with it; null for none.</param>
-    /// <exception cref="CpctlException">Bad input (2): there is no such pool. Failed (1): this cluster was not made by cpctl.</exception>
+    /// <exception cref="CpctlException">Exit code 2: there is no such pool. Exit code 1: cpctl did not create this cluster.</exception>
     public async Task<(string Token, string Command)> CreateAsync(
         NodeRole role,
         TimeSpan? lifetime,
@@ -40,9 +40,9 @@ public sealed class TokenCreation(IKubernetesClient api, TimeProvider time)
         });
     }
 
-    /// <summary>Creates a worker token, and the user data with which machines use it.</summary>
+    /// <summary>Creates a worker join token, and the user data (cloud-init or Ignition) that joins a machine at first boot.</summary>
     /// <param name="dryRun">Stores no token, so the user data admits nobody.</param>
-    /// <exception cref="CpctlException">Bad input (2): there is no such pool. Failed (1): this cluster was not made by cpctl.</exception>
+    /// <exception cref="CpctlException">Exit code 2: there is no such pool. Exit code 1: cpctl did not create this cluster.</exception>
     public async Task<UserData> CreateUserDataAsync(string pool, TimeSpan lifetime, bool dryRun, CancellationToken cancellationToken)
     {
         await new PoolAssignment(api).RequirePoolAsync(pool, cancellationToken);

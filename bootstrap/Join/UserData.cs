@@ -8,8 +8,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Bootstrap.Join;
 
 /// <summary>
-/// The user data with which a new machine joins as a worker at its first boot. Both formats write the token to a file, and enable a systemd
-/// unit that runs <c>cpctl join</c> until it succeeds. Pure.
+/// Builds, without I/O, the cloud-init or Ignition user data with which a new machine joins as a worker at its first boot. Both formats
+/// write the join token to a file, and enable a systemd unit that runs <c>cpctl join</c> until it succeeds.
 /// </summary>
 /// <param name="endpoint">HOST:PORT, checked by <see cref="RequirePlain"/>.</param>
 public sealed class UserData(string endpoint, AuthorityPin pin, BootstrapToken token)
@@ -21,7 +21,7 @@ public sealed class UserData(string endpoint, AuthorityPin pin, BootstrapToken t
 
     /// <summary>
     /// The text of the systemd unit that runs <c>cpctl join</c>. It does not retry exit code 2: the cluster refused the token, name or
-    /// address. Without the token's file, the unit does not run at later boots, nor after <c>cpctl reset</c>.
+    /// address. A successful join deletes the token's file, so the unit does not run at later boots, even after <c>cpctl reset</c>.
     /// </summary>
     private string UnitText =>
         $"""
@@ -86,7 +86,7 @@ public sealed class UserData(string endpoint, AuthorityPin pin, BootstrapToken t
             },
         };
 
-    /// <exception cref="CpctlException">Failed (1): the endpoint has a character that a shell or systemd would expand.</exception>
+    /// <exception cref="CpctlException">Exit code 1: the endpoint has a character that a shell or systemd would expand.</exception>
     internal static void RequirePlain(string endpoint)
     {
         if (!endpoint.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or '-' or ':' or '[' or ']'))

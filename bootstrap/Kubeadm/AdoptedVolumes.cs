@@ -15,14 +15,14 @@ internal sealed class AdoptedVolumes(ComponentPod pod)
 
     private readonly HashSet<ExtraVolume> _needed = [];
 
-    /// <summary>Keeps the volume of a file that a flag names.</summary>
-    /// <returns>The file's path in cpctl's pod; null if that pod can't have it.</returns>
+    /// <summary>Marks the volume that holds a file as one to keep, because a flag of the component names that file.</summary>
+    /// <returns>The file's path in cpctl's pod; null if it can't be mounted there.</returns>
     public string? Keep(string file)
     {
         if (pod.MountOf(file) is not { } mount)
             return null;
 
-        // Don't keep a volume of the PKI directory: cpctl mounts all of it for a Kubernetes component whose flags name a file there.
+        // A PKI volume need not be kept: cpctl mounts the whole PKI directory if a flag names a file in it, except for etcd.
         if (IsPki(mount))
             return pod.Component == ComponentNames.Etcd ? null : file;
 

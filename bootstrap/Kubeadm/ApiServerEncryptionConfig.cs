@@ -8,7 +8,7 @@ public static class ApiServerEncryptionConfig
 {
     private const string Flag = "encryption-provider-config";
 
-    /// <returns>Null if the server has none.</returns>
+    /// <returns>The path on the node of the API server's EncryptionConfiguration; null if it has none.</returns>
     /// <exception cref="InvalidDataException">The file is not on the node.</exception>
     public static string? FileOf(NodePaths paths, ComponentPod server) =>
         server.Flag(Flag) is null

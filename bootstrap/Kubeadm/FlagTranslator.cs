@@ -16,7 +16,7 @@ internal sealed class FlagTranslator(KubeadmNode node, ComponentPod pod, string 
 
     private const string OtherKubeconfig = "it needs a kubeconfig, whose credentials do not belong in a spec";
 
-    /// <summary>The name of the admission plugin that needs a kubeconfig file, without which an API server does not start.</summary>
+    /// <summary>An admission plugin that needs a kubeconfig file. If it is enabled without one, the API server does not start.</summary>
     private const string ImagePolicy = "ImagePolicyWebhook";
 
     /// <summary>The flags that <see cref="KubeadmSpec"/> translates, because they concern more than one component.</summary>
@@ -90,7 +90,7 @@ internal sealed class FlagTranslator(KubeadmNode node, ComponentPod pod, string 
                 (_, "audit-policy-file") => Set("auditPolicy", Document(value)),
 
                 (_, "kubelet-certificate-authority") when value == pod.Flag("client-ca-file") => [],
-                // Drop kubeadm's audit log path for a new machine: cpctl always writes an audit log, in its own directory.
+                // Drop the audit log path if the API server moves to a new machine: cpctl always writes an audit log, in its own directory.
                 (_, "audit-log-path") when value != "-" && !inPlace => [],
                 (_, "authentication-config") => Set("authenticationConfiguration", Document(value)),
                 (_, "authorization-config") => Document(value) is var authorizers && NamesKubeconfig(authorizers)

@@ -68,8 +68,8 @@ public static class KubeadmCertificates
 }
 
 /// <summary>A PEM file or a kubeconfig on a node.</summary>
-/// <param name="Name">On a kubeadm node, the name that <c>kubeadm certs</c> uses.</param>
-/// <param name="Authority">The file with the CA that must have signed it; null if any may have.</param>
+/// <param name="Name">The certificate's name; on a kubeadm node, the one that <c>kubeadm certs</c> uses.</param>
+/// <param name="Authority">The file with the CA that must have signed the certificate; null if any CA is accepted.</param>
 public sealed record CertificateFile(string Name, string Path, CertificateRenewer Renewer, string? Authority = null);
 
 /// <summary>Who or what replaces a certificate.</summary>

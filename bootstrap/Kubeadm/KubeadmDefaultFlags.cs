@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Bootstrap.Kubeadm;
 
 /// <summary>
-/// The flags that kubeadm always writes, and that cpctl replaces with its own. An entry with a value matches only that value, or a file of
-/// that name in any directory. Source: kubeadm's phases/controlplane and phases/etcd.
+/// The flags that kubeadm always writes, and that cpctl replaces with its own. An entry "flag" matches any value; "flag=value" matches only
+/// that value, or a file of that name in any directory. Source: kubeadm's phases/controlplane and phases/etcd.
 /// </summary>
 public static class KubeadmDefaultFlags
 {

@@ -66,7 +66,7 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
             : null;
 
     /// <summary>Reads the node's manifests and the kubelet's flags.</summary>
-    /// <returns>Null without root, on a cpctl node, and without a control-plane manifest or an API server's certificate.</returns>
+    /// <returns>Null if not run as root, if cpctl manages the node, or if it has no control-plane pod and no apiserver.crt.</returns>
     public static KubeadmNode? TryRead(NodePaths paths, IHost host)
     {
         // Skip a node that cpctl manages. Both of its marker files are checked, because the node may have lost one.

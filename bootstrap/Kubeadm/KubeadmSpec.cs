@@ -112,8 +112,8 @@ public sealed record KubeadmSpec(JsonObject Fields, IReadOnlyList<string> LeftOu
             : throw new InvalidDataException($"the image {pod.Image} of {pod.Component} names no version");
 
     /// <summary>
-    /// Sets etcd's version, and each image that does not follow from the repository and the version. If cpctl refuses this etcd version
-    /// because of known bugs, the spec gets the default version.
+    /// Translates a pod's image into spec fields: the image name, unless the repository and version imply it, and for etcd the version.
+    /// If cpctl refuses that etcd version because of known bugs, the spec gets the default version.
     /// </summary>
     private static TranslatedKubeadmSetting Image(JsonObject basis, string field, ComponentPod pod)
     {
@@ -146,7 +146,7 @@ public sealed record KubeadmSpec(JsonObject Fields, IReadOnlyList<string> LeftOu
                         + "workers and kubeconfigs still name the old one"
             );
 
-        // Without a shared endpoint, keep the node's old address in the API server's certificate: it may be routed to the new machine.
+        // Unless the endpoint is carried over, keep the old node's address in certSANs: users may route that address to the new machine.
         var service = ServiceNetwork.Address((string)basis["networking"]!["serviceSubnet"]!, 1);
         string?[] usual =
         [

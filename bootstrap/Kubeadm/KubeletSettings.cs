@@ -62,7 +62,7 @@ public static class KubeletSettings
                     : TranslatedKubeadmSetting.Impossible(source, "it is set for one node, and spec.kubelet is for all"),
             ];
 
-    /// <summary>The spec.kubelet with which this node's kubelet would run as it does now.</summary>
+    /// <summary>Returns the spec.kubelet with which this node's kubelet would run as it does now.</summary>
     public static JsonObject InPlace(KubeadmNode node) =>
         Of(node, inPlace: true).Aggregate(new JsonObject(), (spec, setting) => SpecPatch.Merge(spec, setting.Fields ?? []))["kubelet"]
             as JsonObject

@@ -16,7 +16,7 @@ namespace Cpctl.Bootstrap.Members;
 /// <param name="ControlPlane">ControlPlane/cluster with its <see cref="EffectiveSpec"/>. An update that had not finished rolling out is
 /// ignored, because it is no safe starting point.</param>
 /// <param name="Nodes">Every ControlPlaneNode.</param>
-/// <param name="LatestRevision">The highest revision number that has a Secret; 0 when there is none.</param>
+/// <param name="LatestRevision">The number of the newest static pod revision, each of which is stored in a Secret; 0 if none.</param>
 public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnlyList<ControlPlaneNode> Nodes, long LatestRevision)
 {
     /// <summary>The etcd key of the Secret with registry credentials (<see cref="RegistryCredentials"/>).</summary>

@@ -17,7 +17,7 @@ public sealed class NodeEtcdAccess : IDisposable
 
     public EtcdClientPool Pool { get; }
 
-    /// <exception cref="CpctlException">Bad input (2): this is no control-plane node, or not root.</exception>
+    /// <exception cref="CpctlException">Exit code 2: this machine is not a control-plane node, or the user is not root.</exception>
     public static NodeEtcdAccess Open(NodeServices services)
     {
         var files = EtcdCredentialFiles.Agent(services.Paths);
@@ -46,7 +46,7 @@ public sealed class NodeEtcdAccess : IDisposable
         return new NodeEtcdAccess(pool, token => new ClusterObserver(pool).ObserveAsync(endpoints, token));
     }
 
-    /// <exception cref="CpctlException">Unreachable (4): no member answers at all.</exception>
+    /// <exception cref="CpctlException">Exit code 4: no member answers at all.</exception>
     public async Task<ClusterView> ObserveAsync(CancellationToken cancellationToken)
     {
         var view = await _observe(cancellationToken);
@@ -61,7 +61,7 @@ public sealed class NodeEtcdAccess : IDisposable
             );
     }
 
-    /// <exception cref="CpctlException">Refused (3): etcd has no quorum.</exception>
+    /// <exception cref="CpctlException">Exit code 3: etcd has no quorum.</exception>
     public async Task<ClusterView> ObserveQuorumAsync(CancellationToken cancellationToken)
     {
         var view = await ObserveAsync(cancellationToken);

@@ -37,7 +37,7 @@ public sealed class RecoveryFiles(NodePaths paths)
     public string InPlaceRecord => In("restore.json");
 
     /// <summary>
-    /// The file with the current etcd keys, such as nodes and tokens, that an in-place restore keeps instead of the backup's.
+    /// The file with the live cluster's etcd keys, such as nodes and tokens, that an in-place restore does not roll back to the backup.
     /// </summary>
     public string Present => In("present.json");
 

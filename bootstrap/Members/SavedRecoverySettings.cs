@@ -7,7 +7,7 @@ namespace Cpctl.Bootstrap.Members;
 
 /// <summary>The settings that a recovery started with, kept until it finishes, so that a resumed run creates the same cluster.</summary>
 /// <param name="Token">The random cluster token of the new etcd cluster.</param>
-/// <param name="KnownEpoch">The epoch of the old cluster, as far as this node knew it.</param>
+/// <param name="KnownEpoch">The old cluster's epoch (count of bootstraps, restores and recoveries), as this node knew it.</param>
 /// <param name="AbsentAreOff">The etcd voters that the user confirmed to be powered off.</param>
 /// <param name="Others">The other voters. They are recorded because the local member can't list them once it is stopped.</param>
 public sealed record SavedRecoverySettings(
@@ -21,7 +21,7 @@ public sealed record SavedRecoverySettings(
     /// <summary>Whether the recovered cluster begins with its backups paused.</summary>
     public bool PausesBackups { get; init; }
 
-    /// <exception cref="CpctlException">The record is damaged.</exception>
+    /// <exception cref="CpctlException">The file with the saved settings is damaged.</exception>
     public static SavedRecoverySettings? TryLoad(NodePaths paths) =>
         SavedSettingsFile.TryRead(new RecoveryFiles(paths).Record, json => new SavedRecoverySettings(
             json["token"]!.GetValue<string>(),

@@ -18,7 +18,7 @@ public static class AirGapHostPackages
     private const int EndOfArchive = 1024;
 
     /// <summary>Lists the names of the packages and the kubelet that an image archive carries.</summary>
-    /// <exception cref="CpctlException">Bad input (2): it can't be read.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the archive can't be read.</exception>
     public static IReadOnlyList<string> In(string archive)
     {
         try
@@ -45,7 +45,7 @@ public static class AirGapHostPackages
         }
     }
 
-    /// <exception cref="CpctlException">Bad input (2): a file is missing, or of no use to a host.</exception>
+    /// <exception cref="CpctlException">Exit code 2: a file is missing, or is neither a .deb, an .rpm nor a kubelet.</exception>
     internal static void Check(IEnumerable<string> files)
     {
         foreach (var file in files)

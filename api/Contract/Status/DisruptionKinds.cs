@@ -1,7 +1,7 @@
 namespace Cpctl.Api.Contract.Status;
 
 /// <summary>
-/// The operations that may disrupt a control-plane node only one at a time: the values of ControlPlane.status.gate.holder.operation.
+/// Operations that disrupt a control-plane node. A cluster-wide lock lets one run at a time; status.gate.holder.operation names it.
 /// </summary>
 public static class DisruptionKinds
 {

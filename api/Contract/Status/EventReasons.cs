@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Status;
 
-/// <summary>The reasons of Events about rollouts. They are public: scripts and documentation use them.</summary>
+/// <summary>The reasons of Events about the control plane and its nodes. They are public: scripts and docs use them.</summary>
 public static class EventReasons
 {
     // Events of the ControlPlane, recorded by the operator.

@@ -6,7 +6,7 @@ namespace Cpctl.Api.Contract.Text;
 
 /// <summary>
 /// Makes every character of untrusted text visible. Escape sequences can control a terminal, bidirectional marks reorder text, line breaks
-/// forge lines, and zero-width characters hide.
+/// forge lines, and zero-width characters go unnoticed.
 /// </summary>
 public static class EscapedText
 {

@@ -1,7 +1,7 @@
 namespace Cpctl.Api.Contract.Text;
 
 /// <summary>
-/// Shortens a list of node names for a message. There may be thousands, and every agent receives each update of the ControlPlane's status.
+/// Shortens a list of node names for a message. Thousands of names would bloat the ControlPlane's status, which every node's agent watches.
 /// </summary>
 public static class NameList
 {

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Cpctl.Api.Contract.Text;
 
-/// <summary>Times as RFC 3339 in UTC: the format of the Kubernetes API, and of everything that cpctl prints.</summary>
+/// <summary>Formats times as RFC 3339 in UTC, for the Kubernetes API and for cpctl's output.</summary>
 public static class Rfc3339
 {
     /// <summary>Formats a time with whole seconds, as metav1.Time.</summary>

@@ -25,7 +25,7 @@ public sealed class BootstrapVirtualIPHolder : IAsyncDisposable
     public static BootstrapVirtualIPHolder Begin(Installation installation, Action<string> warn) => new(installation, warn);
 
     /// <summary>Checks, before anything is created, that this machine can take the virtual IP and that no other machine has it.</summary>
-    /// <exception cref="CpctlException">Refused (3).</exception>
+    /// <exception cref="CpctlException">Exit code 3: the virtual IP is in use, or this machine can't take it.</exception>
     public static async Task RefuseTakenAsync(SavedBootstrapSettings record, TimeProvider time, CancellationToken cancellationToken)
     {
         if (Of(record, time) is { } address && await address.FindProblemAsync(cancellationToken) is { } problem)
@@ -60,7 +60,7 @@ public sealed class BootstrapVirtualIPHolder : IAsyncDisposable
         var isHere = false;
         string? said = null;
 
-        // Hold the virtual IP until the first static pods are applied. The agent can then take the IP over, because its etcd member runs.
+        // Hold the virtual IP until the agent has applied the first revision. The node's etcd then runs, which the agent needs to hold it.
         while (!installation.Journal.IsDone(PhaseNames.Revision))
         {
             var problem = isHere ? null : await address.FindProblemAsync(cancellationToken);

@@ -17,8 +17,8 @@ internal sealed class InstallRollback(NodePaths paths, IApiServerSlots slots, St
         LeftClusterMarker.Write(paths);
         await slots.RemoveAsync(cancellationToken);
 
-        // Stop the agent before the other pods, then remove the API server again: a running agent restores manifests and the port 6443
-        // redirect.
+        // Stop the agent before the other pods, because it restores manifests and the redirect of port 6443 to the API server. Then
+        // remove that redirect a second time, in case the agent has restored it.
         await EndAsync(pod => pod.StartsWith(ComponentNames.Agent, StringComparison.Ordinal), report, cancellationToken);
         await slots.RemoveAsync(cancellationToken);
         await EndAsync(_ => true, report, cancellationToken);

@@ -24,7 +24,7 @@ public sealed class SharedEndpointGuard(Installation installation, IApiServerSlo
     private const int WatchedSeconds = 3;
 
     /// <summary>Checks, before anything is created, that no API server answers at the endpoint.</summary>
-    /// <exception cref="CpctlException">Refused (3): the endpoint serves a cluster already.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the endpoint serves a cluster already.</exception>
     public static async Task RefuseOccupiedAsync(SavedBootstrapSettings record, CancellationToken cancellationToken)
     {
         var endpoint = record.ControlPlane.Spec.ControlPlaneEndpoint ?? "";
@@ -45,7 +45,7 @@ public sealed class SharedEndpointGuard(Installation installation, IApiServerSlo
     /// <summary>
     /// Checks, once this node's API server runs, that no older cluster shares the endpoint. Rolls the installation back if one does.
     /// </summary>
-    /// <exception cref="CpctlException">Refused (3): an older cluster serves the endpoint.</exception>
+    /// <exception cref="CpctlException">Exit code 3: an older cluster serves the endpoint.</exception>
     public async Task RefuseRivalAsync(Action<string> report, CancellationToken cancellationToken)
     {
         if (!TrySplit(installation.Endpoint, out var host, out var port))
@@ -65,8 +65,8 @@ public sealed class SharedEndpointGuard(Installation installation, IApiServerSlo
             throw Lost(theirs);
         }
 
-        // No other cluster uses the endpoint any more, so remove the marker of an earlier rollback. Nodes can now join this cluster, and a
-        // reset must not treat it as abandoned.
+        // No older cluster uses the endpoint, so remove the marker file that an earlier run may have left when it yielded the endpoint.
+        // Nodes can now join this cluster, so `cpctl reset` must not treat it as abandoned.
         LeftClusterMarker.Remove(installation.Paths);
     }
 

@@ -15,8 +15,8 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        // Redirect port 6443 if no redirect exists, as after a reboot, but only until the temporary etcd has been replaced. Once the agent
-        // has pointed the port at another API server, the agent owns the redirect.
+        // Redirect port 6443 to the first API server's port if no redirect exists, as after a reboot. Don't once the temporary etcd has
+        // been replaced: from then on the agent manages the redirect, and may have pointed it at a newer API server.
         var podName = StaticPod.ApiServer.PodName(installation.Revision.ComponentRevisions[ComponentNames.ApiServer]);
         if (
             !installation.IsHandedOver
@@ -44,9 +44,9 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
     }
 
     /// <summary>
-    /// Why the API server can't take cpctl's objects yet; null if it can. A new cluster only has to reach etcd, so that cpctl's resource
-    /// definitions compete less with Kubernetes' default roles, which the server starts to create a second later. With restored data or a
-    /// KMS the server must be ready, because that can take longer than the objects phase retries.
+    /// Returns why the API server can't accept objects yet; null if it can. In a new cluster it only has to reach etcd, so that cpctl's
+    /// CRDs get a head start on the default RBAC roles, which it begins to create a second later. With restored data or a KMS it must be
+    /// fully ready, because its start can then take longer than the next phase keeps retrying its requests.
     /// </summary>
     private Task<string?> FaultAsync(CancellationToken cancellationToken) =>
         installation is { Record.Restored: null, Signers.Encryption.KmsEndpoints.Count: 0 }

@@ -20,7 +20,7 @@ public sealed class CertificatesPhase(Installation installation) : IPhase
         signers.Save(paths);
         using (SealingKey.LoadOrCreate(paths))
         {
-            // Create the key pair that CA keys are encrypted to for this node. The later phase that creates API objects only reads it.
+            // The call above creates the key pair with which this node receives encrypted CA keys. ObjectsPhase later only reads it.
         }
 
         var identity = new NodeIdentity(

@@ -53,7 +53,7 @@ public sealed class KubeletPhase(Installation installation) : IPhase
         {
             progress.Report("manifests and configuration");
             await kubelet.StopPackagedAsync(cancellationToken);
-            // Skip this for a restore: the agent would also start the operator, which must not run in a restored cluster yet.
+            // Give the agent its first revision to apply, except in a restore: it would start the operator, which must not run yet.
             if (installation.Record.Restored is null)
                 FirstRevisionSeeder.Assign(files.Revision, FirstNodeFiles.SlotPort, installation.Identity, paths);
             files.Write(installation.Paths);

@@ -59,7 +59,7 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
             progress.Warn(warning);
     }
 
-    /// <exception cref="CpctlException">The machine lacks an address that nodes of this cluster have.</exception>
+    /// <exception cref="CpctlException">The cluster's IP families need an address or a sysctl that this machine lacks.</exception>
     private async Task<NodeNaming> WithSecondAddressAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var spec = joining.ControlPlane.Spec;

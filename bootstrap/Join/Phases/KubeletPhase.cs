@@ -67,7 +67,7 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
                 .Where(file => Components.Contains(file.Component))
                 .ToList();
 
-            // Let the agent begin with the server that admitted this node: the cluster's endpoint may not lead anywhere from here.
+            // Point the agent at the API address that this join used, because this node may be unable to reach the cluster's endpoint.
             ServersFile.Write(joining.Paths, [joining.Input.Url]);
             RevisionFileWriter.Write(files, joining.Paths);
             journal.Append(Name, FilesStep, PhaseJournalState.Done);
@@ -114,7 +114,7 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
     /// Fetches the image registry settings of this node's NodePool from its ControlPlaneNode. A worker has no permission to get that
     /// object, so this sends an empty status patch, whose response contains the object.
     /// </summary>
-    /// <returns>Also null when the request fails; the agent applies the settings later.</returns>
+    /// <returns>Null if there are no such settings, or if the request fails; the agent then applies them later.</returns>
     private async Task<string?> PoolsRegistriesAsync(CancellationToken cancellationToken)
     {
         try
