@@ -31,8 +31,8 @@ public static class NodeAgent
     private static readonly TimeSpan AfterHandOver = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long the process keeps proxying the kubelet's connections after a role change, waiting for the kubelet to replace its pod. It
-    /// then exits, because it may itself be the new pod that has just finished an interrupted change.
+    /// How long the agent keeps proxying the kubelet's API connections after the node's role changed, so that the kubelet can replace the
+    /// agent's pod. The wait is limited because this may already be the new pod, which has finished an interrupted change and must restart.
     /// </summary>
     private static readonly TimeSpan AfterRoleChange = TimeSpan.FromSeconds(20);
 
@@ -73,7 +73,7 @@ public static class NodeAgent
 
         var servers = new ServersFile(options.Paths);
         var discovery = new ApiServerDiscovery(ComponentPorts.ServerAnnouncements, probe.IsReadyAsync, options.Time, logger);
-        // Check only at startup whether the node has left: a running kubelet still needs the API to learn that its pods are gone.
+        // A node that has left the cluster proxies to no API server, but only from the next start: its kubelet must first see its pods go.
         var hasLeft = NodeFromAgentState.HasLeft(options.Paths);
         using var endpoint = new LocalEndpoint(
             ComponentPorts.LocalEndpoint,

@@ -16,7 +16,7 @@ internal sealed class EtcdExitReader(NodePaths paths, ICri cri, TimeProvider tim
     /// <param name="lastHealthy">When the member was last healthy. Containers created before then are ignored.</param>
     public async Task<EtcdExit> FindAsync(IReadOnlyList<RuntimePod> pods, DateTimeOffset lastHealthy, CancellationToken cancellationToken)
     {
-        // Ignore containers that were created before membership.json was last written.
+        // Ignore containers older than membership.json: they ran with an earlier version of that file, so their exits are outdated.
         var written = File.GetLastWriteTimeUtc(paths.MembershipFile);
         var run = pods.Where(pod =>
                 ManifestFile.ComponentOf(pod.PodName) == ComponentNames.Etcd

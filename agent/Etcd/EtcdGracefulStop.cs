@@ -17,14 +17,14 @@ internal sealed class EtcdGracefulStop(
 )
 {
     /// <summary>
-    /// The interval between checks for pending writes. It lets clients learn that they must stop sending, and receive the last responses.
+    /// The interval between checks for pending writes. Meanwhile etcd's clients get their last responses and learn that etcd is stopping.
     /// </summary>
     internal static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The grace period for stopping etcd. Writes that take longer fail, as they do when the kubelet stops the pod.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds);
 
-    /// <summary>Creates the graceful stop for this node's etcd member, whose metrics show its pending writes until it exits.</summary>
+    /// <summary>Creates an instance that reads pending writes from the local etcd's metrics, served until etcd exits.</summary>
     public static EtcdGracefulStop OfNode(ICri cri, TimeProvider time) => new(cri.StopContainerAsync, ReadLocalMetricsAsync, time);
 
     /// <summary>Stops the etcd container once its pending writes are done, and returns when it has stopped.</summary>

@@ -49,7 +49,7 @@ internal sealed class EtcdMemberFiles(NodePaths paths, NodeIdentity node, TimePr
         var data = Data;
         if (data.HasLog && data.TryReadStamp() is { MemberId: { } member } stamp && MemberStates.Remembers(view, stamp))
         {
-            // The list of initial etcd members in this identity is a placeholder: etcd ignores that list when it has data.
+            // Rebuild membership.json from the data directory. Its --initial-cluster is a placeholder: etcd ignores it when it has data.
             new MemberIdentity(
                 stamp.Name,
                 stamp.ClusterId,

@@ -7,7 +7,7 @@ namespace Cpctl.Agent.Etcd;
 /// <summary>Converts an observation of etcd into the API's status.</summary>
 internal static class EtcdStatusMapper
 {
-    /// <param name="received">The bytes that the member has on its disk so far.</param>
+    /// <param name="received">Returns how many bytes of the database a joining etcd member has received so far.</param>
     public static EtcdNodeStatus Node(ClusterView view, MemberIdentity? identity, string peerUrl, long epoch, Func<long> received)
     {
         var own = MemberStates.IdOf(identity) is { } id ? view.Find(id)?.Status : null;

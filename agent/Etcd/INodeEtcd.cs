@@ -7,8 +7,8 @@ namespace Cpctl.Agent.Etcd;
 /// <summary>This node's etcd member: its files, its membership, and its view of the cluster.</summary>
 internal interface INodeEtcd
 {
-    /// <summary>Reads the files and queries the members. An unreachable member does not cause an exception.</summary>
-    /// <param name="pods">The node's pods, for the launcher's exit code.</param>
+    /// <summary>Reads the local etcd member's files and queries all members. An unreachable member causes no exception.</summary>
+    /// <param name="pods">The node's pods. The exit code of etcd's container tells why etcd did not start.</param>
     /// <param name="hints">Endpoints and cluster state from the API and the state file, in addition to those in the member's files.</param>
     Task<EtcdFacts> ObserveAsync(IReadOnlyList<RuntimePod> pods, EtcdObserverInputs hints, CancellationToken cancellationToken);
 

@@ -19,7 +19,7 @@ internal static class MemberStates
 
         if (identity is not null && IsOtherCluster(view, identity) && identity.Epoch >= epoch)
         {
-            // Another etcd cluster answers at a known address. Ignore it unless it was restored from this cluster and has a later epoch.
+            // A different etcd cluster answered. Ignore it: only a restore replaces this cluster, and that would have raised the epoch.
             return MemberState.Unknown;
         }
 

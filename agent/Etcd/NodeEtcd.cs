@@ -141,7 +141,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         _hints = hints;
         try
         {
-            // Ask several members: a majority of the nodes from before a recovery can boot again, and answer as a stale cluster.
+            // Ask several members: after a disaster recovery, the replaced nodes may boot again and answer as the old etcd cluster.
             var (choice, view) = await _epochProbe.ObserveAsync(
                 _observer,
                 EndpointsToAsk(identity, hints),

@@ -9,7 +9,7 @@ using Cpctl.NodeLocal.Cri;
 namespace Cpctl.Agent.Etcd;
 
 /// <summary>
-/// Cleans up the temporary etcd of a first install once it is no longer a member. Bootstrap does this, or the agent if bootstrap died.
+/// Removes the temporary etcd that a first install starts with, once it has left the cluster. The agent does so if the installer died.
 /// </summary>
 public sealed class TemporaryEtcdCleaner(NodePaths paths, NodeIdentity node, ICri cri, TimeProvider time)
 {

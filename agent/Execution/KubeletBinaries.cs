@@ -10,12 +10,12 @@ namespace Cpctl.Agent.Execution;
 /// <summary>Manages kubelet binaries extracted from images. The previous one is kept, so that falling back needs no registry.</summary>
 internal sealed class KubeletBinaries(NodePaths paths, ICri cri, IImageContent content, TimeProvider time)
 {
-    /// <summary>The paths at which an image may contain the kubelet, in the documented order.</summary>
+    /// <summary>The paths at which an image may contain the kubelet, in the order in which they are searched.</summary>
     private static readonly string[] Places = ["/usr/local/bin/kubelet", "/usr/bin/kubelet", "/kubelet"];
 
     public bool Has(KubeletBinary program) => File.Exists(paths.At(program.Path));
 
-    /// <summary>The kubelet that the host started last; null if the host has not recorded one.</summary>
+    /// <summary>The path and version of the kubelet binary that was last started on this machine; null if none is recorded.</summary>
     public StartedKubelet? Started() =>
         File.Exists(paths.KubeletStartedFile) ? StartedKubelet.Read(File.ReadAllText(paths.KubeletStartedFile)) : null;
 

@@ -74,8 +74,8 @@ internal sealed class KubeletRollbackGuard(NodePaths paths, Func<TimeSpan> uptim
     }
 
     /// <summary>
-    /// Deletes the saved kubelet files after a change was verified or reverted. The marker is deleted last: with saved copies and no
-    /// marker, the next start of the kubelet would restore the copies.
+    /// Deletes the backup of the kubelet's files after a change was verified or reverted. The marker file in /run is deleted last, because
+    /// the host takes a backup without that file as a sign of a reboot, and restores the backup when the kubelet next starts.
     /// </summary>
     public void End()
     {

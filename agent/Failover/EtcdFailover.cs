@@ -36,8 +36,8 @@ public sealed class EtcdFailover : IEtcdFailover, IDisposable
         if (_open is not null)
             return EtcdFailoverState.Open;
 
-        // Don't trust a cached "no redirect" while the temporary etcd exists: a resumed bootstrap may redirect to it again. Read nftables
-        // again then, but not in every iteration of a first install.
+        // While a first install's temporary etcd exists, a resumed installer may redirect the API server to it again. A cached
+        // "no redirect" then holds only for RereadAfter, which still avoids running nft in every iteration.
         var hasTemporary = File.Exists(_paths.BootstrapEtcdEndpointFile);
         if (_found is { } found && !hasTemporary)
             return found;
@@ -120,7 +120,7 @@ public sealed class EtcdFailover : IEtcdFailover, IDisposable
         }
         catch (NftablesException e)
         {
-            // Only log the failure: the rule expires, and the API server returns to this node's etcd a little early.
+            // A failed renewal is not fatal: the nftables rule expires, and the API server returns to this node's etcd a little early.
             AgentLog.FailoverNotRenewed(_logger, e.Message);
             FailureTracker.Current?.Notice("keeping the API server on another node's etcd", e);
         }

@@ -14,7 +14,7 @@ internal readonly record struct Http2Frame(int PayloadBytes, bool EndsHeaders)
     private const byte Continuation = 9;
     private const byte EndHeaders = 4;
 
-    /// <summary>A GOAWAY frame with no error and the highest stream id, so that streams the client still opens are served.</summary>
+    /// <summary>A GOAWAY frame without an error. Its last stream id is the maximum, so requests already on their way are served.</summary>
     public static ReadOnlyMemory<byte> GoAway { get; } = new byte[] { 0, 0, 8, 7, 0, 0, 0, 0, 0, 0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 0 };
 
     public static Http2Frame Read(ReadOnlySpan<byte> header) =>

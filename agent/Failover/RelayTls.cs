@@ -5,8 +5,8 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.Agent.Failover;
 
 /// <summary>
-/// Mutual TLS on both sides of the relay: it acts as the member towards the API server, and as a client towards the other member. Both
-/// sides are verified as strictly as without the relay.
+/// Mutual TLS for the relay between this node's API server and another node's etcd. The relay poses as the local etcd to the API server,
+/// and is a client of the remote etcd. Both peers are verified as strictly as without the relay.
 /// </summary>
 /// <param name="member">The credentials of this node's member.</param>
 /// <param name="client">The credentials of this node's agent.</param>

@@ -25,7 +25,7 @@ internal sealed class RelayedConnection(Stream client, Stream etcd) : IDisposabl
 
     /// <summary>
     /// Sends GOAWAY (RFC 9113 section 6.8), as etcd does before it stops: requests in flight continue, and new ones use another connection.
-    /// Sends it only once, although two callers race for a connection accepted while the relay closes.
+    /// Only the first call sends it: a connection that is accepted while the relay closes may get two calls.
     /// </summary>
     public async Task SendGoAwayAsync(CancellationToken cancellationToken)
     {

@@ -4,8 +4,8 @@ using Cpctl.NodeLocal.Cri;
 namespace Cpctl.Agent.Failover;
 
 /// <summary>
-/// Redirects the first node's API server to the temporary etcd, because the node's own member is not a voter yet. Bootstrap or the agent
-/// removes the redirect when that member is etcd's leader.
+/// During a first install, redirects the API server to a temporary etcd, because the node's permanent etcd member is not a voter yet. The
+/// installer or the agent removes the redirect once the permanent member is etcd's leader.
 /// </summary>
 public sealed class TemporaryEtcdRoute(ICri cri, string nodeName, TimeProvider time)
 {
@@ -13,8 +13,8 @@ public sealed class TemporaryEtcdRoute(ICri cri, string nodeName, TimeProvider t
     private readonly ExitedContainerCleanup _exited = new(cri, nodeName);
 
     /// <param name="apiServer">
-    /// The API server's pod. A reboot drops the redirect and the pod crash-loops, so its exited containers are removed to end the kubelet's
-    /// back-off of up to five minutes.
+    /// The name of the API server's pod, whose exited containers are removed. The pod crash-loops after a reboot, which drops the redirect,
+    /// and the removal ends the kubelet's back-off of up to five minutes.
     /// </param>
     /// <exception cref="NftablesException">nft could not be run or refused.</exception>
     /// <exception cref="CriException">The container runtime does not answer.</exception>

@@ -29,7 +29,7 @@ internal sealed class NodeDisruptionGate(string node, IAgentApi api, GateClient?
     /// <returns>Why the node must not act, as a clause; null if it may.</returns>
     public async Task<string?> ObjectionAsync(NeededDisruptionPermit grant, bool allowOutage, CancellationToken cancellationToken)
     {
-        // Check that the spec still requests the operation. Skip rollouts: they can't be cancelled, and a single node's API may be down.
+        // Check that the operation was not cancelled. A rollout can't be, and a single-node cluster's API may be down during one.
         if (grant.Operation != DisruptionKinds.Rollout && await WithdrawalAsync(grant, cancellationToken) is { } withdrawal)
             return withdrawal;
 

@@ -35,8 +35,8 @@ public sealed class AgentSocketClient : IDisposable
     }
 
     /// <summary>
-    /// Requests the removal of this node's member from etcd. The agent keeps requesting it from the operator; when it is done,
-    /// <see cref="NodeReport.Node"/>'s <c>status.phase</c> is "Left".
+    /// Asks the agent to have this node's etcd member removed. The agent repeats the request to the operator until the member is gone;
+    /// <see cref="NodeReport.Node"/>'s <c>status.phase</c> is then "Left".
     /// </summary>
     /// <exception cref="CpctlException">As <see cref="StatusAsync"/>.</exception>
     public Task LeaveAsync(CancellationToken cancellationToken) => SendAsync(HttpMethod.Post, "/leave", cancellationToken);
@@ -50,7 +50,7 @@ public sealed class AgentSocketClient : IDisposable
         SendAsync(dryRun ? HttpMethod.Get : HttpMethod.Post, "/undo", cancellationToken);
 
     /// <summary>
-    /// Requests that the agent hand the node's work over to other nodes, and waits for it. Call it only after the kubelet has stopped.
+    /// Asks the agent to prepare the machine's shutdown, and waits until other nodes have taken over. Call it only after the kubelet stops.
     /// </summary>
     /// <exception cref="CpctlException">As <see cref="StatusAsync"/>; exit code 1 also when it takes too long.</exception>
     public Task ShutDownAsync(TimeProvider time, CancellationToken cancellationToken) =>
@@ -65,7 +65,7 @@ public sealed class AgentSocketClient : IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>Sends one shutdown request. Retries a slow or starting agent; fails if it is gone, as no kubelet restarts it.</summary>
+    /// <summary>Returns what the shutdown still waits for, or null. Throws if the agent is gone, as no kubelet would restart it.</summary>
     private async Task<string?> RequestShutdownAsync(CancellationToken cancellationToken)
     {
         try

@@ -12,8 +12,8 @@ namespace Cpctl.Agent.LostObjects;
 public sealed class ControlPlaneDiskCopy(NodePaths paths, TimeProvider time)
 {
     /// <summary>
-    /// The maximum age of a usable copy. A deleted CRD is restored within a minute, and nodes check every 30 s. An older copy comes from a
-    /// node that was off or without an API, and may be outdated.
+    /// The maximum age of a copy from which the ControlPlane is restored. Nodes refresh their copies every 30 s and restore a deleted CRD
+    /// within a minute, so an older copy comes from a node that was off or could not reach the API, and may be outdated.
     /// </summary>
     internal static readonly TimeSpan Fresh = TimeSpan.FromMinutes(3);
 

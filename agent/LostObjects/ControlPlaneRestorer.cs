@@ -9,7 +9,7 @@ namespace Cpctl.Agent.LostObjects;
 /// an existing one.
 /// </summary>
 /// <param name="client">A client with the agent's permissions, used for reads.</param>
-/// <param name="administrate">Runs work with a short-lived administrator client; throws when this node has no signers.</param>
+/// <param name="administrate">Runs work with a short-lived administrator client; throws when this node has no CA keys.</param>
 public sealed partial class ControlPlaneRestorer(
     IKubernetesClient client,
     Func<Func<IKubernetesClient, Task>, Task> administrate,

@@ -6,10 +6,10 @@ namespace Cpctl.Agent.LostObjects;
 
 /// <summary>
 /// Keeps a copy of the list of evicted nodes on this node's disk, and restores the list when somebody deletes it or its namespace. Without
-/// it the cluster would sign for a stolen machine again, and would not finish rotating the keys that the machine held.
+/// the list, a stolen machine would get certificates again, and the rotation of the keys that it held would not finish.
 /// </summary>
 /// <param name="client">A client with the agent's permissions, used for reads.</param>
-/// <param name="administrate">Runs work with a short-lived administrator client; throws when this node has no signers.</param>
+/// <param name="administrate">Runs work with a short-lived administrator client; throws when this node has no CA keys.</param>
 /// <param name="file">This node's on-disk copy of the list.</param>
 public sealed partial class EvictedNodesRestorer(
     IKubernetesClient client,
@@ -29,8 +29,8 @@ public sealed partial class EvictedNodesRestorer(
             file.Write(listed);
     }
 
-    /// <param name="listed">The list in the API; null when it is missing, so that every entry is lost. A user may delete an entry with
-    /// nothing left to rotate.</param>
+    /// <summary>The evicted nodes to restore. Users may delete a single entry whose keys have all been rotated, so it is skipped.</summary>
+    /// <param name="listed">The list in the API; null when it is missing, so that every entry is restored.</param>
     /// <param name="copied">The list as this node last saw it.</param>
     internal static IReadOnlyList<EvictedNode> Lost(IReadOnlyList<EvictedNode>? listed, IReadOnlyList<EvictedNode> copied) =>
         listed is null ? copied : [.. copied.Where(copy => copy.Unrotated.Count > 0 && listed.All(node => node.Uid != copy.Uid))];

@@ -10,11 +10,11 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.LostObjects;
 
 /// <summary>
-/// Recreates this node's ControlPlaneNode from its disk. Also records when the administrators' group has its role binding; from then on
-/// admin.conf is issued for that group.
+/// Recreates this node's deleted ControlPlaneNode from the node's disk. As a second task, it records on disk that the role binding of the
+/// administrators' group exists; only from then on is admin.conf issued for that group.
 /// </summary>
 /// <param name="client">A client with the agent's permissions, used for reads.</param>
-/// <param name="administrate">Runs work with a short-lived administrator client; throws when this node has no signers.</param>
+/// <param name="administrate">Runs work with a short-lived administrator client; throws when this node has no CA keys.</param>
 public sealed partial class OwnNodeRestorer(
     IKubernetesClient client,
     Func<Func<IKubernetesClient, Task>, Task> administrate,

@@ -14,7 +14,7 @@ namespace Cpctl.Agent.Machine;
 /// <param name="manifests">Receives the manifest of the test pod.</param>
 /// <param name="view">The agent's latest observation.</param>
 /// <param name="connect">Creates a client that has no open connections.</param>
-/// <param name="readRoom">Reads the node's room without the test pod.</param>
+/// <param name="readRoom">Reads the node's free allocatable resources, not counting the test pod's requests.</param>
 internal sealed class MachineHealthCheck(
     string nodeName,
     ManifestDirectory manifests,
@@ -67,7 +67,7 @@ internal sealed class MachineHealthCheck(
 
     public void End() => manifests.Remove(PodName);
 
-    /// <summary>Returns the given problem, or else that the node has not been healthy for long enough, or else null.</summary>
+    /// <summary>Returns the given problem. Without one, returns a reason to wait until the node has stayed healthy long enough.</summary>
     private string? Unsteady(string? problem, NodeObservation node, long trial)
     {
         if (problem is not null)

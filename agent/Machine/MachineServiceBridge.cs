@@ -102,7 +102,7 @@ internal sealed class MachineServiceBridge(
             return null;
         }
 
-        // Unless the configuration has failed, the service's message says why the machine does not reboot.
+        // Report a blocked reboot. In these two phases, a message from the machine service can only be the reason for not rebooting.
         if (
             _request?.Reboot is not null
             && report.Status is { Message: { } why, Phase: MachinePhases.Applied or MachinePhases.RebootRequired }
@@ -128,7 +128,7 @@ internal sealed class MachineServiceBridge(
 
         Write(await FollowAsync(request, spec, node, report.Status, key, cancellationToken), report.Status);
 
-        // During a rollout, a healthy etcd is enough to report the reboot as done, because the rollout waits for that report.
+        // During a rollout, require only a healthy etcd to report the reboot as done: the rollout can't go on until that is reported.
         var isWell = proof.HealthProblem() is null || node is { IsCommitted: false, Etcd.IsHealthyVoter: true };
         var isBack = !MachinePhases.IsChanging(report.Status.Phase) && isWell;
         var status = report.Status with { Rebooted = isBack ? report.Status.Rebooted : _status?.Rebooted };
@@ -172,7 +172,7 @@ internal sealed class MachineServiceBridge(
         {
             var isKnown = given.Id == request.Configuration.Id;
 
-            // Detect a configuration that still can't be decrypted: it is never reported as done, so its approval stays in the spec.
+            // Don't approve a configuration that still can't be decrypted. It never completes, so the spec would keep allowing it.
             var isStillUnreadable = given.Id == _unreadable && MachineConfiguration.Open(given, key, identity) is null;
             if (
                 given.Id != done?.Id
@@ -184,7 +184,7 @@ internal sealed class MachineServiceBridge(
                 next = next with { ConfigurationApprovedAt = at };
             }
 
-            // Skip the approval if the machine already has this configuration. It then only replaces a cancelled one that never started.
+            // Pass on a new configuration once approved. One that is already applied needs no approval: it only replaces a cancelled one.
             if (!isKnown && (given.Id == done?.Id || next.ConfigurationApprovedAt != MachineServiceRequest.NotApproved))
             {
                 var configuration = MachineConfiguration.Open(given, key, identity);

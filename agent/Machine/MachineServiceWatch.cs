@@ -7,7 +7,7 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Agent.Machine;
 
 /// <summary>
-/// Records a failure while the machine service has a request and crashes, does not run, hangs, or can't write its spare copies.
+/// Reports when the host's machine service, while it has work to do, crashes, is not running, hangs, or can't back up its files.
 /// </summary>
 internal sealed class MachineServiceWatch(NodePaths paths, FailureTracker failures, TimeProvider time) : IController
 {
@@ -51,7 +51,7 @@ internal sealed class MachineServiceWatch(NodePaths paths, FailureTracker failur
         var run = MachineServiceRunRecorder.Read(paths);
         var (sinceRun, sinceReport) = (Unchanged(paths.MachineRunFile, ref _run), Unchanged(paths.MachineReportFile, ref _report));
 
-        // Use the machine service's record of a slow step only if that record is fresh and no step has finished recently.
+        // The heartbeat file names a slow step. Trust it only if the heartbeat is fresh and the service has finished no step recently.
         var slow = sinceRun < Silence && sinceReport >= Silence ? run.Slow : null;
         var isHung = slow is not null && slow.Elapsed >= slow.Limit;
         if (slow is not null && !isHung)

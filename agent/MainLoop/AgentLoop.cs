@@ -15,8 +15,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.MainLoop;
 
 /// <summary>
-/// The agent's main loop: observes the node, plans one step, reports it and executes it. Ends when another agent or another cluster takes
-/// over.
+/// The agent's main loop: observes the node, plans one step, reports it and executes it. Ends when another agent on this node takes over,
+/// or when a cluster restored from a backup replaces this cluster.
 /// </summary>
 internal sealed class AgentLoop(
     NodeDependencies parts,
@@ -54,7 +54,7 @@ internal sealed class AgentLoop(
     private int _failures;
     private ApplyStep? _step;
 
-    /// <summary>Runs until another agent or another cluster takes over, or cancelled.</summary>
+    /// <summary>Runs until it is cancelled, another agent on this node takes over, or a restored cluster replaces this one.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         while (true)

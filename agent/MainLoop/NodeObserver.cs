@@ -110,7 +110,7 @@ internal sealed class NodeObserver(
 
     private async Task<EtcdFacts> ObserveEtcdAsync(NodeObservation node, EtcdObserverInputs hints, CancellationToken cancellationToken)
     {
-        // Start this node's etcd pod without waiting for the temporary etcd, which blocks requests until it has elected itself.
+        // Don't query etcd before its first pod is written: the install's temporary etcd blocks until it has a leader, delaying that pod.
         var isPodDue =
             EtcdSteps.LacksFirstPod(node)
             && !File.Exists(parts.Paths.MembershipFile)
@@ -126,8 +126,8 @@ internal sealed class NodeObserver(
         CancellationToken cancellationToken
     )
     {
-        // Skip the probes: a starting API server blocks them for seconds, which would delay a first install's switch to the node's own
-        // etcd.
+        // Skip the health probes early in a first install. A starting API server blocks them for seconds, which would delay the switch
+        // from the temporary etcd to the node's permanent member.
         if (node.IsFirstInstall && (hints.Published is null || !File.Exists(parts.Paths.MembershipFile)))
             return new Dictionary<string, PodHealth>(StringComparer.Ordinal);
 
@@ -135,7 +135,7 @@ internal sealed class NodeObserver(
             .Target.Pods.Where(pod => pod.Component != ComponentNames.Etcd && node.RunOf(pod) is not null)
             .Select(async pod =>
             {
-                // Smoke-test only a new API server. The server that gets port 6443's traffic has passed already, unless bootstrap chose it.
+                // Smoke-test only a new API server. The one behind port 6443 has already passed, unless the installer put it there.
                 var slot = node.Manifest(pod.PodName)?.Slot ?? node.Target.Slot;
                 var isNew = node.Redirect != slot || node.LastGood is null;
                 return (pod.PodName, Health: await health.ProbeAsync(pod, slot, prove: isNew, node.Redirect, cancellationToken));

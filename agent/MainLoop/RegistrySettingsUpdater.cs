@@ -27,7 +27,7 @@ internal sealed class RegistrySettingsUpdater(string nodeName, NodeDependencies 
 
     public async Task FollowAsync(CancellationToken cancellationToken)
     {
-        // Write the current registry settings first. This also ends an interrupted test of the kubelet's new files.
+        // Write the current registry settings first. That reverts new settings which an interrupted test left on disk.
         var (memory, present) = (parts.Memory, parts.Memory.State.Registries);
         if (present is not null)
             await UseAsync(present, cancellationToken);

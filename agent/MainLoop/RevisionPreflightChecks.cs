@@ -15,7 +15,7 @@ namespace Cpctl.Agent.MainLoop;
 /// Runs the checks of node capacity and of the virtual IP that the next step needs (<see cref="StepPreconditions"/>), and adds their
 /// results to the observation.
 /// </summary>
-/// <param name="readRoom">Reads the node's room without the pods of <see cref="IsCountedFromDisk"/>.</param>
+/// <param name="readRoom">Reads the node's free resources, not counting the pods that match <see cref="IsCountedFromDisk"/>.</param>
 internal sealed class RevisionPreflightChecks(
     NodePaths paths,
     Func<CancellationToken, Task<NodeCapacity?>> readRoom,

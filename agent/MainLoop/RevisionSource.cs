@@ -50,7 +50,7 @@ internal sealed class RevisionSource(
     }
 
     /// <summary>
-    /// The port (slot) of the revision's API server if its manifest already exists, as it does after bootstrap started the first one.
+    /// The port in the manifest of the revision's API server; null if there is no manifest yet. The installer writes a node's first one.
     /// </summary>
     private int? SlotOf(Revision revision) =>
         revision.ComponentRevisions.TryGetValue(ComponentNames.ApiServer, out var number)

@@ -37,7 +37,7 @@ internal sealed class StepDisruptionGuard(NodeDependencies parts, ILogger logger
     /// <summary>Returns the step if it needs no permission to disrupt the node, or has it; otherwise a wait that says why not.</summary>
     public async Task<ApplyStep> CheckAsync(ApplyStep step, NodeObservation node, CancellationToken cancellationToken)
     {
-        // Record a restart as finished once the node is healthy again. That ends its permission to disrupt the node.
+        // Once the node is idle, record a requested restart of components as finished, which ends the permission to disrupt the node.
         if (step is ApplyStep.Idle)
             parts.Memory.Update(state => state with { Restarted = state.Restart?.DoneId ?? state.Restarted });
 

@@ -181,7 +181,7 @@ internal sealed class StepExecutor(
 
     private async Task RestartAsync(ApplyStep.Restart restart, CancellationToken cancellationToken)
     {
-        // Record the restart first: an agent that restarts itself can't do so afterwards, and a user can repeat a lost restart.
+        // Mark the restart as done first, because the component may be this agent. After a crash here, the user can request it again.
         parts.Memory.Update(state => state with { Restart = state.Restart?.Without(restart.Component) });
         if (restart.ContainerId is not { } container)
             return;

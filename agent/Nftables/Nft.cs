@@ -68,8 +68,8 @@ internal sealed partial class Nft(IReadOnlyList<string> program, TimeProvider ti
     [GeneratedRegex(@"handle \d+", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex FirstHandle();
 
-    /// <param name="confined">The change, with the listing that confines nft to one table.</param>
-    /// <param name="plain">The same change without it, for an nft before 1.0.1 that fails on the listing.</param>
+    /// <param name="confined">The nft script, ending in a "list table" command that makes nft load only that table.</param>
+    /// <param name="plain">The same script without that command, on which nft before 1.0.1 fails.</param>
     private async Task ChangeAsync(string confined, string plain, CancellationToken cancellationToken)
     {
         var first = await RunAsync(["-f", "-"], confined, cancellationToken);

@@ -4,8 +4,8 @@ namespace Cpctl.Agent.Observing;
 
 /// <summary>Probes the KMS plugins that this node's API server needs now or will need.</summary>
 /// <param name="ask">
-/// Probes the plugin at an endpoint, with the API server's timeout if known. Also tests the plugin's key, unless that key has worked
-/// before. A plugin that does not answer is reported as a problem.
+/// Probes one plugin, given its endpoint, the API server's timeout for it, and the id of a key that has already worked (both may be null).
+/// Any other key is tested too. If the plugin does not answer, the returned status names that as its problem.
 /// </param>
 internal sealed class KmsPlugins(Func<string, string?, string?, CancellationToken, Task<KmsPluginStatus>> ask, TimeProvider time)
 {

@@ -29,7 +29,7 @@ internal sealed class NeededImages(ICri cri)
         var remounted = node.Target.Pods.Where(pod => node.StaleMounts.Contains(pod.PodName, StringComparer.Ordinal));
         var missing = await AbsentAsync(unwritten.Concat(remounted).SelectMany(pod => pod.Images).Concat(proof), cancellationToken);
 
-        // Pre-pull the pause image only if a pod is replaced. Otherwise the runtime pulls it without causing downtime.
+        // Pre-pull the pause image only for a replaced pod or the kubelet's test pod. For other pods, a late pull causes no downtime.
         var replaces = node.LastGood is not null && unwritten.Exists(pod => node.ManifestsOf(pod.Component).Any());
         if ((replaces || needsProof) && await MissingSandboxAsync(node.Target.Number, cancellationToken) is { } sandbox)
             missing.Add(sandbox);
@@ -37,7 +37,7 @@ internal sealed class NeededImages(ICri cri)
     }
 
     /// <summary>
-    /// An image that the next component to restart needs and the node lacks; null if there is none. The pause image is not needed.
+    /// A missing image of the component that is restarted next; null if there is none. A restart keeps the sandbox, so pause is ignored.
     /// </summary>
     public async Task<string?> MissingForRestartAsync(NodeObservation node, CancellationToken cancellationToken) =>
         node.RestartNext is { } component && node.Target.Pod(component) is { } pod

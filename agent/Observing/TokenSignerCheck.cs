@@ -57,7 +57,7 @@ internal sealed class TokenSignerCheck(
         }
         catch (Exception e) when (IsAnswer(e))
         {
-            // Tolerate an old API server that issues no token: its external signer may be gone, and the change may be the fix.
+            // Pass if the old API server has an external signer and issues no token: the signer may be gone, and this change the fix.
             return last is not null ? null : $"the present API server issues no token of a service account to compare: {e.Message}";
         }
 

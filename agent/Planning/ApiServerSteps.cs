@@ -33,8 +33,8 @@ internal static class ApiServerSteps
     }
 
     /// <summary>
-    /// Whether another program has taken the port (slot) of the node's only API server, and the other slot is free. A container on the
-    /// taken port exits within seconds, and its manifest is changed only after that.
+    /// Whether the node's only API server can move to its other port (slot), because another program has taken the assigned one. False
+    /// while the server's container still runs; it exits within seconds, as it can't listen.
     /// </summary>
     private static bool CanSwitchSlot(NodeObservation node, TargetPod pod) =>
         node.LastGood is not null

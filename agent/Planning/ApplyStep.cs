@@ -147,7 +147,7 @@ internal abstract record ApplyStep
         public override string Text => "connect the API server to its own etcd again";
     }
 
-    /// <summary>Removes the temporary etcd's endpoint file and manifest.</summary>
+    /// <summary>Stops the temporary etcd of a first install, by deleting its manifest and the file that holds its address.</summary>
     public sealed record ForgetBootstrapEtcd : ApplyStep
     {
         public override string Text => "stop the temporary etcd";
@@ -158,7 +158,7 @@ internal abstract record ApplyStep
         public override string Text => "archive the temporary etcd's data";
     }
 
-    /// <summary>Deletes one of <see cref="NodeObservation.KmsEncryptionConfigs"/>.</summary>
+    /// <summary>Deletes a KMS encryption configuration that no API server uses any more.</summary>
     public sealed record RemoveEncryptionConfig(string Name) : ApplyStep
     {
         public override string Text => $"delete the encryption configuration {Name}, which no API server uses any more";

@@ -10,8 +10,8 @@ namespace Cpctl.Agent.Planning;
 internal static class BackOffResetSteps
 {
     /// <summary>
-    /// The longest back-off allowed. The kubelet's next sync of the pod adds 5 to 15 s; from 1.35 on it comes at most 90 s after the exit
-    /// (https://github.com/kubernetes/kubernetes/pull/133066).
+    /// How long a pod may be in back-off before the agent ends that. The kubelet restarts the pod at its next sync, 5 to 15 s later; from
+    /// Kubernetes 1.35 on, at most 90 s after the container's exit (https://github.com/kubernetes/kubernetes/pull/133066).
     /// </summary>
     internal static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
 

@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Starts all components that are not running at once: there is nothing to disrupt, and installs, joins and repairs are faster. etcd is
+/// Starts all stopped or missing components together. That disrupts nothing, and makes installs, joins and repairs faster. etcd is
 /// excluded, because its start depends on membership.
 /// </summary>
 internal static class ComponentStartSteps
@@ -37,8 +37,8 @@ internal static class ComponentStartSteps
             // A running agent is not started here: it is replaced side by side (see AgentUpgradeSteps).
             ComponentNames.Agent => node.SelfPodName is not null,
 
-            // Wait for this node's etcd: a starting controller manager exits at a failed write, and the next one waits 15 s for the lease.
-            // Writes fail when etcd's leader changes, and when the API server leaves the temporary etcd, which is the next step.
+            // Writes fail when etcd's leadership, and right after it the API server, leave the install's temporary etcd. Wait for that:
+            // a starting controller manager exits on a failed write, and after its restart waits 15 s for the lease.
             ComponentNames.ControllerManager when node.IsFirstInstall => node.Etcd is { IsHealthyVoter: true, BootstrapMemberLeads: false },
 
             // The other components exit when this node's API server does not answer within some seconds.

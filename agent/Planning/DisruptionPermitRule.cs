@@ -49,7 +49,7 @@ internal static class DisruptionPermitRule
     }
 
     /// <summary>
-    /// The step to take when a component's restart is not permitted: the API server returns to its own etcd, and the agent waits.
+    /// The step to take when a component's restart is refused: end any redirect of the API server to another node's etcd, then wait.
     /// </summary>
     public static ApplyStep Refused(NodeObservation node, NeededDisruptionPermit grant, string objection)
     {
