@@ -1,8 +1,8 @@
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// Computes the spec that nodes run: the user's spec, with its versions raised to the release that the operator has chosen. The operator
-/// never writes the spec, which may be kept in Git. All code that acts on versions must read them through this class.
+/// Computes the spec that nodes run: the user's spec, with its versions raised by the current automatic update. The operator never edits
+/// the user's spec, which may be kept in Git, so all code that acts on versions must read them through this class.
 /// </summary>
 public static class EffectiveSpec
 {
@@ -38,7 +38,7 @@ public static class EffectiveSpec
             return spec;
         var raised = WithVersions(spec, target);
         var (isKubernetes, isEtcd) = (IsSame(raised.Version, target.Kubernetes), IsSame(raised.EtcdVersion, target.Etcd));
-        // If the update holds kubelets at their previous version, keep that, unless the user has set the new version in the spec.
+        // Kubelets stay at their old version if the update's kubelet failed, unless the user has put the new version into the spec.
         var kept = isKubernetes && raised.Version != spec.Version ? target.KubeletTag : null;
         return raised.WithKubeletTag(spec.KubeletTag() ?? kept ?? Tag("kubelet", isKubernetes, raised.Version)) with
         {
@@ -90,7 +90,7 @@ public static class EffectiveSpec
     public static bool IsSame(string? one, string? other) =>
         ReleaseVersion.TryParse(one) is { } version && version == ReleaseVersion.TryParse(other);
 
-    /// <summary>The digest (@sha256:…) of a component among <see cref="Release.Images"/>; null when it is not pinned.</summary>
+    /// <summary>Finds a component's digest (@sha256:…) in a release's list of pinned images; null if the component is not listed.</summary>
     public static string? DigestOf(string component, IEnumerable<string> images) =>
         images.FirstOrDefault(image => image.StartsWith(component + "@", StringComparison.Ordinal))?[component.Length..];
 

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>Encryption at rest.</summary>
+/// <summary>Settings for how the API servers encrypt Secrets and other resources in etcd (encryption at rest).</summary>
 public sealed record EncryptionSpec
 {
     public EncryptionProvider Provider { get; set; } = EncryptionProvider.Secretbox;

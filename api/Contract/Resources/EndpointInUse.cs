@@ -1,8 +1,8 @@
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// Provides the API endpoint that the cluster actually uses. spec.controlPlaneEndpoint is only a request: the cluster moves to it once it
-/// works.
+/// Provides the API endpoint that the cluster uses now. This can differ from spec.controlPlaneEndpoint, because the cluster switches to a
+/// new endpoint only after that endpoint works.
 /// </summary>
 public static class EndpointInUse
 {

@@ -71,7 +71,7 @@ public sealed record EtcdBackupStatus
     /// <summary>The backup's result at each additional destination; null if there are no such destinations.</summary>
     public IReadOnlyList<BackupCopyStatus>? Copies { get; set; }
 
-    /// <summary>Maps each node that has the verified backup in a directory to its <see cref="BackupStorageKinds"/> value.</summary>
+    /// <summary>The nodes whose backup directory holds the verified backup, each with that directory's storage: Disk or Share.</summary>
     public IReadOnlyDictionary<string, string>? Holders { get; set; }
 }
 

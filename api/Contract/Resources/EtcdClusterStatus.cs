@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>The state of the etcd cluster and its members, from a linearizable read.</summary>
+/// <summary>The state of the etcd cluster and its members, as the operator saw it in a linearizable read from etcd.</summary>
 public sealed record EtcdClusterStatus
 {
     /// <summary>The etcd cluster's id, as 16 hexadecimal digits.</summary>
@@ -18,7 +18,8 @@ public sealed record EtcdClusterStatus
     public string? Pending { get; set; }
 
     /// <summary>
-    /// Describes manual changes to etcd's settings that cpctl does not support. cpctl restarts no healthy voter until they are undone.
+    /// Unsupported changes that someone made with etcdctl, such as a member that belongs to no node. Until they are undone, cpctl restarts
+    /// no healthy voting member.
     /// </summary>
     public IReadOnlyList<string> SetByHand { get; set; } = [];
 
@@ -53,7 +54,7 @@ public sealed record EtcdMemberLatency
     /// <summary>The member's round-trip time to the nearest voters that form a quorum with it.</summary>
     public int NetworkMilliseconds { get; set; }
 
-    /// <summary>The mean time by which pauses of the etcd process delay a request; 0 if it is the same for all members.</summary>
+    /// <summary>The mean delay of requests from stalls of this member's process; 0 unless clearly above the lowest member's.</summary>
     public int StallMilliseconds { get; set; }
 
     /// <summary>Whether the etcd member has been slow in consecutive measurements.</summary>

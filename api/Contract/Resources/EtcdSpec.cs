@@ -28,8 +28,8 @@ public sealed record EtcdSpec : ComponentSpec
     public DefragmentationSpec Defragmentation { get; set; } = new();
 
     /// <summary>
-    /// Whether the user set the etcd version in the spec, even if an automatic update has later raised it. It is a method because a
-    /// property would become an API field.
+    /// Whether the user's spec names an etcd version; false if only an automatic update filled in <see cref="Version"/>. This is a method
+    /// because a property would be serialized as an API field.
     /// </summary>
     internal bool IsVersionWritten() => !string.IsNullOrEmpty(Version) && !_isVersionOfUpdate;
 

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>An activity of the agent, the operator or the machine service that keeps failing.</summary>
+/// <summary>A repeatedly failing activity of one of cpctl's processes: the agent, the operator or the machine service.</summary>
 public sealed record FailingActivityStatus
 {
     /// <summary>The failing activity, as a short phrase such as "renewing certificates".</summary>

@@ -1,15 +1,15 @@
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// Detects that the cluster still runs the operator of cpctl's first release, as it does until spec.images.cpctl is upgraded. That operator
-/// does not renew the status, and it silently ignores the requests that later releases added.
+/// Detects whether the cluster still runs the operator of cpctl's first release, as it does until spec.images.cpctl is upgraded. That
+/// operator writes no heartbeat (status.renewedAt), and silently ignores newer features, such as node pools and role changes.
 /// </summary>
 public static class FirstReleaseOperator
 {
     /// <summary>Whether an operator of the first release wrote the status. Every later release sets renewedAt.</summary>
     public static bool Manages(ControlPlane? controlPlane) => controlPlane?.Status is { ObservedGeneration: not null, RenewedAt: null };
 
-    /// <param name="what">What can't be done, as in "cp3 can't be evicted".</param>
+    /// <summary>Builds the error for a feature that this operator lacks; <paramref name="what"/> is like "cp3 can't be evicted".</summary>
     public static CpctlException Refusal(string what) =>
         new(
             ExitCode.Refused,

@@ -1,12 +1,12 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>The fingerprints of the cluster's CA, signing and encryption keys at one point in their rotations.</summary>
+/// <summary>A snapshot of which CA, signing and encryption keys the cluster uses and trusts, identified by their fingerprints.</summary>
 public sealed record KeysStatus
 {
     /// <summary>A counter that increases with every change of a CA, signing or encryption key; 0 after bootstrap.</summary>
     public long Generation { get; set; }
 
-    /// <summary>The active, next and retired keys for each kind of key that was ever rotated.</summary>
+    /// <summary>One key ring (the active, next and retired key) for each kind of key that was ever rotated.</summary>
     public IReadOnlyList<KeyRingStatus> Lines { get; set; } = [];
 
     /// <summary>The endpoints of the KMS plugins that the encryption keys need; null if they need none.</summary>
@@ -18,7 +18,7 @@ public sealed record KeysStatus
 /// <summary>The fingerprints of the active, next and retired key of one kind. It never holds the keys themselves.</summary>
 public sealed record KeyRingStatus
 {
-    /// <summary>The key's name in <c>cpctl certs rotate</c>.</summary>
+    /// <summary>The kind of key, as passed to <c>cpctl certs rotate</c>, such as etcd or service-account.</summary>
     public string Name { get; set; } = "";
 
     /// <summary>
@@ -43,7 +43,7 @@ public sealed record KeyRotationStatus
     /// <summary>The id of the request that started this key rotation.</summary>
     public string Id { get; set; } = "";
 
-    /// <summary>The name of the rotated key in <c>cpctl certs rotate</c>.</summary>
+    /// <summary>The kind of key that is rotated, as passed to <c>cpctl certs rotate</c>, such as etcd or service-account.</summary>
     public string Name { get; set; } = "";
 
     /// <summary>
@@ -53,7 +53,8 @@ public sealed record KeyRotationStatus
     public long? Generation { get; set; }
 
     /// <summary>
-    /// The key rotation's current step: Trusting, Reissuing, Dropping or Complete; Refused when the provided CA can't be used.
+    /// The key rotation's current step: Trusting (the new key), Reissuing (what the old key signed or encrypted), Dropping (the old key) or
+    /// Complete. Refused means that the CA which the user supplied can't be used.
     /// </summary>
     public string Step { get; set; } = "";
 

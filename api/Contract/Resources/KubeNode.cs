@@ -16,7 +16,8 @@ public sealed record KubeNode : IKubeObject
     public bool IsReady() => Status?.Conditions.Any(condition => condition is { Type: "Ready", Status: ConditionStatus.True }) == true;
 
     /// <summary>
-    /// Whether only a missing network plugin keeps the Node from being Ready. A kubelet's message puts several reasons in brackets.
+    /// Whether only a missing network plugin keeps the Node from being Ready. If the Ready condition's message starts with "[", the kubelet
+    /// is listing several causes, so the result is false.
     /// </summary>
     public bool LacksNetworkPlugin() =>
         Status?.Conditions.FirstOrDefault(condition => condition.Type == "Ready") is { Status: ConditionStatus.False, Message: { } message }

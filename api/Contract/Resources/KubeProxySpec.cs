@@ -6,7 +6,7 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>Settings of kube-proxy, which runs on every node as a DaemonSet.</summary>
 public sealed record KubeProxySpec
 {
-    /// <summary>Whether cpctl deploys kube-proxy. Bootstrap defaults it to true; null leaves an existing cluster as it is.</summary>
+    /// <summary>Whether cpctl deploys kube-proxy. Null means true for a new cluster, and no change for an existing one.</summary>
     public bool? Enabled { get; set; }
 
     public KubeProxyMode Mode { get; set; } = KubeProxyMode.Iptables;

@@ -138,7 +138,7 @@ public sealed record MachineStatus
     /// <summary>When the machine's drift from its configuration was last corrected, and what had differed.</summary>
     public string? Corrected { get; set; }
 
-    /// <summary>Id of the last <see cref="RebootRequest"/> after which the node was healthy again.</summary>
+    /// <summary>The id of the last <see cref="RebootRequest"/> that is complete: the machine rebooted and became healthy again.</summary>
     public string? Rebooted { get; set; }
 
     /// <summary>The public key to which the operator encrypts files from Secrets.</summary>
@@ -151,7 +151,7 @@ public sealed record MachineStatus
 /// <summary>The result of a machine's last check for OS updates.</summary>
 public sealed record MachineUpdatesStatus
 {
-    /// <summary>Identifies the pending packages with their versions; null until they are known and downloaded.</summary>
+    /// <summary>An id for the set of pending package updates, versions included; null until the updates are known and downloaded.</summary>
     public string? Id { get; set; }
 
     /// <summary>The release of the running kernel.</summary>

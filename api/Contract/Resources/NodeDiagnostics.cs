@@ -1,15 +1,15 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>How fresh the fields of a node's status are, and what keeps failing in its agent.</summary>
+/// <summary>Tells how recently a node's agent refreshed the node's status fields, and which of its activities keep failing.</summary>
 public sealed record NodeDiagnostics
 {
     /// <summary>
-    /// The time of the heartbeat that carried these diagnostics. If the node's last heartbeat differs, they are stale, because an older
-    /// agent version, which writes no diagnostics, has reported since then.
+    /// The time of the heartbeat that carried these diagnostics. A different heartbeat time in the node's status means that the diagnostics
+    /// are stale: an older agent version, which does not update them, has reported since.
     /// </summary>
     public DateTimeOffset? ReportedAt { get; set; }
 
-    /// <summary>When the agent last observed the node; null if it has not done so since the agent started.</summary>
+    /// <summary>When the agent last inspected its node's state; null if it has not done so since the agent started.</summary>
     public DateTimeOffset? ObservedAt { get; set; }
 
     /// <summary>The observation times of the status fields that the agent refreshes in separate loops, such as certificates.</summary>

@@ -62,9 +62,7 @@ public sealed record DrainSpec
 
     public string Timeout { get; set; } = "15m";
 
-    /// <summary>
-    /// What follows a drain's timeout: Wait keeps evicting; Proceed counts the drain as done with pods still on the node.
-    /// </summary>
+    /// <summary>What cpctl does when a drain times out: Wait keeps evicting pods; Proceed goes on although pods remain.</summary>
     public string AfterTimeout { get; set; } = "Wait";
 }
 

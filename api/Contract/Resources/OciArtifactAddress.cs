@@ -3,10 +3,10 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>The address of a release index in an OCI registry: oci://REGISTRY/REPOSITORY:TAG.</summary>
+/// <summary>Where an OCI registry stores the signed list of releases for automatic updates: oci://REGISTRY/REPOSITORY:TAG.</summary>
 public sealed partial record OciArtifactAddress(string Registry, string Repository, string Tag)
 {
-    /// <summary>The text with which error messages explain the required format of an oci:// address.</summary>
+    /// <summary>Explains the required format of an oci:// address, for use in error messages.</summary>
     public const string Form = "an artifact needs a registry with a dot or a port in its name, a repository in lower case, and a tag";
 
     /// <summary>Whether a text starts with oci://, even if the rest is invalid.</summary>

@@ -35,8 +35,8 @@ public static class PauseAnnotation
         Patch(Backup, "backup", controlPlane.Spec.Backup is { Paused: true }, paused);
 
     /// <summary>
-    /// Builds the patch that pauses or resumes. Pausing sets the annotation. Resuming removes it, and also clears the spec's field if a
-    /// restore or a user has set that.
+    /// Builds the patch that pauses or resumes. Pausing sets the annotation. Resuming removes the annotation, and also clears the spec's
+    /// <c>paused</c> field, which a user or a restore from a backup may have set.
     /// </summary>
     private static JsonObject Patch(string annotation, string section, bool isInSpec, bool paused)
     {

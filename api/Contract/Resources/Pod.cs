@@ -33,7 +33,7 @@ public sealed record PodSpec
     public JsonArray? ResourceClaims { get; set; }
 }
 
-/// <summary>A volume of a Pod, with only the sources that need a PersistentVolume.</summary>
+/// <summary>A volume of a Pod. cpctl reads only the two volume types that are backed by a PersistentVolume.</summary>
 public sealed record PodVolume
 {
     public JsonObject? PersistentVolumeClaim { get; set; }
@@ -99,7 +99,6 @@ public sealed record WaitingContainer
     public string? Message { get; set; }
 }
 
-/// <summary>The state of a terminated container.</summary>
 public sealed record TerminatedContainer
 {
     public int ExitCode { get; set; }

@@ -8,7 +8,7 @@ public sealed record PodNetworkSpec
     public VxlanMode Vxlan { get; set; } = VxlanMode.CrossSubnet;
 }
 
-/// <summary>Between which nodes pod traffic is encapsulated in VXLAN. Between all others it is routed as it is.</summary>
+/// <summary>When pod traffic is encapsulated in VXLAN: always, or only between nodes in different subnets.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<VxlanMode>))]
 public enum VxlanMode
 {

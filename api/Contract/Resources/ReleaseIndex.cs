@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>The releases that clusters may install: a file that its publisher signs with minisign.</summary>
+/// <summary>The file that lists the releases available for automatic updates. Its publisher signs it with minisign.</summary>
 public sealed record ReleaseIndex
 {
     public const string SupportedApiVersion = "cpctl.dev/v1beta1";

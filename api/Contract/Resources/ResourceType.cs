@@ -13,8 +13,8 @@ public sealed record ResourceType<T>(string Group, string Version, string Kind, 
     where T : class, IKubeObject
 {
     /// <summary>
-    /// The serializer context of <typeparamref name="T"/> and its list. Type information is resolved on demand: preparing it for all kinds
-    /// would take a fifth of a short command's run time.
+    /// The JSON serializer context for <typeparamref name="T"/> and lists of it. Type metadata is looked up on first use, because preparing
+    /// it for all kinds at startup would take a fifth of the run time of a short CLI command.
     /// </summary>
     public JsonSerializerContext Serializers { get; init; } = ApiJson.Default;
 

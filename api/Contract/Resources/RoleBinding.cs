@@ -14,7 +14,6 @@ public sealed record RoleBinding : IKubeObject
     public IReadOnlyList<RoleSubject>? Subjects { get; set; }
 }
 
-/// <summary>The Role or ClusterRole that a binding grants.</summary>
 public sealed record RoleReference
 {
     /// <summary>Role or ClusterRole.</summary>

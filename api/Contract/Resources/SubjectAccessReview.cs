@@ -16,7 +16,6 @@ public sealed record SubjectAccessReview : IKubeObject
     public SubjectAccessReviewStatus? Status { get; set; }
 }
 
-/// <summary>The user and the action to check.</summary>
 public sealed record SubjectAccessReviewSpec
 {
     public string? User { get; set; }

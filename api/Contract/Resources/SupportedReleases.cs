@@ -1,8 +1,8 @@
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// The Kubernetes and etcd versions that this cpctl supports. Older versions are refused; newer versions run with the settings of the
-/// newest known. The ranges are defined only here, and tests check the texts that repeat them.
+/// The Kubernetes and etcd versions that this cpctl supports. Older versions are refused; newer ones get the settings of the newest
+/// supported version. The ranges are defined only here; tests check that every text which quotes them agrees.
 /// </summary>
 public static class SupportedReleases
 {
@@ -10,7 +10,7 @@ public static class SupportedReleases
     public const int OldestKubernetesMinor = 20;
     public const int NewestKubernetesMinor = 37;
 
-    /// <summary>The release that the tests run, and that a new file names for hosts without a kubelet.</summary>
+    /// <summary>The version that the tests run, and that <c>cpctl config init</c> proposes for hosts without a kubelet.</summary>
     public const string TestedKubernetes = "v1.34.3";
 
     /// <summary>The oldest supported minor version of etcd 3.x. Releases before 3.4 have no learners.</summary>
@@ -22,9 +22,9 @@ public static class SupportedReleases
 
     /// <summary>
     /// The default etcd image tags, each with the first Kubernetes minor version that uses it. From 1.34 on they follow kubeadm's
-    /// <c>SupportedEtcdVersion</c>; kubeadm's earlier choices have known faults, or can't be upgraded to 3.6. Never change a released row:
-    /// running clusters would restart etcd with an image that they may be unable to pull, or that contradicts a pinned
-    /// <c>spec.images.etcd</c>. Newer patch releases belong in <c>EtcdVersionTable</c>.
+    /// <c>SupportedEtcdVersion</c>; kubeadm's earlier choices have known bugs, or can't be upgraded to etcd 3.6. Never change a row that
+    /// cpctl has shipped: running clusters would restart etcd with an image that they may be unable to pull, or that contradicts a pinned
+    /// <c>spec.images.etcd</c>. Add newer etcd patch releases to <c>EtcdVersionTable</c> instead.
     /// </summary>
     private static readonly (int SinceKubernetesMinor, string Etcd)[] EtcdReleases =
     [
@@ -34,8 +34,8 @@ public static class SupportedReleases
     ];
 
     /// <summary>
-    /// From this Kubernetes minor on, kubelets need containerd 2.0. Earlier ones still work with containerd 1, which does not report its
-    /// cgroup driver, and warn with the metric kubelet_cri_losing_support. Source: CHANGELOG-1.37, pull request 139121.
+    /// The first Kubernetes minor version whose kubelet needs containerd 2.0. containerd 1 does not report its cgroup driver; earlier
+    /// kubelets accept that, but warn through the metric kubelet_cri_losing_support. Source: CHANGELOG-1.37, pull request 139121.
     /// </summary>
     public const int NeedsContainerd2SinceKubernetesMinor = 38;
 
@@ -58,7 +58,7 @@ public static class SupportedReleases
         public string EtcdVersion => string.IsNullOrEmpty(spec.Etcd.Version) ? EtcdFor(spec.Version) : spec.Etcd.Version;
     }
 
-    /// <param name="kubernetes">A version as vX.Y.Z. Any other text, which validation rejects, gets the oldest etcd.</param>
+    /// <summary>The default etcd for a Kubernetes version. Invalid text, which validation rejects, gets the oldest etcd.</summary>
     private static string EtcdFor(string kubernetes)
     {
         var minor = ReleaseVersion.TryParse(kubernetes)?.Minor ?? OldestKubernetesMinor;

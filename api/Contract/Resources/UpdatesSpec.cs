@@ -3,9 +3,7 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>Settings of automatic updates: where the operator finds releases, and when it installs them.</summary>
 public sealed record UpdatesSpec
 {
-    /// <summary>
-    /// The URL of the release index, whose signature is at the same URL plus .minisig; or the index's <see cref="OciArtifactAddress"/>.
-    /// </summary>
+    /// <summary>Where the release index is: a URL, with the signature at that URL plus .minisig, or an oci:// registry address.</summary>
     public string Source { get; set; } = "";
 
     /// <summary>The PEM CA certificates of the release index's server; null uses the trust store of cpctl's image.</summary>
@@ -30,7 +28,7 @@ public sealed record UpdatesSpec
     public string SoakDuration { get; set; } = "24h";
 }
 
-/// <summary>Which releases the operator installs by itself.</summary>
+/// <summary>The values of spec.updates.automatic, which selects the releases that the operator installs by itself.</summary>
 public static class AutomaticUpdates
 {
     public const string None = "None";

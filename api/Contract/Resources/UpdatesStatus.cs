@@ -3,7 +3,7 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>The known releases and the one chosen for an update. A newly elected operator resumes from this state.</summary>
 public sealed record UpdatesStatus
 {
-    /// <summary>The URL of the release index that the other fields describe. Each index has its own sequence numbers.</summary>
+    /// <summary>The URL of the release index that this status is based on. Sequence numbers are comparable only within one index.</summary>
     public string Source { get; set; } = "";
 
     /// <summary>The sequence number of the newest accepted release index; older ones are rejected. Null before the first.</summary>
@@ -86,8 +86,8 @@ public sealed record UpdateTarget
     public DateTimeOffset? SetAt { get; set; }
 
     /// <summary>
-    /// How many nodes had been updated when the cluster last passed the update's health checks. It counts control-plane nodes until
-    /// <see cref="CompletedAt"/> is set, and kubelets afterwards. Null until the checks have run once, before the first node is updated.
+    /// The number of updated nodes at the time when the update's health checks last passed: control-plane nodes until
+    /// <see cref="CompletedAt"/> is set, kubelets afterwards. Null until the checks first run, which is before any node is updated.
     /// </summary>
     public int? Verified { get; set; }
 
@@ -113,6 +113,6 @@ public sealed record FailedRelease
 
     public string Message { get; set; } = "";
 
-    /// <summary>When the operator retries a release that may have failed only for a missing image or package; null for never.</summary>
+    /// <summary>When the operator retries this release; null (never) unless a missing image or package may be the cause.</summary>
     public DateTimeOffset? RetryAt { get; set; }
 }

@@ -26,18 +26,15 @@ public static class WellKnownNames
 
     public const string WorkerBootstrappers = "system:bootstrappers:cpctl:worker";
 
-    /// <summary>
-    /// The annotation with the cluster id on the Secret that holds the cluster's CAs and keys. Decrypting the Secret's entries needs this
-    /// id.
-    /// </summary>
+    /// <summary>The annotation on <see cref="SignersSecret"/> that holds the cluster id, which is needed to decrypt the entries.</summary>
     public const string ClusterIdAnnotation = "cpctl.dev/cluster-id";
 
-    /// <summary>The annotation on the Secret with the cluster's CAs and keys that counts their changes (their generation).</summary>
+    /// <summary>The annotation on <see cref="SignersSecret"/> that counts how often the cluster's CAs and keys have changed.</summary>
     public const string GenerationAnnotation = "cpctl.dev/generation";
 
     /// <summary>
-    /// The annotation that authenticates the Secret with the cluster's CAs and keys: the signed hashes of its entries. See
-    /// <c>SignedSignersDigest</c>.
+    /// The annotation on <see cref="SignersSecret"/> that holds signed hashes of the Secret's encrypted entries (boxes), so that readers
+    /// can detect forged ones. See <c>SignedSignersDigest</c>.
     /// </summary>
     public const string SignedBoxesAnnotation = "cpctl.dev/signed-boxes";
 
@@ -47,11 +44,12 @@ public static class WellKnownNames
     /// </summary>
     public const string RotateAnnotation = "cpctl.dev/rotate";
 
-    /// <summary>The ControlPlane annotation that <c>cpctl eject</c> sets: the agents will stop, so nothing may rely on them.</summary>
+    /// <summary>Set on the ControlPlane by <c>cpctl eject</c>: cpctl's agents will stop for good, so nothing may rely on them.</summary>
     public const string EjectingAnnotation = "cpctl.dev/ejecting";
 
     /// <summary>
-    /// The annotation on a single-use bootstrap token with the key fingerprint of the node that used it. No other key may use the token.
+    /// The annotation that binds a single-use bootstrap token to the first node that used it, by the fingerprint of that node's key. A node
+    /// with another key can't use the token.
     /// </summary>
     public const string UsedByAnnotation = "cpctl.dev/used-by";
 
@@ -67,10 +65,10 @@ public static class WellKnownNames
     /// <summary>The annotation on a limited-use bootstrap token with the number of workers that have joined with it.</summary>
     public const string AdmittedAnnotation = "cpctl.dev/admitted";
 
-    /// <summary>The annotation on a limited-use token with the last joined worker and its key, so a retried join counts once.</summary>
+    /// <summary>Records on a limited-use bootstrap token which worker and key joined last, so a retried join counts once.</summary>
     public const string LastAdmittedAnnotation = "cpctl.dev/last-admitted";
 
-    /// <summary>The annotation of a bootstrap token that names the running worker whose identity the token's holder may take.</summary>
+    /// <summary>Set by <c>cpctl adopt</c> on a bootstrap token: the one existing worker whose name the holder may join under.</summary>
     public const string AdoptsAnnotation = "cpctl.dev/adopts";
 
     /// <summary>The annotation on a worker's ControlPlaneNode with the fingerprint of the key with which the worker joined.</summary>
@@ -84,7 +82,7 @@ public static class WellKnownNames
 
     public const string ZoneLabel = "topology.kubernetes.io/zone";
 
-    /// <summary>The ControlPlaneNode annotation for a node that changed its role, and so has held the cluster's private keys.</summary>
+    /// <summary>Marks a ControlPlaneNode whose role changed: even if now a worker, it once had the cluster's private keys.</summary>
     public const string RoleChangedAnnotation = "cpctl.dev/role-changed";
 
     public const string SingleUseAnnotation = "cpctl.dev/single-use";

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>An apps/v1 DaemonSet or Deployment, with only the fields that cpctl reads. The items of a list have no kind.</summary>
+/// <summary>An apps/v1 DaemonSet or Deployment, with only the fields that cpctl reads. Kind is null in the items of a list.</summary>
 public sealed record Workload : IKubeObject
 {
     public string? ApiVersion { get; set; } = "apps/v1";

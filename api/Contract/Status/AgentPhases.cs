@@ -24,10 +24,10 @@ public static class AgentPhases
     /// <summary>The target revision failed, and the node has rolled back to its last good revision.</summary>
     public const string Failed = "Failed";
 
-    /// <summary>The machine is shutting down, and the node is handing its work over to the other control-plane nodes.</summary>
+    /// <summary>The machine is shutting down: the node drains its API server, and gives up any leadership and the virtual IP.</summary>
     public const string ShuttingDown = "ShuttingDown";
 
-    /// <summary>The node has handed its work over to the other control-plane nodes, and the machine can finish shutting down.</summary>
+    /// <summary>The node has drained its API server and given up any leadership and the virtual IP, so the machine may power off.</summary>
     public const string ShutDown = "ShutDown";
 
     /// <summary>The node is leaving the cluster, and waits for the operator to remove its etcd member.</summary>

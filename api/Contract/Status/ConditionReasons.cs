@@ -94,6 +94,6 @@ public static class ConditionReasons
     // Reasons of the condition SpecValid.
     public const string Invalid = "Invalid";
 
-    // Reasons of the condition Upgradeable, which also uses the reason of any condition above that blocks it.
+    // Reasons of the condition Upgradeable. If another condition blocks upgrades, Upgradeable repeats that condition's reason.
     public const string SpecInvalid = "SpecInvalid";
 }

@@ -40,8 +40,8 @@ public static class ConditionTypes
     public const string NodePoolsApplied = "NodePoolsApplied";
 
     /// <summary>
-    /// The condition that workers, node pools, kube-proxy and DNS run their current settings. Operators of earlier releases do not write
-    /// it, so its presence also tells workers to wait for the operator before applying new settings.
+    /// The condition that workers, node pools, kube-proxy and DNS run their current settings. Only operators that roll such settings out
+    /// write it, so a worker that sees the condition waits for the operator instead of applying new settings by itself.
     /// </summary>
     public const string RolloutsComplete = "RolloutsComplete";
 
