@@ -31,7 +31,8 @@ using Cpctl.StaticPods.Reservations;
 namespace Cpctl.Agent;
 
 /// <summary>
-/// The agent that holds the node's lock: runs the main loop, the local API and the background controllers of the node's role.
+/// The agent that manages the node. Two agents run while one replaces the other, and only the holder of the node's lock file is active. It
+/// runs the main loop, the local API and the background controllers of the node's role.
 /// </summary>
 internal sealed class ActiveAgent : IDisposable
 {
@@ -116,7 +117,8 @@ internal sealed class ActiveAgent : IDisposable
         node.Role == NodeRole.Worker ? WorkerAgent.Compose(options, node, endpoint) : ControlPlaneAgent.Compose(options, node, endpoint);
 
     /// <summary>
-    /// Returns when another agent or cluster takes over, or the node's identity changes. The caller must then create a new instance.
+    /// Runs the agent until another agent replaces it, a cluster restored from a backup replaces this cluster, or the node's identity
+    /// changes. To continue, the caller must create a new instance.
     /// </summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -140,7 +142,7 @@ internal sealed class ActiveAgent : IDisposable
                 .. Role.Watches.Select(watch => watch(stop.Token)),
             ]);
 
-            // Only the loop and the watches end normally. If any other task ends, restart the whole agent rather than run without it.
+            // End the agent as soon as any task ends, rather than run without it. Only the main loop and the watches end without a fault.
             await await Task.WhenAny(all);
         }
         finally

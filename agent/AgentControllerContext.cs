@@ -4,7 +4,7 @@ using Cpctl.NodeLocal;
 
 namespace Cpctl.Agent;
 
-/// <summary>The dependencies that the agent passes to controllers of other features that run inside it.</summary>
+/// <summary>What the agent provides to the extra controllers that it hosts (see <see cref="AgentOptions.Duties"/>).</summary>
 /// <param name="client">Has the agent's permissions. The agent owns and disposes it.</param>
 /// <param name="controlPlane">The last observed ControlPlane; null until one has been read.</param>
 public sealed class AgentControllerContext(IKubernetesClient client, NodeIdentity node, Func<ControlPlane?> controlPlane)

@@ -20,14 +20,14 @@ public sealed record AgentOptions
     public required string Version { get; init; }
 
     /// <summary>
-    /// The pod this agent runs in ("cpctl-agent-r7"), from the environment variable CPCTL_POD_NAME of its manifest;
-    /// null outside a pod, where an agent never replaces itself.
+    /// The name of this agent's pod, such as "cpctl-agent-r7", from the environment variable CPCTL_POD_NAME. Null if the agent does not run
+    /// in a pod; such an agent never replaces itself with a newer one.
     /// </summary>
     public string? PodName { get; init; }
 
     /// <summary>
-    /// Creates the controllers of other features that run in the active agent of a control-plane node. A controller that fails is restarted
-    /// and never ends the agent. The agent disposes those that are disposable.
+    /// Creates extra controllers, defined outside this project, for the active agent of a control-plane node to run. The agent restarts a
+    /// controller that fails, keeps running itself, and disposes the controllers that are disposable.
     /// </summary>
     public Func<AgentControllerContext, IReadOnlyList<IController>> Duties { get; init; } = static _ => [];
 }

@@ -30,7 +30,7 @@ internal static class ControlPlaneAgent
     {
         var (paths, time) = (options.Paths, options.Time);
 
-        // Declared first, because the shutdown request and the virtual IP's holder each read the other's state.
+        // Declared before it is created, because of a cycle: `core` asks whether the virtual IP is held, and the holder needs `core`.
         AddressHolder? virtualIP = null;
         var core = new SharedAgentServices(options, node, endpoint, Api, () => virtualIP?.Status?.Held == true);
         var (api, logger) = (core.Api, core.Logger);
@@ -79,7 +79,7 @@ internal static class ControlPlaneAgent
         var (paths, time) = (core.Options.Paths, core.Options.Time);
         var api = new AgentClusterClient(core.Client, core.Node, new LocalSignerSetCache(paths).Current, core.Wakeup, time, core.ApiLogger);
 
-        // Save each edit to disk at once, so that a ControlPlane restored from that copy has the edits since the last poll.
+        // Save each spec edit to disk at once, not at the next poll, so that a ControlPlane restored from disk lacks no edit.
         api.OnEdit(new ControlPlaneDiskCopy(paths, time).Keep);
         return api;
     }

@@ -52,7 +52,7 @@ internal sealed class ClusterAdminAccess : IDisposable
     public IReadOnlyList<string> EtcdEndpoints => EndpointsOf(Servers);
 
     /// <param name="known">Addresses of control-plane nodes, for when this node's etcd member is down.</param>
-    /// <exception cref="CpctlException">Bad input (2): not root, or no control-plane node. Refused (3): the CA can't be used.</exception>
+    /// <exception cref="CpctlException">Not root or not on a control-plane node (exit code 2), or the CA is unusable (3).</exception>
     public static async Task<ClusterAdminAccess> OpenAsync(
         NodeServices services,
         IReadOnlyList<string> known,
@@ -85,7 +85,7 @@ internal sealed class ClusterAdminAccess : IDisposable
     }
 
     /// <summary>Loads the CAs and service-account keys from kubeadm's PKI directory into a <see cref="SignerSet"/>.</summary>
-    /// <exception cref="CpctlException">Refused (3): a CA or its key is missing or unusable.</exception>
+    /// <exception cref="CpctlException">Exit code 3: a CA or its key is missing or unusable.</exception>
     public static SignerSet KubeadmSigners(NodePaths paths, Guid clusterId, EncryptionKeys encryption, TimeProvider time) =>
         KubeadmPkiReader.Read(paths.PkiDirectory, time.GetUtcNow()) is var pki && pki.Problems.Count == 0
             ? pki.ToSigners(clusterId, encryption)
@@ -112,7 +112,7 @@ internal sealed class ClusterAdminAccess : IDisposable
             ? []
             : await RetryAsync(() => Api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken), cancellationToken);
 
-    /// <summary>The spec that the cluster actually runs: with automatic updates, the endpoint in use and cpctl's image filled in.</summary>
+    /// <summary>Returns the spec with the values in effect: automatically updated versions, the API endpoint, cpctl's image.</summary>
     public async Task<JsonObject> LiveSpecAsync(CancellationToken cancellationToken)
     {
         var live = EffectiveSpec.Proven(await Api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken));

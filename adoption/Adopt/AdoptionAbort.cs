@@ -14,7 +14,7 @@ namespace Cpctl.Adoption.Adopt;
 public sealed class AdoptionAbort(NodeServices services, IUserDialog dialog)
 {
     /// <returns>The closing message.</returns>
-    /// <exception cref="CpctlException">Refused (3): the saved kubeadm files no longer fit the cluster.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the saved kubeadm files no longer fit the cluster.</exception>
     public Task<string> RunAsync(bool isConfirmed, bool dryRun, CancellationToken cancellationToken) =>
         ApiErrorTranslator.ExplainAsync(async () =>
         {

@@ -8,10 +8,10 @@ namespace Cpctl.Adoption.Adopt;
 /// <summary>What <c>cpctl adopt plan</c> shows; also its JSON and YAML form, which scripts depend on.</summary>
 /// <param name="Nodes">The control-plane nodes, in the order of their adoption.</param>
 /// <param name="Workers">The workers that get an agent.</param>
-/// <param name="ControlPlane">The object that the cluster gets, without defaults; null if none can be derived.</param>
+/// <param name="ControlPlane">The ControlPlane to create, without defaults; null if kubeadm's files yield none.</param>
 /// <param name="Flags">The flags of this node's components that change.</param>
 /// <param name="LeftOut">This node's settings that the ControlPlane lacks.</param>
-/// <param name="Risks">What to know before the start.</param>
+/// <param name="Risks">Warnings that the user should read before starting the adoption.</param>
 /// <param name="Refusals">Why the cluster can't be adopted now; empty if it can.</param>
 public sealed record AdoptionPlan(
     IReadOnlyList<string> Nodes,
@@ -32,8 +32,8 @@ public sealed record AdoptionPlan(
 public sealed record FlagChange(string Component, string Flag, string? Before, string? After);
 
 /// <summary>The options of <c>cpctl adopt plan</c> and <c>start</c>.</summary>
-/// <param name="Patch">Changes the derived spec; null for none.</param>
-/// <param name="Image">The image of agent and operator; null to find it.</param>
+/// <param name="Patch">The user's changes to the spec that is derived from kubeadm's files; null for none.</param>
+/// <param name="Image">The container image of cpctl's agent and operator; null to let cpctl choose it.</param>
 public sealed record AdoptionOptions(SpecPatch? Patch, string? Image, bool SkipsWorkers)
 {
     /// <summary>Whether to adopt the cluster even if nodes lose kubeadm settings that the ControlPlane's spec lacks.</summary>

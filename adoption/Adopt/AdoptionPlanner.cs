@@ -40,7 +40,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
     ];
 
     /// <exception cref="CpctlException">
-    /// Bad input (2): not on a kubeadm control-plane node, or a bad patch. Refused (3): no usable CA.
+    /// Exit code 2: this is not a kubeadm control-plane node, or the spec patch is invalid. Exit code 3: the node has no usable CA.
     /// </exception>
     public async Task<AdoptionPlan> RunAsync(CancellationToken cancellationToken)
     {

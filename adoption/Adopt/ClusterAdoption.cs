@@ -43,14 +43,14 @@ public sealed class ClusterAdoption(
 
     /// <returns>The closing message.</returns>
     /// <exception cref="CpctlException">
-    /// Refused (3), with nothing changed; or failed (1) on a node, which is rolled back to kubeadm.
+    /// Exit code 3: the adoption is refused, and nothing has changed. Exit code 1: it failed on a node, which is rolled back to kubeadm.
     /// </exception>
     public Task<string> RunAsync(CancellationToken cancellationToken) =>
         ApiErrorTranslator.ExplainAsync(() => AdoptAsync(cancellationToken));
 
     private async Task<string> AdoptAsync(CancellationToken cancellationToken)
     {
-        // On a kubeadm node, plan the adoption before reading its progress from the API: only the plan explains a broken API.
+        // On a kubeadm node, plan before reading the adoption record: if the API is broken, only the planner tells the user why.
         var isUntouched = KubeadmNode.TryRead(_services.Paths, _services.Host) is not null;
         var plan = isUntouched ? await new AdoptionPlanner(_services, options).RunAsync(cancellationToken) : null;
         if (plan is { ControlPlane: null })
@@ -124,7 +124,7 @@ public sealed class ClusterAdoption(
     private static async Task<AdoptionRecord> OfOwnClusterAsync(ClusterAdminAccess cluster, CancellationToken cancellationToken) =>
         new(AdoptionOperation.Adoption, await cluster.LiveSpecAsync(cancellationToken), []);
 
-    /// <summary>Finds the workers that lack a working agent. Those that joined through cpctl are not in the adoption record.</summary>
+    /// <summary>Finds the workers that still need an agent: those with no ControlPlaneNode, or with an unfinished adoption.</summary>
     private async Task<(IReadOnlyList<NodeTaskTarget> Able, IReadOnlyList<string> Skipped)> WorkersAsync(
         ClusterAdminAccess cluster,
         CancellationToken cancellationToken
@@ -246,7 +246,7 @@ public sealed class ClusterAdoption(
             );
     }
 
-    /// <summary>Probes another node's API server, to detect a firewall on its port. Returns the node if the probe fails.</summary>
+    /// <summary>Probes an adopted node's API server to detect a firewall. On failure, rolls that node back and returns the error.</summary>
     private async Task<string?> UnreachableAsync(
         ClusterAdminAccess cluster,
         NodeTaskRunner tasks,

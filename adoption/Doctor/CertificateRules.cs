@@ -7,7 +7,7 @@ using Cpctl.Pki.Leaves;
 
 namespace Cpctl.Adoption.Doctor;
 
-/// <summary>Reports the defects that <c>cpctl certs inspect</c> finds, and certificates that expire, the soonest first. Pure.</summary>
+/// <summary>Reports certificates that expire soon (earliest first), and the defects that <c>cpctl certs inspect</c> finds. Pure.</summary>
 internal static class CertificateRules
 {
     /// <summary>
@@ -37,7 +37,7 @@ internal static class CertificateRules
                 .SelectMany(file => Defects(file, facts).Concat(Expiry(file, facts)))
         );
 
-    /// <summary>Returns the file's leaf certificate. The file's CA certificates are reported only if they have a defect.</summary>
+    /// <summary>Returns the file's first certificate. CAs are skipped, unless the file is one that a key rotation renews.</summary>
     private static CertificateFacts? First(InspectedFile file) =>
         file
             .Inspection.Certificates.FirstOrDefault(one => !one.IsAuthority || file.File.Renewer == CertificateRenewer.Rotation)

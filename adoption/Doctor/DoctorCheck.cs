@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Checks;
 namespace Cpctl.Adoption.Doctor;
 
 /// <summary>
-/// A check of <c>cpctl doctor</c>: a pure function of the facts. Its remedies never quote text from the cluster, because users paste their
-/// commands into a shell.
+/// A check of <c>cpctl doctor</c>: a pure function of what the command has read. The remedies that a check suggests never quote text from
+/// the cluster, because users paste the suggested commands into a shell.
 /// </summary>
 internal sealed class DoctorCheck(string name, string finds, Func<DoctorFacts, IEnumerable<Finding>> run) : Check<DoctorFacts>(name, finds)
 {

@@ -46,7 +46,7 @@ internal sealed record ApiFacts
     public ObservedFact<OwnObjects>? Own { get; init; }
 }
 
-/// <summary>The ControlPlane and the ControlPlaneNodes, whose status the operator has updated recently.</summary>
+/// <summary>The ControlPlane and the ControlPlaneNodes, as read from the API. Their status has been checked not to be stale.</summary>
 internal sealed record OwnObjects(ControlPlane ControlPlane, IReadOnlyList<ControlPlaneNode> Nodes);
 
 /// <summary>What etcd's members reported.</summary>

@@ -17,7 +17,7 @@ internal sealed record DoctorNode(NodePaths Paths, string Name, IReadOnlyList<St
 {
     public ComponentPod? ApiServer => StaticPodManifestFile.PodOf(Manifests, ComponentNames.ApiServer);
 
-    /// <exception cref="CpctlException">Bad input (2): not root, or not on a control-plane node.</exception>
+    /// <exception cref="CpctlException">Exit code 2: not run as root, or not on a control-plane node.</exception>
     public static DoctorNode Read(NodeServices services)
     {
         var paths = services.Paths;
@@ -90,7 +90,7 @@ internal sealed record DoctorNode(NodePaths Paths, string Name, IReadOnlyList<St
         }
     }
 
-    /// <returns>The file's CAs; null if it has none, or the CA's file is unusable (a separate finding).</returns>
+    /// <returns>The CAs to verify the certificate with; null if it has no CA file, or an unusable one (reported separately).</returns>
     private static X509Certificate2Collection? AuthoritiesOf(CertificateFile file)
     {
         try

@@ -13,7 +13,7 @@ public sealed class DoctorRun(NodeServices services, StaleStatusCheck staleness)
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4);
 
     /// <param name="ignored">The checks whose findings are downgraded to notices.</param>
-    /// <exception cref="Cpctl.Api.Contract.CpctlException">Bad input (2): not root, or not on a control-plane node.</exception>
+    /// <exception cref="Cpctl.Api.Contract.CpctlException">Exit code 2: not run as root, or not on a control-plane node.</exception>
     public async Task<DoctorReport> RunAsync(IReadOnlyCollection<string> ignored, CancellationToken cancellationToken)
     {
         using var deadline = new ObservationDeadline(Limit, services.Time, cancellationToken);

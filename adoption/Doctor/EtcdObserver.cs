@@ -31,7 +31,7 @@ internal sealed class EtcdObserver(DoctorNode node, ObservationDeadline deadline
 
     private readonly EtcdClientPool _pool = new(node.Kubeadm?.EtcdClient ?? EtcdCredentialFiles.Agent(node.Paths), Timeouts);
 
-    /// <param name="api">Awaited only if this node's member does not answer: the mirror pods name the other members.</param>
+    /// <param name="api">Awaited only if the local etcd member is silent, to find the other members' URLs in etcd's mirror pods.</param>
     public async Task<EtcdFacts> ObserveAsync(Task<ApiFacts> api)
     {
         var near = node.Kubeadm?.EtcdServers ?? [EtcdUrls.Local];

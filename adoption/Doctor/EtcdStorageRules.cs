@@ -7,7 +7,7 @@ using Cpctl.Etcd.Versions;
 
 namespace Cpctl.Adoption.Doctor;
 
-/// <summary>Checks each etcd member's database, disk and version against the operator's and preflight's thresholds. Pure.</summary>
+/// <summary>Checks each etcd member's database, disk and version, with the same limits as the operator and preflight. Pure.</summary>
 internal static class EtcdStorageRules
 {
     private static readonly MaintenanceRules Defaults = MaintenanceRules.Of(new EtcdSpec());

@@ -30,7 +30,7 @@ public sealed class ClusterEjection(BackupOpenServices access, IUserDialog dialo
     private string? _bundle;
 
     /// <returns>The closing message, or the plan of a dry run.</returns>
-    /// <exception cref="CpctlException">Refused (3), with nothing changed; or failed (1) on a node.</exception>
+    /// <exception cref="CpctlException">The ejection is refused and nothing has changed (exit code 3), or a node failed (1).</exception>
     public Task<string> RunAsync(bool isConfirmed, bool dryRun, CancellationToken cancellationToken) =>
         ApiErrorTranslator.ExplainAsync(async () =>
         {
@@ -148,8 +148,8 @@ public sealed class ClusterEjection(BackupOpenServices access, IUserDialog dialo
     }
 
     /// <summary>
-    /// Runs the ejection steps that need cpctl's operator and agents. The progress record is stored last: until then, cpctl can keep
-    /// managing the cluster.
+    /// Runs the ejection steps that need cpctl's operator and agents. The ejection is recorded in the cluster last, so that cpctl can keep
+    /// managing the cluster if an earlier step fails.
     /// </summary>
     private async Task PrepareAsync(
         ClusterAdminAccess cluster,

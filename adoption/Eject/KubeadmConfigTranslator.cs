@@ -88,7 +88,7 @@ internal sealed class KubeadmConfigTranslator(ControlPlaneSpec spec, IReadOnlyLi
             ["scheduler"] = Component(ComponentNames.Scheduler, spec.Scheduler),
         };
 
-        // Omit the pod subnet if the network plugin assigns addresses: it is only cpctl's default, and kubeadm would give it to kube-proxy.
+        // If the network plugin assigns pod addresses, podSubnet is just cpctl's default. Omit it, or kubeadm would pass it to kube-proxy.
         if (spec.ControllerManager.ExtraArgs.GetValueOrDefault("allocate-node-cidrs") == "false")
             cluster["networking"]!.AsObject().Remove("podSubnet");
         if (JsonNode.DeepEquals(earlier?["apiVersion"], cluster["apiVersion"]))
@@ -171,7 +171,7 @@ internal sealed class KubeadmConfigTranslator(ControlPlaneSpec spec, IReadOnlyLi
     private static JsonArray Named(IEnumerable<(string Name, string Value)> pairs) =>
         new([.. pairs.Select(pair => new JsonObject { ["name"] = pair.Name, ["value"] = pair.Value })]);
 
-    /// <summary>Removes the per-port part from an audit log path. cpctl's two API server ports (slots) have separate logs.</summary>
+    /// <summary>Removes the port from an audit log's name. cpctl's API server alternates between two ports, with a log for each.</summary>
     private static string WithoutSlot(string value) =>
         value
             .Replace($"-{ApiServerSlots.First}.log", ".log", StringComparison.Ordinal)
@@ -203,7 +203,8 @@ internal sealed class KubeadmConfigTranslator(ControlPlaneSpec spec, IReadOnlyLi
                 && mount.Name != "extra-flexvolume-dir";
 
     /// <summary>
-    /// Gives a volume a host path outside cpctl's directories. Extra files keep their container path: they may refer to each other.
+    /// Gives a volume a host path outside cpctl's directories. The volume with the user's extra files keeps its mount path in the
+    /// container, because those files may refer to each other by path.
     /// </summary>
     private ExtraVolume Moved(string component, ExtraVolume mount)
     {

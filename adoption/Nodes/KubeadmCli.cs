@@ -9,7 +9,7 @@ internal static class KubeadmCli
     private const int QuotedLines = 5;
 
     /// <param name="command">The words of the command, such as "init phase certs all".</param>
-    /// <exception cref="CpctlException">Failed (1), with kubeadm's last lines.</exception>
+    /// <exception cref="CpctlException">Exit code 1: kubeadm failed. The message quotes the end of its output.</exception>
     public static async Task RunAsync(string command, string configuration, string[] options, CancellationToken cancellationToken)
     {
         var run = await ProgramRunResult.RunAsync(

@@ -14,7 +14,7 @@ namespace Cpctl.Adoption.Nodes;
 /// </summary>
 internal sealed class KubeadmFileGenerator(NodeTaskContext work)
 {
-    /// <summary>The path of kubeadm's configuration among the generated files. The files that an adoption saves lack it.</summary>
+    /// <summary>The path of kubeadm's configuration in the generated tree. It tells that tree from one saved by an adoption.</summary>
     private const string Configuration = "/kubeadm.yaml";
 
     private static readonly string[] Phases = ["certs all", "kubeconfig all", "control-plane all", "etcd local"];
@@ -176,7 +176,7 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
             {
                 var text = File.ReadAllText(file);
 
-                // Remove cpctl's limit of anonymous requests to the health paths, because `kubeadm join` reads cluster-info anonymously.
+                // cpctl allows anonymous requests only to health endpoints. Lift that: `kubeadm join` reads cluster-info anonymously.
                 if (Path.GetFileName(file) == "authentication.yaml" && Yaml.Read(text) is JsonObject fields && fields.Remove("anonymous"))
                     text = Yaml.Write(fields);
                 AtomicFile.Write(Path.Combine(tree.At(target), Path.GetFileName(file)), text, FileModes.Secret);
@@ -184,7 +184,7 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
         }
     }
 
-    /// <summary>Writes the kubelet's files for kubeadm. The kubelet keeps its certificates and settings, even its NodePool's.</summary>
+    /// <summary>Writes the kubelet's files for kubeadm, keeping its certificates and settings, including those from a NodePool.</summary>
     private void WriteKubelet(NodePaths tree)
     {
         const string Current = KubeadmFileTree.KubeletClient;

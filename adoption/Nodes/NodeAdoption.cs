@@ -48,7 +48,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        // Repeat the adoption check before changing the node: the first may be minutes old, and kubeadm may have run in the meantime.
+        // Check the node again before changing it: the earlier check may be minutes old, and kubeadm may have run since.
         if (!work.Task.IsBegun && (await new NodeAdoptionCheck(work).RunAsync(pulls: true, cancellationToken)).Problem is { } problem)
             throw new InvalidDataException(problem);
 
@@ -117,7 +117,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
             {
                 await KeepInServiceAsync(cluster, token);
 
-                // Stop kubeadm's etcd once its manifest is gone: left alone, it waits seconds for its watches, and fails requests.
+                // Stop kubeadm's etcd once its manifest is gone. Otherwise it fails requests for seconds, waiting for watches to end.
                 if (!File.Exists(_paths.Manifest(ComponentNames.Etcd)))
                     await work.StopAsync([ComponentNames.Etcd], TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds), token);
                 return await MissingAsync(token);
@@ -198,8 +198,8 @@ internal sealed class NodeAdoption(NodeTaskContext work)
     }
 
     /// <summary>
-    /// Writes a second endpoint lease for this node to etcd, which keeps the Service default/kubernetes usable until the operator publishes
-    /// it. kubeadm's API servers fill that Service from their leases, and the last one to stop would empty it.
+    /// Keeps this node in the endpoints of the Service default/kubernetes until the operator manages them, by writing an extra lease to
+    /// etcd. kubeadm's API servers build those endpoints from the leases, and the last server to stop would leave them empty.
     /// </summary>
     private async Task KeepInServiceAsync(ClusterAdminAccess cluster, CancellationToken cancellationToken)
     {
@@ -252,7 +252,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
     /// </summary>
     private bool KeepsFailing(ComponentStatus component)
     {
-        // Use the restart count of kubeadm's pod as the baseline: it is still reported briefly after the manifest is gone.
+        // Count restarts from the lowest count seen, because the count of kubeadm's pod is still reported briefly after its removal.
         var isKubeadms =
             component.Name is ComponentNames.Scheduler or ComponentNames.ControllerManager && _originals.IsPlaced(component.Name);
         var before = isKubeadms ? int.MaxValue : _fewestRestarts.GetValueOrDefault(component.Name, int.MaxValue);

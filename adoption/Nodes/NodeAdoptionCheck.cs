@@ -20,14 +20,14 @@ namespace Cpctl.Adoption.Nodes;
 /// <summary>Finds what blocks the adoption of this kubeadm node, and which of its settings the cluster's spec lacks.</summary>
 internal sealed class NodeAdoptionCheck(NodeTaskContext work)
 {
-    /// <summary>The kubelet settings that must not change: that would restart the node's pods, or keep the kubelet from starting.</summary>
+    /// <summary>Kubelet settings that an adoption must keep: a change would restart pods or keep the kubelet from starting.</summary>
     private static readonly string[] OfRunningPods = ["cgroupDriver", "cgroupRoot", "cpuManagerPolicy", "memoryManagerPolicy"];
 
     private readonly KubeadmNode _node = KubeadmNode.Read(work.Paths, work.Services.Host);
 
     /// <summary>Loads the CAs, service-account keys and encryption keys from kubeadm's files on this node.</summary>
     /// <exception cref="InvalidDataException">cpctl can't encrypt as the API server does.</exception>
-    /// <exception cref="CpctlException">Refused (3): a CA can't be used.</exception>
+    /// <exception cref="CpctlException">Exit code 3: a CA can't be used.</exception>
     public static SignerSet Signers(KubeadmNode node, Guid clusterId, TimeProvider time) =>
         ClusterAdminAccess.KubeadmSigners(node.Paths, clusterId, ApiServerEncryptionConfig.Read(node.Paths, node.ApiServer!).InUse(), time);
 

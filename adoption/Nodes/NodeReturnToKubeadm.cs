@@ -56,7 +56,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
         }
     }
 
-    /// <param name="cluster">The API and etcd clients; null on a worker. The caller must have permission to disrupt the node.</param>
+    /// <param name="cluster">The API and etcd clients; null on a worker. If set, the caller must hold the disruption lock.</param>
     public async Task ChangeAsync(ClusterAdminAccess? cluster, CancellationToken cancellationToken)
     {
         work.Report("stopping the agent");
@@ -74,8 +74,8 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
             await work.Kubelet.SystemctlAsync(["restart", "kubelet.service"], cancellationToken);
             await work.WaitAsync("the kubelet", [], KubeletMissingAsync, cancellationToken);
 
-            // Stop these pods again: the old kubelet may have started one after its manifest was removed. A lock keeps such an agent from
-            // acting.
+            // Stop these pods again: before its restart, the kubelet may have started one whose manifest was already removed. An agent that
+            // started this way does nothing, because this method holds the agent's lock file.
             await RemoveAsync([ComponentNames.Operator, ComponentNames.Agent, ComponentNames.Etcd], Grace, cancellationToken);
             if (cluster is not null)
             {
@@ -89,8 +89,8 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
     }
 
     /// <summary>
-    /// Replaces the etcd pod, before the kubelet restarts. A kubelet calls the API before it starts or removes a static pod, and those
-    /// calls hang while a node's only etcd member is down. With the agent's endpoint gone, they fail at once.
+    /// Replaces the etcd pod. This must precede the kubelet's restart: a kubelet calls the API before it starts or removes a static pod,
+    /// and would hang while the only etcd member is down. Until its restart it calls the stopped agent's proxy, which fails at once.
     /// </summary>
     private async Task EtcdAsync(ClusterAdminAccess cluster, CancellationToken cancellationToken)
     {
@@ -243,7 +243,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
         var directories = new[] { _paths.PkiDirectory, _paths.EtcdPkiDirectory, _paths.KubeletPkiDirectory }.Where(Directory.Exists);
         string[] copies =
         [
-            // Also select cpctl's certificates, which are symlinks into a directory whose name starts with two dots.
+            // Include cpctl's certificates: they are symlinks into a directory named "..<something>", as in a Secret volume.
             .. from entry in directories.SelectMany(directory => new DirectoryInfo(directory).EnumerateFileSystemInfos())
             where entry.Name.StartsWith("..", StringComparison.Ordinal) || entry.LinkTarget is ['.', '.', not '/', ..]
             select entry.FullName,

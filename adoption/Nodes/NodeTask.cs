@@ -8,7 +8,7 @@ using Cpctl.NodeLocal.Phases;
 
 namespace Cpctl.Adoption.Nodes;
 
-/// <summary>One node's task in an adoption or an ejection. The same cpctl binary that receives a task always executes it.</summary>
+/// <summary>One node's task in an adoption or an ejection. The cpctl binary that stores a task also runs it, even after a reboot.</summary>
 /// <param name="Fields">The cluster's spec, with its defaults.</param>
 /// <param name="Servers">The addresses of the control-plane nodes.</param>
 internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget Node, JsonObject Fields, IReadOnlyList<string> Servers)
@@ -26,8 +26,8 @@ internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget N
     public GeneratedKubeadmConfig? Kubeadm { get; init; }
 
     /// <summary>
-    /// Whether the task has started to change the node. If so, it resumes after a reboot without waiting for permission to disrupt the
-    /// node.
+    /// Whether the task has started to change the node. Such a task resumes after a reboot without waiting for the disruption lock, which
+    /// lets only one control-plane node be disrupted at a time.
     /// </summary>
     public bool IsBegun { get; init; }
 
@@ -38,7 +38,7 @@ internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget N
     [JsonIgnore]
     public bool IsCheck => Action is NodeTaskKind.CheckAdoption or NodeTaskKind.CheckAbort or NodeTaskKind.CheckEjection;
 
-    /// <exception cref="CpctlException">Refused (3): the file is damaged.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the file is damaged.</exception>
     public static NodeTask? TryRead(string file) =>
         SavedSettingsFile.TryRead(file, json => json.Deserialize(NodeTaskJson.Default.NodeTask)!);
 }

@@ -14,7 +14,7 @@ using Cpctl.Recovery.Repair;
 
 namespace Cpctl.Adoption.Nodes;
 
-/// <summary>The context of a task that runs on its node: the node's services, and the progress that the command shows.</summary>
+/// <summary>Gives a running adoption or ejection task access to its node, and passes the task's progress on to the user.</summary>
 internal sealed class NodeTaskContext : IPhaseProgress, IDisposable
 {
     private readonly Action<string> _report;
@@ -66,12 +66,12 @@ internal sealed class NodeTaskContext : IPhaseProgress, IDisposable
     public Task StopAsync(IReadOnlyCollection<string> pods, TimeSpan grace, CancellationToken cancellationToken) =>
         new StaticPodStop(Cri, Node.Name, new Polling(Time)).UntilGoneAsync(pods, grace, _ => { }, cancellationToken);
 
-    /// <summary>Runs work that may stop the node's etcd member, after acquiring the cluster-wide permission to disrupt a node.</summary>
-    /// <exception cref="CpctlException">Refused (3): etcd can't spare the member.</exception>
+    /// <summary>Runs work that may stop the node's etcd member, while holding the cluster-wide lock for disrupting a node.</summary>
+    /// <exception cref="CpctlException">Exit code 3: etcd can't spare the member.</exception>
     public async Task GrantedAsync(ClusterAdminAccess cluster, Func<Task> work, CancellationToken cancellationToken)
     {
-        // Renewing the disruption permission needs separate etcd clients: it runs concurrently, and a pool can't be shared while its
-        // certificate changes.
+        // Give the disruption lock a separate etcd client pool: the lock is renewed while the work runs, and a pool can't be shared while
+        // its client certificate changes.
         using var pool = ClusterAdminAccess.EtcdPool(Paths);
         var operation = Task.Action == NodeTaskKind.Eject ? DisruptionKinds.Ejection : DisruptionKinds.Adoption;
         await new DisruptionLockRunner(new EtcdGateStore(pool), cluster.EtcdEndpoints, Time, ReportAsync)

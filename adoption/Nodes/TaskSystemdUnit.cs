@@ -15,7 +15,7 @@ public sealed class TaskSystemdUnit(NodeServices services)
 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a task may keep failing before the command ends with its error.</summary>
+    /// <summary>How long a task may keep failing before the waiting cpctl command exits with the error. The unit keeps retrying.</summary>
     private static readonly TimeSpan FailureTimeout = TimeSpan.FromSeconds(30);
 
     private readonly NodePaths _paths = services.Paths;
@@ -129,8 +129,8 @@ public sealed class TaskSystemdUnit(NodeServices services)
     }
 
     /// <summary>
-    /// Executes a task. Once it has changed the node, it retries until the node works again: the node's API server may be down, so no
-    /// command could resume it.
+    /// Executes a task. A task that has changed the node is retried until the node works again, because the node's API server may be down,
+    /// and the user could then not resume the task by rerunning cpctl.
     /// </summary>
     private async Task<NodeTaskResult> CarryOutAsync(NodeTask task, Action<string> report, CancellationToken cancellationToken)
     {

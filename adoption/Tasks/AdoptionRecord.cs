@@ -38,7 +38,7 @@ internal sealed record AdoptionRecord(AdoptionOperation Kind, JsonObject Spec, I
     /// <summary>Null unless the cluster is being ejected.</summary>
     public GeneratedKubeadmConfig? Kubeadm { get; set; }
 
-    /// <exception cref="CpctlException">Refused (3): the record can't be read.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the record can't be read.</exception>
     public static async Task<AdoptionRecord?> TryReadAsync(ClusterAdminAccess cluster, CancellationToken cancellationToken) =>
         await cluster.Api.TryGetAsync(ResourceTypes.ConfigMaps, WellKnownNames.SystemNamespace, Name, cancellationToken) is { } map
             ? Parse(map.Data?.GetValueOrDefault(Key) ?? "")

@@ -16,7 +16,7 @@ internal sealed class NodeBatch(IReadOnlyList<NodeTaskTarget> nodes)
 
     public IReadOnlyList<NodeTaskTarget> Nodes => nodes;
 
-    /// <summary>Puts the first node alone, and the others into batches of the size that rollouts use. Pure.</summary>
+    /// <summary>Splits the nodes: the first one alone, as a canary, then batches of the size that rollouts use. Pure.</summary>
     public static IEnumerable<NodeBatch> Split(IReadOnlyList<NodeTaskTarget> all, RolloutSpec rollout)
     {
         var size = Math.Clamp(BatchRolloutPlan.BatchOf(rollout, all.Count), 1, MostNodes);

@@ -75,7 +75,7 @@ internal sealed class NodeTaskRunner(NodeServices services, ClusterAdminAccess c
 
     /// <summary>Runs a check on every node.</summary>
     /// <returns>The results by the node's name.</returns>
-    /// <exception cref="CpctlException">Refused (3), with the problems of all nodes.</exception>
+    /// <exception cref="CpctlException">Exit code 3: a node failed the check. The message lists the problems of all nodes.</exception>
     public async Task<IReadOnlyDictionary<string, NodeTaskResult>> CheckAsync(
         IEnumerable<NodeTask> checks,
         string refusal,

@@ -2,7 +2,7 @@ using Cpctl.NodeLocal.Phases;
 
 namespace Cpctl.Adoption.Tasks;
 
-/// <summary>One phase of an adoption or an ejection. Progress is recorded in the cluster instead of a journal on the node.</summary>
+/// <summary>One phase of an adoption or an ejection. Progress is stored in the cluster, not on the node's disk.</summary>
 internal sealed record Step(string Name, Func<IPhaseProgress, CancellationToken, Task> RunAsync)
 {
     /// <summary>Runs the steps in order, and shows their progress.</summary>

@@ -32,10 +32,10 @@ internal sealed class TaskPod(ClusterAdminAccess cluster, NodeTask task, TimePro
     private readonly KubernetesClient _api = cluster.Api;
     private string _progress = "waiting for the kubelet to start the task's pod";
 
-    /// <exception cref="CpctlException">Failed (1): the node gives no result in time.</exception>
+    /// <exception cref="CpctlException">Exit code 1: the node gives no result in time.</exception>
     public async Task<NodeTaskResult> RunAsync(Action<string> report, CancellationToken cancellationToken)
     {
-        // Delete any pod left by an interrupted command, because it would consume this task's result.
+        // Delete any pod left by an interrupted command: it would read and delete the result on the node before the new pod could.
         await RemoveAsync(cancellationToken);
         var secret = new Secret
         {

@@ -80,9 +80,8 @@ internal sealed class AddressWatch(
             : null;
 
     /// <summary>
-    /// Finds the source addresses from which this machine reaches the other etcd members. A single-node cluster has no other members, so
-    /// the machine's primary address is returned if the cluster's API endpoint answers. An endpoint at the node's missing address is not
-    /// tried.
+    /// Finds the source addresses from which this machine reaches the other etcd members. In a single-node cluster, returns the machine's
+    /// primary address if the cluster's API endpoint answers. The endpoint is not probed if it is the node's lost address.
     /// </summary>
     private async Task<IReadOnlyList<IPAddress>> TowardsClusterAsync(IPAddress own, CancellationToken cancellationToken)
     {

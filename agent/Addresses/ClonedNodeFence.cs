@@ -13,8 +13,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Addresses;
 
 /// <summary>
-/// Fences a cloned machine: keeps it from working as the node. Only its agent runs, and its data stays. The fence is on disk, so that it
-/// outlasts a reboot; the local endpoint offers the kubelet no API server while it is up.
+/// Keeps a cloned machine from working as the original machine's node. On a fenced clone only the agent runs, the data is kept, and the
+/// local API proxy offers the kubelet no API server. The fence is a file, so that it outlasts a reboot.
 /// </summary>
 internal sealed class ClonedNodeFence(NodePaths paths, NodeIdentity node, ICri cri, AgentStatusView view, TimeProvider time, ILogger logger)
 {
@@ -76,8 +76,8 @@ internal sealed class ClonedNodeFence(NodePaths paths, NodeIdentity node, ICri c
             manifests.Remove(manifest.PodName);
         view.Update(Report());
 
-        // Restart this clone's kubelet, so that it stops reporting as the original machine's Node. Do so on the second call, when the local
-        // API proxy no longer offers it an API server.
+        // Restart this clone's kubelet, so that it stops reporting as the original machine's Node. Wait for this method's second call: by
+        // then the local API proxy no longer offers the kubelet an API server.
         if (++_rounds == 2)
             KubeletRestart.Request(paths);
 
@@ -85,7 +85,7 @@ internal sealed class ClonedNodeFence(NodePaths paths, NodeIdentity node, ICri c
             .Where(sandbox => sandbox.IsReady && sandbox.Annotations.GetValueOrDefault("kubernetes.io/config.source") == "api")
             .ToList();
 
-        // A kubelet that restarts without an API server forgets these pods, and does not start them again.
+        // Restart the kubelet, or it would start these pods again. After a restart without an API server, it no longer knows them.
         if (copies.Count > 0)
             KubeletRestart.Request(paths);
         foreach (var sandbox in copies)

@@ -92,9 +92,7 @@ internal sealed class ClonedNodeGuard(
         return false;
     }
 
-    /// <summary>
-    /// Checks once, for <see cref="WatchAsync"/>, whether another machine has the node's address, and fences this one if so.
-    /// </summary>
+    /// <summary>Fences this machine if another one has the node's address. <see cref="WatchAsync"/> calls this repeatedly.</summary>
     internal async Task<bool> FindFirstAsync(CancellationToken cancellationToken)
     {
         var stored = observed();
@@ -151,7 +149,8 @@ internal sealed class ClonedNodeGuard(
     private bool IsOwn(string address) => IPAddress.TryParse(address, out var parsed) && addresses().Contains(parsed);
 
     /// <summary>
-    /// Patches and returns the worker's ControlPlaneNode, which a worker may not read directly. Null if the API does not answer.
+    /// Patches the status of the worker's ControlPlaneNode, and returns the object; null if the request fails. Workers lack permission to
+    /// get the object, so they read it from the response to a patch.
     /// </summary>
     private async Task<ControlPlaneNode?> PatchAsync(JsonObject patch, CancellationToken cancellationToken)
     {

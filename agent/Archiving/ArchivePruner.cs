@@ -15,7 +15,7 @@ namespace Cpctl.Agent.Archiving;
 /// Prunes the node's archive (the directory of replaced etcd data and files) according to spec.archives. Removes one entry at a time,
 /// decides afresh before each, and journals each removal.
 /// </summary>
-/// <param name="check">The agent's latest report.</param>
+/// <param name="check">Returns the agent's latest report on the node's health. Pruning waits while it shows a problem.</param>
 /// <param name="controlPlane">The last observed ControlPlane.</param>
 /// <param name="report">Records an Event for this node.</param>
 public sealed partial class ArchivePruner(

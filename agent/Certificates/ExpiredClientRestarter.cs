@@ -12,17 +12,15 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Certificates;
 
 /// <summary>
-/// Restarts clients whose certificate had expired before it was renewed, as after a long power-off. All their requests are rejected, and
-/// client-go reloads the file only after five minutes (CertCallbackRefreshDuration). Clients that read the file for each connection are not
-/// restarted.
+/// Restarts components whose client certificate was renewed only after it had expired, as after a long power-off. Otherwise their requests
+/// would be rejected until client-go reloads the file, which takes up to five minutes (CertCallbackRefreshDuration). Components that read
+/// the file for each connection are not restarted.
 /// </summary>
 internal sealed class ExpiredClientRestarter(PodObserver pods, ICri cri, NodePaths paths, ILogger logger)
 {
     private const string KubeletLeaf = "kubelet-client";
 
-    /// <summary>
-    /// The grace period for stopping a client. It is short, because a client with an expired certificate has no work in progress.
-    /// </summary>
+    /// <summary>The grace period for stopping a component. It is short: with an expired certificate, it has no work in progress.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
     private static readonly Dictionary<string, string> ComponentOfLeaf = new(StringComparer.Ordinal)
@@ -31,7 +29,7 @@ internal sealed class ExpiredClientRestarter(PodObserver pods, ICri cri, NodePat
         ["scheduler"] = ComponentNames.Scheduler,
     };
 
-    /// <param name="leaves">The leaves just issued, each with the defect of its predecessor.</param>
+    /// <param name="leaves">The certificates just issued, each with the reason why the old one was replaced.</param>
     /// <param name="cancellationToken">Checked between two clients.</param>
     /// <exception cref="IOException">The kubelet's restart could not be requested.</exception>
     public async Task RestartAsync(IReadOnlyList<LeafCheckResult> leaves, CancellationToken cancellationToken)

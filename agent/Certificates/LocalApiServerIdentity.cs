@@ -18,7 +18,7 @@ internal sealed class LocalApiServerIdentity(NodePaths paths, TimeProvider time)
     {
         var served = await new ServedCertificates(IPAddress.Loopback.ToString(), _ => port, time).FingerprintAsync(Leaf, cancellationToken);
 
-        // Also check the API server's copy of the certificate, which lags behind the original during a renewal.
+        // Accept the certificate in either directory: during a renewal, the API server's copy is updated later than the PKI directory.
         string[] directories = [Path.Combine(paths.Credentials(ComponentNames.ApiServer), "pki"), paths.PkiDirectory];
         return directories
             .Select(directory => Path.Combine(directory, $"{Leaf}.crt"))

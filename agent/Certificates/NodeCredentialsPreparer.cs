@@ -34,7 +34,7 @@ internal sealed class NodeCredentialsPreparer(
     {
         RevisionSettingsFile.Write(target, paths);
 
-        // Restrict the mode: the kubelet creates this directory world-readable for the agent's pod, and etcd keeps that mode.
+        // Make etcd's data directory private. The kubelet creates it world-readable as a volume of the agent's pod, and etcd leaves it so.
         NodeDirectory.Ensure(paths.EtcdDataDirectory, FileModes.SecretDirectory);
         await RenewAsync(asked: null, RevisionKeys.Read(target.Files)?.Generation ?? 0, cancellationToken);
         _programs.Publish(CpctlHostInstaller.OfThisProcess());

@@ -35,8 +35,8 @@ internal sealed class ServedCertificateCheck(
     public IReadOnlyList<CertificateStatus> Certificates { get; private set; } = [];
 
     /// <summary>
-    /// Creates the component that maintains the node's certificates and keys. A worker gets its certificates from the operator; a
-    /// control-plane node issues them with the CA keys on its disk.
+    /// Creates the <see cref="INodePreparation"/> for the node's role, wrapped in this check. A worker gets its certificates from the
+    /// operator; a control-plane node issues them with the CA keys on its disk.
     /// </summary>
     /// <param name="committed">The revision that the node runs; null while there is none.</param>
     public static ServedCertificateCheck Of(
@@ -75,7 +75,7 @@ internal sealed class ServedCertificateCheck(
 
     private async Task CompareAsync(CancellationToken cancellationToken)
     {
-        // Don't probe served certificates during a first install: the servers are still starting, and would block the agent for seconds.
+        // Don't probe during a first install: the servers are still starting, so the probes would block the agent for seconds.
         var seen = File.Exists(paths.BootstrapEtcdEndpointFile)
             ? new string?[files.Certificates.Count]
             : await Task.WhenAll(files.Certificates.Select(certificate => served(certificate.Name, cancellationToken)));

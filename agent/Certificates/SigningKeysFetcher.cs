@@ -12,8 +12,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Certificates;
 
 /// <summary>
-/// Fetches the signers (the cluster's CA and signing keys) that the operator has encrypted to this node, and stores them on disk. An older
-/// generation of keys is rejected. So are keys from a sender that can't prove that it held the keys now on disk.
+/// Fetches the cluster's CA and signing keys (signers), which the operator has encrypted for this node, and stores them on disk. Rejects
+/// keys of an older generation, and keys whose sender can't prove that it knows the keys that this node already has.
 /// </summary>
 /// <param name="published">The generation that the ControlPlane last reported; null if there is none.</param>
 /// <param name="archive">Receives a damaged signers file.</param>
@@ -28,9 +28,7 @@ internal sealed class SigningKeysFetcher(
 {
     private const string Activity = "fetching the cluster's keys";
 
-    /// <summary>
-    /// How long a failure to fetch the cluster's CA and signing keys stays in the node's status. The next check comes within a minute.
-    /// </summary>
+    /// <summary>How long the node's status shows a failed fetch of the keys. The next fetch comes within a minute.</summary>
     private static readonly TimeSpan ErrorLifetime = TimeSpan.FromSeconds(90);
 
     /// <summary>
@@ -99,7 +97,8 @@ internal sealed class SigningKeysFetcher(
     }
 
     /// <summary>
-    /// Keeps a second copy of the cluster's keys on disk, because only this node can recreate its entry in the API if that is lost too.
+    /// Writes a spare copy of the cluster's keys to disk, in case both the main file and this node's encrypted copy in the API are lost.
+    /// Only this node can recreate the copy in the API.
     /// </summary>
     private void KeepSpare(SignerSet signers)
     {

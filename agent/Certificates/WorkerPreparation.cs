@@ -14,7 +14,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Certificates;
 
 /// <summary>Prepares a worker's files. A worker has no CA keys, so it requests its certificates from the operator.</summary>
-/// <param name="committed">The node's committed revision, whose keys it reports; null while there is none.</param>
+/// <param name="committed">The revision that the worker runs, from which <see cref="Keys"/> is read; null while there is none.</param>
 internal sealed class WorkerPreparation(
     IKubernetesClient client,
     NodePaths paths,

@@ -7,13 +7,13 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Agent.ClusterApi;
 
 /// <summary>
-/// Lists the API endpoints in the order in which the agent tries them: a control-plane node's own API server, the node's loopback proxy,
-/// then the cluster's endpoint. If a cluster restored from a backup has replaced this cluster, its endpoint is appended, because the other
-/// endpoints may lead only to old nodes that have not joined it yet.
+/// Lists the API endpoints in the order in which the agent tries them: the local API server (on a control-plane node), the node's loopback
+/// proxy, then the cluster's endpoint. If a cluster restored from a backup has replaced this one, the restored cluster's endpoint comes
+/// last, because the others may lead only to old nodes that have not joined the restored cluster yet.
 /// </summary>
 internal static class AgentApiEndpoints
 {
-    /// <param name="successor">Null when no cluster has taken over.</param>
+    /// <param name="successor">The cluster, restored from a backup, that has replaced this one; null if there is none.</param>
     /// <exception cref="CpctlException">The agent's kubeconfig is missing or unusable.</exception>
     public static ClusterConnectionConfig Of(NodePaths paths, NodeIdentity node, Successor? successor)
     {

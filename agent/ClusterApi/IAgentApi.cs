@@ -33,7 +33,7 @@ internal interface IAgentApi
     /// <summary>The last observed ControlPlane; null until one has been read.</summary>
     ControlPlane? ControlPlane { get; }
 
-    /// <summary>The registry settings for the node's container runtime; null until read, and while the spec is not accepted.</summary>
+    /// <summary>The container runtime's registry settings; null until read, and while the spec is invalid or awaits validation.</summary>
     NodeRegistries? Registries =>
         ControlPlane is { } cluster && !BatchRolloutHold.HoldsAgents(cluster) && Node is { } node
             ? new(cluster.Spec.Registries, node.Spec.PoolRegistries)

@@ -17,7 +17,7 @@ internal sealed record ApiServerHealth
     /// </summary>
     internal static readonly TimeSpan LostAfter = TimeSpan.FromSeconds(5);
 
-    /// <summary>The interval between probes of an API server without connections. It is long because all nodes probe.</summary>
+    /// <summary>The probe interval for an API server that this node has no connections to. It is long because every node probes.</summary>
     internal static readonly TimeSpan IdleProbeInterval = TimeSpan.FromSeconds(10);
 
     /// <summary>

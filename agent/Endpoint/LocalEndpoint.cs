@@ -9,8 +9,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Endpoint;
 
 /// <summary>
-/// A loopback port that forwards connections to a ready API server for the life of the process. Two agents on one node share the port, so
-/// it stays open while a new agent replaces the old agent.
+/// The node's local API proxy: a loopback port that forwards connections to a ready API server while this process runs. When a new agent
+/// replaces the old agent, both listen on the port (SO_REUSEPORT), so that it never closes.
 /// </summary>
 /// <param name="port">Where to listen; any free one when 0.</param>
 /// <param name="servers">The known API servers, preferred ones first.</param>
@@ -86,7 +86,7 @@ internal sealed class LocalEndpoint(
         }
         catch (SocketException)
         {
-            // Ignore a machine without IPv6: the files that cpctl writes use the IPv4 address.
+            // Listening on IPv6 is optional: the files that cpctl writes use the IPv4 loopback address.
         }
     }
 

@@ -4,8 +4,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Agent.Endpoint;
 
 /// <summary>
-/// The list of API servers on disk. The active agent writes it and every agent's local endpoint reads it, also after a boot without an API.
-/// If the file is damaged or missing, a reader keeps the last valid list.
+/// The file that lists the API servers, so that the node's local API proxy knows them even after a boot while the API is down. The active
+/// agent writes it, and the proxy of every agent reads it. If the file is damaged or missing, a reader keeps its last valid list.
 /// </summary>
 public sealed class ServersFile(NodePaths paths)
 {
@@ -15,10 +15,7 @@ public sealed class ServersFile(NodePaths paths)
     public static void Write(NodePaths paths, IEnumerable<Uri> servers) =>
         AtomicFile.Write(paths.ApiServersFile, ApiServerList.Write(servers), FileModes.Public);
 
-    /// <summary>
-    /// Reads the API servers from the file. If the file is damaged or missing, returns the last valid list, or an empty list if there was
-    /// none.
-    /// </summary>
+    /// <summary>Reads the API servers from the file. If it is damaged or missing, returns the last valid list (empty if none).</summary>
     public IReadOnlyList<Uri> Read()
     {
         try

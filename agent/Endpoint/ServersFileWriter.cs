@@ -16,10 +16,7 @@ internal sealed class ServersFileWriter(NodePaths paths, NodeIdentity node, Func
     public Task RunAsync(CancellationToken cancellationToken) =>
         new PeriodicLoop(Name, time).RunAsync(_ => Keep(), Interval, cancellationToken);
 
-    /// <summary>
-    /// Writes the cluster's current API servers to the file on disk. Leaves the file unchanged if the ControlPlane's status lists no
-    /// server.
-    /// </summary>
+    /// <summary>Writes the cluster's current API servers to the file, unless the ControlPlane's status lists none.</summary>
     internal void Keep()
     {
         if (controlPlane() is { } seen && ApiServerList.Of(seen, node) is { Count: > 0 } servers)

@@ -4,7 +4,7 @@ using Cpctl.NodeLocal;
 
 namespace Cpctl.Agent.Endpoint;
 
-/// <summary>Opens the connections from this node's relays to other machines.</summary>
+/// <summary>Opens the outgoing connections of this node's TCP proxies, which lead to API servers and etcd members.</summary>
 internal static class UpstreamSocket
 {
     private static readonly TimeSpan Unacknowledged = TimeSpan.FromSeconds(5);

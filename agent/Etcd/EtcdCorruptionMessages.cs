@@ -1,8 +1,8 @@
 namespace Cpctl.Agent.Etcd;
 
 /// <summary>
-/// The messages with which etcd exits when its data is damaged. It detects such damage before it serves, at every start. Sources: etcd 3.4
-/// to 3.7 (wal, snap, corrupt check, backend), raft's log and bbolt's assertions; each was reproduced on a copy where possible.
+/// The log messages with which etcd exits when it finds its data damaged, which it checks at every start, before it serves. They come from
+/// etcd 3.4 to 3.7 (wal, snap, corrupt check, backend), raft and bbolt. Where possible, each was reproduced on a damaged copy of data.
 /// </summary>
 internal static class EtcdCorruptionMessages
 {
