@@ -16,14 +16,15 @@ public static partial class NodePlaceholders
     public const string NodeIp = "{{nodeIP}}";
 
     /// <summary>
-    /// Both addresses of the node, comma-separated. Used only in dual-stack clusters, because agents of earlier releases don't know it.
+    /// The node's IPv4 and IPv6 address, comma-separated. Agents of earlier releases don't know this placeholder, so it is used only in
+    /// dual-stack clusters.
     /// </summary>
     public const string NodeIps = "{{nodeIPs}}";
 
     /// <summary>The node's address as a URL's host: in brackets when it is IPv6.</summary>
     public const string NodeUrlHost = "{{nodeURLHost}}";
 
-    /// <summary>The placeholder for the port on which this API server listens, 6444 or 6445.</summary>
+    /// <summary>The API server's port: 6444 or 6445, so that an old and a new API server can run side by side on a node.</summary>
     public const string SlotPort = "{{slotPort}}";
 
     /// <summary>The revision in which the file's component last changed.</summary>
@@ -82,8 +83,8 @@ public static partial class NodePlaceholders
         Placeholder().Matches(text).Select(match => match.Value).FirstOrDefault(found => !All.Contains(found, StringComparer.Ordinal));
 
     /// <summary>
-    /// Substitutes the node's runtime socket for containerd's default path in the kubelet's and agent's files. The socket has no
-    /// placeholder, so that revisions of earlier releases fit every node, and agents of earlier releases accept this release's revisions.
+    /// Substitutes the node's runtime socket for containerd's default path in the kubelet's and agent's files. A placeholder would not
+    /// work: revisions of earlier cpctl releases do not contain it, and agents of those releases would reject it.
     /// </summary>
     private static string WithRuntime(string component, string text, string socket) =>
         component switch

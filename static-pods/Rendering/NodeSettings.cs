@@ -8,8 +8,8 @@ namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
 /// The revision file with the settings that the agent applies itself: certificates, names, the virtual IP, the pod network and rollout
-/// limits. Having them on disk lets an agent renew certificates while the API is down. The operator compares the next spec with these
-/// settings and with the API server's flags. Changing them restarts nothing.
+/// limits. Having them on disk lets an agent renew certificates while the API is down. To see what a new spec changes, the operator
+/// compares it with this file and the API server's flags. A change to this file restarts nothing.
 /// </summary>
 public static class NodeSettings
 {
@@ -97,7 +97,7 @@ public static class NodeSettings
         }
     }
 
-    /// <summary>spec.apiServer.shutdownDelayDuration, from the manifest of an API server.</summary>
+    /// <summary>Reads the value of spec.apiServer.shutdownDelayDuration from an API server's manifest; zero if it is not set.</summary>
     public static TimeSpan ShutdownDelay(string manifest) =>
         GoDuration.TryParse(Flags(manifest)["shutdown-delay-duration"].LastOrDefault(), out var delay) ? delay : TimeSpan.Zero;
 

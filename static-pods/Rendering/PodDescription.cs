@@ -23,7 +23,7 @@ internal sealed record PodDescription
     /// <summary>A hash that changes when the pod must restart to load new keys or CAs; null until a key is rotated.</summary>
     public string? Trust { get; init; }
 
-    /// <summary>One of the <see cref="AgentCapabilities"/> that takes effect only when the pod is replaced.</summary>
+    /// <summary>An <see cref="AgentCapabilities"/> value that needs a new pod. It becomes a label, so the pod is replaced.</summary>
     public string? AgentFeature { get; init; }
 
     public required string Image { get; init; }
@@ -51,7 +51,7 @@ internal sealed record PodDescription
     /// <summary>If set, the pod runs once, without priority, for at most this long. If null, the kubelet keeps it running.</summary>
     public int? DeadlineSeconds { get; init; }
 
-    /// <summary>The container's resource request; null for none.</summary>
+    /// <summary>The container's CPU or memory request; null for none.</summary>
     public required string? CpuRequest { get; init; }
 
     /// <inheritdoc cref="CpuRequest"/>

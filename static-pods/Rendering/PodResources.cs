@@ -6,8 +6,8 @@ namespace Cpctl.StaticPods.Rendering;
 public static class PodResources
 {
     /// <summary>
-    /// The CPU request of any etcd that serves the cluster, temporary or not. It exceeds the other components' requests, because a leader
-    /// that waits for CPU behind the API servers misses heartbeats and loses leadership. OpenShift's etcd requests the same.
+    /// The CPU request of etcd, also of a temporary etcd pod. It exceeds the other components' requests, because an etcd leader that waits
+    /// for CPU behind the API servers misses heartbeats and loses leadership. OpenShift's etcd requests the same.
     /// </summary>
     public const string EtcdCpu = "300m";
 

@@ -5,7 +5,6 @@ namespace Cpctl.StaticPods.Rendering;
 /// <summary>Least-privilege security contexts for static pods.</summary>
 public static class PodSecurity
 {
-    /// <summary>The pod's securityContext.</summary>
     public static JsonObject Pod() => new() { ["seccompProfile"] = new JsonObject { ["type"] = "RuntimeDefault" } };
 
     /// <summary>

@@ -17,12 +17,12 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
     internal const string Mark = "# Settings of the node's NodePool: ";
 
     /// <summary>
-    /// The annotation that marks a worker's ControlPlaneNode as restored from a backup. The worker may run newer kubelet settings than the
-    /// restored object names. It keeps them until the rollout reaches it and the operator removes the annotation.
+    /// The annotation that marks a worker's ControlPlaneNode as restored from a backup. The worker may run kubelet settings that are newer
+    /// than the backup. The worker keeps them until the rollout reaches it and the operator removes the annotation.
     /// </summary>
     public const string RestoredAnnotation = "cpctl.dev/restored";
 
-    /// <summary>The kubelet binary from the pool's image; null if the node runs the kubelet that is installed on the host.</summary>
+    /// <summary>The kubelet binary from the image that the pool specifies; null if the node runs the host's own kubelet.</summary>
     public KubeletBinary? Program { get; } = KubeletBinary.Of(Settings.Source?.Image);
 
     /// <summary>

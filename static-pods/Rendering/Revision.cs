@@ -12,16 +12,16 @@ namespace Cpctl.StaticPods.Rendering;
 /// <param name="Number">The revision's sequence number, which is never reused, even for the same content.</param>
 /// <param name="Content">The files, with placeholders.</param>
 /// <param name="ComponentRevisions">
-/// For each component, the revision in which its content last changed. Side-by-side pods are named after it ("kube-apiserver-r3"), so an
-/// unchanged component keeps its name and is not restarted.
+/// For each component, the revision in which its content last changed. Pods that start beside their predecessor are named after it
+/// ("kube-apiserver-r3"), so an unchanged component keeps its name and is not restarted.
 /// </param>
 public sealed record Revision(long Number, RevisionContent Content, IReadOnlyDictionary<string, long> ComponentRevisions)
 {
     /// <summary>Numbers <paramref name="content"/> as the successor of <paramref name="previous"/> (null: revision 1).</summary>
     /// <param name="highest">The highest number ever assigned, which matters if revisions have been deleted.</param>
     /// <param name="running">
-    /// The revisions that nodes run, if no node is changing; null if unknown. A component that reverts to what all nodes run is not
-    /// restarted.
+    /// The revisions that the nodes run; null if unknown or if a node is applying one. If the new revision returns a component to the
+    /// content that all nodes still run, that component is not restarted.
     /// </param>
     public static Revision After(Revision? previous, RevisionContent content, long highest = 0, IReadOnlyList<Revision>? running = null)
     {
@@ -92,9 +92,7 @@ public sealed record RevisionContent
         return new(ordered, HashOf(ordered), components);
     }
 
-    /// <summary>
-    /// Hashes the files with a length prefix before each part, so that different sets of files never give the same input.
-    /// </summary>
+    /// <summary>Hashes the files. Each part has a length prefix, so different sets of files never give the same input.</summary>
     private static string HashOf(IEnumerable<RevisionFile> files)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
@@ -123,7 +121,7 @@ public sealed record RevisionContent
 /// <param name="Text">The content; may hold placeholders until filled.</param>
 public sealed record RevisionFile(string Path, string Component, string Text)
 {
-    /// <summary>True for a static pod's manifest, which the kubelet acts on; other files must be there before it.</summary>
+    /// <summary>True for a static pod's manifest. The kubelet starts the pod at once, so other files must be written first.</summary>
     public bool IsManifest => Path.StartsWith("/etc/kubernetes/manifests/", StringComparison.Ordinal);
 
     /// <summary>Finds the file's first line that starts with the prefix, and returns the text after it; null if there is none.</summary>

@@ -32,7 +32,7 @@ public static class WorkerSettings
             ["apiServer"] = new JsonObject { ["featureGates"] = all["apiServer"]?["featureGates"]?.DeepClone() },
         };
 
-        // Add the field only if it is set, so that the settings of existing workers keep their id.
+        // Omit podNetwork if it is unset, so that the hash that identifies the settings of existing workers does not change.
         if (all["podNetwork"] is { } podNetwork)
             settings["podNetwork"] = podNetwork.DeepClone();
         return JsonTree.Canonical(settings).ToJsonString();

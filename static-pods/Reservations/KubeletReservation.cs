@@ -5,8 +5,8 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.StaticPods.Reservations;
 
 /// <summary>
-/// Computes what a kubelet's settings leave for pods. A kubelet that restarts admits every pod again, and ends those that no longer fit.
-/// Source: GetNodeAllocatableReservation in pkg/kubelet/cm. Pure.
+/// Computes what a kubelet's settings leave for pods. A restarted kubelet repeats pod admission, and kills pods that no longer fit. Source:
+/// GetNodeAllocatableReservation in pkg/kubelet/cm. Pure.
 /// </summary>
 public static class KubeletReservation
 {

@@ -12,7 +12,7 @@ namespace Cpctl.StaticPods.Reservations;
 
 /// <summary>
 /// The resources that a node has left. The kubelet treats every static pod as critical and evicts other pods to admit it
-/// (pkg/kubelet/preemption), so whoever adds a static pod reads this first.
+/// (pkg/kubelet/preemption), so cpctl checks the free resources before it adds a static pod.
 /// </summary>
 /// <param name="Capacity">The machine's total resources.</param>
 /// <param name="Free">The allocatable resources that no pod requests.</param>
@@ -25,8 +25,8 @@ public sealed record NodeCapacity(ResourceAmounts Capacity, ResourceAmounts Free
     };
 
     /// <summary>
-    /// Reads a node's free resources from the API with the kubelet's identity, which may list this node's pods and no others. A
-    /// control-plane node also tries its operator's identity, so that a revision can correct an API server that refuses kubelets.
+    /// Reads a node's free resources from the API with the kubelet's kubeconfig, which may list only this node's pods. If that fails, a
+    /// control-plane node uses the operator's kubeconfig, so that it can still apply the fix for an API server that rejects kubelets.
     /// </summary>
     /// <param name="isIgnored">Selects static pods, by the name in their manifest, that the caller counts itself.</param>
     /// <returns>Null if the node is not registered, and therefore has no pods to lose.</returns>
@@ -58,7 +58,7 @@ public sealed record NodeCapacity(ResourceAmounts Capacity, ResourceAmounts Free
         throw new IOException(first?.Message ?? $"{paths.KubeletKubeconfig} is missing", first);
     }
 
-    /// <summary>Computes the free resources from a Node and the list of its pods; null if the kubelet has not reported any.</summary>
+    /// <summary>Computes the free resources from a Node and its pods; null if the Node has no status.allocatable yet.</summary>
     internal static NodeCapacity? Of(JsonNode node, JsonNode pods, Func<string, bool> isIgnored)
     {
         if (node["status"]?["allocatable"] is not { } allocatable)

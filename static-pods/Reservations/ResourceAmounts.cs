@@ -38,7 +38,7 @@ public readonly record struct ResourceAmounts(long Cpu, long Memory, long Pods)
         return running.Max(starting).Max(Requests(spec)).Plus(Of(spec?["overhead"])).Plus(OnePod);
     }
 
-    /// <summary>What the pod of a manifest requests. The kubelet ignores a manifest that it can't read.</summary>
+    /// <summary>The resource requests of a static pod manifest; zero if it is malformed, because the kubelet then ignores it.</summary>
     public static ResourceAmounts OfManifest(string text)
     {
         try

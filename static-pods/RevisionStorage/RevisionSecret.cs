@@ -23,9 +23,7 @@ public static class RevisionSecret
     private const string PlainKey = "revision.json";
     private const string CompressedKey = "revision.json.gz";
 
-    /// <summary>
-    /// The size in bytes from which a revision is compressed. Smaller ones stay uncompressed, so that they can be read with kubectl.
-    /// </summary>
+    /// <summary>The size in bytes from which a revision is compressed. Smaller ones stay readable with kubectl.</summary>
     private const int CompressFrom = 128 * 1024;
 
     /// <summary>The API server's limit for all data of a Secret.</summary>

@@ -5,8 +5,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.RevisionStorage;
 
 /// <summary>
-/// The result of verifying a published revision against the CA keys on a node. A revision runs as root, and anyone who may write Secrets in
-/// cpctl-system could create one, so it must be signed by a key of the cluster CA, which only control-plane nodes have on disk. Pure.
+/// The result of verifying a revision with a node's CA keys. Nodes apply revisions as root, and anyone who may write Secrets in
+/// cpctl-system could forge one. So it must be signed by a cluster CA key, which only control-plane nodes have on disk. Pure.
 /// </summary>
 internal abstract record RevisionSignatureResult
 {

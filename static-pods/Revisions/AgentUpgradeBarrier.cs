@@ -12,8 +12,8 @@ namespace Cpctl.StaticPods.Revisions;
 internal static class AgentUpgradeBarrier
 {
     /// <summary>
-    /// Whether the creation of a revision with <paramref name="content"/> waits for old agents to be replaced. There is no wait after a
-    /// spec edit, a failed revision or a pause.
+    /// Whether the creation of a revision with <paramref name="content"/> waits for old agents to be replaced. It does not wait if the user
+    /// has edited the spec, the latest revision has failed, or the rollout is paused.
     /// </summary>
     public static bool Holds(
         ControlPlane controlPlane,

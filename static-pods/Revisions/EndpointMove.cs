@@ -9,8 +9,8 @@ namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
 /// A change of spec.controlPlaneEndpoint, which takes two revisions. The first adds the new host to the API servers' certificates. The
-/// second switches to the new endpoint, and is created only once nodes reach this cluster through it. The newest revision is the only
-/// state. Pure.
+/// second switches to the new endpoint, and is created only once nodes reach this cluster through it. The progress is not stored, but
+/// derived from the newest revision. Pure.
 /// </summary>
 /// <param name="From">The endpoint (host:port) in the newest revision.</param>
 /// <param name="To">The endpoint (host:port) in the spec.</param>
@@ -84,7 +84,7 @@ public sealed record EndpointMove(string From, string To, string? Obstacle)
         var host = EndpointSans.Host(from);
         string[] kept = [EndpointSans.Host(spec.ControlPlaneEndpoint ?? from), .. spec.CertSANs, .. spec.VirtualAddresses];
 
-        // A node's certificate covers its own address. Another port on that address is a load balancer, which routes to other nodes too.
+        // A node's IP stays valid on the API server's port, as that node's certificate covers it. Another port is a load balancer.
         var isOwnServer = IsOfNode(host, nodes) && from.EndsWith($":{ComponentPorts.ApiServer}", StringComparison.Ordinal);
         return isOwnServer || kept.Contains(host, StringComparer.OrdinalIgnoreCase) ? null : host;
     }
@@ -130,15 +130,15 @@ public sealed record EndpointMove(string From, string To, string? Obstacle)
     {
         var missing = reporting.Where(node => EndpointReports.Of(node, to) is not { Problem: null }).ToList();
 
-        // Allow an endpoint that some nodes can't reach only if every node has a loopback API proxy for its kubelet and kube-proxy.
+        // A switch although some nodes can't reach the endpoint requires that all kubelets and kube-proxies use a loopback API proxy.
         if (missing.Count == 0 || (isPartial && missing.Count < reporting.Count && !reporting.Any(AgentCapabilities.LacksLocalEndpoint)))
             return null;
         return EndpointReports.Failures(missing, to) ?? $"waiting for {EndpointReports.Names(missing)} to try it";
     }
 
     /// <summary>
-    /// Describes the nodes from which the new API endpoint leads to another cluster; null if there are none. It compares serving
-    /// certificates, because a cluster restored from this cluster's backup has the same CA.
+    /// Names the nodes that reach another cluster when they connect to the new API endpoint; null if there are none. Clusters are told
+    /// apart by their serving certificates, because a cluster restored from this cluster's backup has the same CA.
     /// </summary>
     private static string? OtherServer(string to, IReadOnlyList<ControlPlaneNode> reporting, IReadOnlyList<ControlPlaneNode> nodes)
     {

@@ -34,8 +34,8 @@ public sealed partial class RevisionController : ControlPlaneController
     private volatile bool _isMoving;
 
     /// <summary>
-    /// Creates the controller. The caller runs the caches. <paramref name="disk"/> and <paramref name="signers"/> belong to the operator's
-    /// own node.
+    /// Creates the controller, but does not start the informer caches. <paramref name="disk"/> and <paramref name="signers"/> are the
+    /// revisions and CA keys on the node where this operator runs.
     /// </summary>
     public RevisionController(
         IKubernetesClient client,
@@ -192,7 +192,7 @@ public sealed partial class RevisionController : ControlPlaneController
             }
             else if (number == RevisionNumbers.HighestReferenced(controlPlane, _caches.Nodes.List()))
             {
-                // Confirm that the newest revision is really gone before deciding anything without it.
+                // The newest revision is neither cached nor on disk. Ask the API server, in case only the cache misses its Secret.
                 isBehind |= await _authenticity.RepairUncachedAsync(controlPlane, number, cancellationToken);
             }
         }
@@ -233,8 +233,8 @@ public sealed partial class RevisionController : ControlPlaneController
         );
         if (!await TryCreateAsync(revision, cancellationToken))
         {
-            // The Secret exists. Either the cache is stale and the Secret may turn out to be this revision, or the cache can't see that
-            // Secret at all.
+            // A Secret with this name already exists. Either the informer's cache is stale and the Secret may be this revision, or the
+            // Secret lacks the label by which the informer selects revisions.
             LogExists(Logger, revision.Number);
             await _authenticity.RepairUncachedAsync(controlPlane, revision.Number, cancellationToken);
             Enqueue();

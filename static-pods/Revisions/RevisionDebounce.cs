@@ -2,7 +2,7 @@ namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
 /// Coalesces a burst of edits into one revision. The revision is created after a quiet period, or after a maximum wait if the edits never
-/// stop, and revisions are a minimum distance apart. Thread-safe.
+/// stop, and a minimum interval separates two revisions. Thread-safe.
 /// </summary>
 internal sealed class RevisionDebounce(TimeProvider time)
 {
@@ -12,7 +12,7 @@ internal sealed class RevisionDebounce(TimeProvider time)
     /// <summary>The longest that edits can delay a revision, measured from the first edit.</summary>
     public static readonly TimeSpan Longest = TimeSpan.FromSeconds(3);
 
-    /// <summary>The minimum time between revisions, so that any edits within five seconds yield at most three.</summary>
+    /// <summary>The minimum time between revisions, so that five seconds of edits yield at most three revisions.</summary>
     public static readonly TimeSpan Distance = TimeSpan.FromSeconds(2.5);
 
     private readonly Lock _gate = new();

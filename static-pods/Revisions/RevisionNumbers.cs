@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Revisions;
 
 /// <summary>
-/// Collects revision numbers from every place that records them. A number must never be reused, even if Secrets are deleted, because nodes
-/// prefer their own copy of that number on disk.
+/// Collects revision numbers from every place that records them. A number must never be reused, even if Secrets are deleted, because a node
+/// that has the old revision with that number on disk would use it instead of the new one.
 /// </summary>
 public static class RevisionNumbers
 {

@@ -80,13 +80,11 @@ public sealed class SpecRevisionComparison(ClusterFacts facts, Func<IReadOnlyLis
     /// <summary>The cluster's API endpoint (host:port) in the newest revision; null while there is no revision.</summary>
     public static string? EndpointOf(Revision? latest) => latest is null ? null : NodeSettings.Of(latest).ControlPlaneEndpoint;
 
-    /// <summary>
-    /// The pending change of the API endpoint; null unless the spec requests another endpoint than the newest revision has.
-    /// </summary>
+    /// <summary>The pending change of the API endpoint; null if the spec and the newest revision have the same endpoint.</summary>
     public EndpointMove? MoveOf(ControlPlane controlPlane, Revision? latest) =>
         latest is null ? null : EndpointMove.Of(controlPlane, latest.Number, NodeSettings.Of(latest), nodes(), time.GetUtcNow());
 
-    /// <summary>The pool settings of control-plane nodes only; workers render their own files.</summary>
+    /// <summary>Collects the pools' kubelet settings for control-plane nodes. Workers are left out: they render their own files.</summary>
     private static SortedDictionary<string, PoolKubelet> PoolKubelets(IEnumerable<ControlPlaneNode> all)
     {
         var pools = new SortedDictionary<string, PoolKubelet>(StringComparer.Ordinal);

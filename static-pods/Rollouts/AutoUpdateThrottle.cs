@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Status;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Decides whether an automatic update in progress may change another node. The rollout and pool controllers pass in how many nodes they
-/// have changed, so that no node starts before the update controller has observed the previous node. A rollback is never delayed. Pure.
+/// Decides whether an automatic update in progress may change another node. Callers pass in how many nodes they have updated, so that the
+/// next node waits until the update controller has verified the cluster with those nodes. A rollback is never delayed. Pure.
 /// </summary>
 public static class AutoUpdateThrottle
 {
@@ -18,7 +18,7 @@ public static class AutoUpdateThrottle
     public static UpdateObstacle Held => new() { Reason = ConditionReasons.UpdatesHeld, Message = "spec.updates.hold is true" };
 
     /// <param name="controlPlane">Must carry the effective spec.</param>
-    /// <param name="done">How many control-plane nodes have committed the latest revision.</param>
+    /// <param name="done">How many control-plane nodes have successfully applied the latest revision.</param>
     /// <returns>Null when the next control-plane node may begin.</returns>
     public static RolloutStep? ForRollout(ControlPlane controlPlane, int done, DateTimeOffset now) =>
         UnderWay(controlPlane) is not { CompletedAt: null } target ? null
@@ -35,7 +35,7 @@ public static class AutoUpdateThrottle
         : IsVerificationDue(target, nodes.Count(node => HasKubeletOf(controlPlane.Spec, node))) ? Verifies(target)
         : null;
 
-    /// <returns>Why no further worker may get the release's cpctl and settings, as a clause; null when one may.</returns>
+    /// <returns>Why no further worker may get the update's cpctl version and settings, as a clause; null when one may.</returns>
     public static string? ForWorkers(ControlPlane controlPlane, DateTimeOffset now) =>
         UnderWay(controlPlane) is not { } target ? null
         : target.CompletedAt is null ? $"workers change when the control plane runs release {target.Name}"
@@ -47,8 +47,8 @@ public static class AutoUpdateThrottle
         EffectiveSpec.IsSame(node.Status?.NodeInfo?.KubeletVersion, spec.Version);
 
     /// <summary>
-    /// Whether the cluster's verification tests must run before more kubelets are updated. That is due after the first updated kubelet and
-    /// whenever the count doubles, because each run starts a pod on every node.
+    /// Whether the cluster's verification tests must run before more kubelets are updated. A run starts a pod on every node, so to limit
+    /// the cost, the tests run only after the first updated kubelet and whenever the number of updated kubelets has doubled.
     /// </summary>
     public static bool IsVerificationDue(UpdateTarget target, int kubelets) => kubelets >= Math.Max(1, 2 * (target.Verified ?? 0));
 

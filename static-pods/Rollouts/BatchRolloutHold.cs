@@ -8,9 +8,7 @@ public static class BatchRolloutHold
 {
     internal static BatchRolloutStep Pause { get; } = new BatchRolloutStep.Paused("the rollout is paused");
 
-    /// <summary>
-    /// The step that stops a rollout of settings from the ControlPlane's spec; null if the spec is valid and nothing is paused.
-    /// </summary>
+    /// <summary>The step that holds back a rollout of the ControlPlane's settings; null if the spec is valid and not paused.</summary>
     public static BatchRolloutStep? OfSpec(ControlPlane controlPlane) =>
         Judgement(controlPlane) switch
         {
@@ -20,8 +18,8 @@ public static class BatchRolloutHold
         };
 
     /// <summary>
-    /// The step that stops a rollout during a pause; null without one. Rollouts that do not depend on the ControlPlane's spec use this
-    /// check alone, because they may be needed to make a rejected spec valid.
+    /// The step that holds back a rollout while the user has paused rollouts; otherwise null. Rollouts that do not depend on the
+    /// ControlPlane's spec check only this, and not whether the spec is valid, because their change may be what makes it valid.
     /// </summary>
     public static BatchRolloutStep? OfPause(ControlPlane controlPlane) => PauseAnnotation.IsRolloutPaused(controlPlane) ? Pause : null;
 

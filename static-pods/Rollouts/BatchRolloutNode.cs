@@ -40,7 +40,7 @@ public sealed record BatchRolloutNode(
     public bool Has(string? settings) => Given == settings && Runs == settings;
 }
 
-/// <summary>The next step of a change that reaches many nodes. The reason is shown to users.</summary>
+/// <summary>The next step of a rollout to many nodes. The reason is shown to users.</summary>
 public abstract record BatchRolloutStep(string Reason)
 {
     /// <summary>

@@ -6,9 +6,9 @@ namespace Cpctl.StaticPods.Rollouts;
 /// <summary>
 /// Decides which nodes get a change next, for every change that reaches more than one node. Invariants: no node begins while the rollout is
 /// paused or blocked; no other node changes until the first node runs the settings and is ready; at most maxUnavailable nodes change at
-/// once; settings that failed on one node go to no other; a node that is off delays only itself. Control-plane nodes whose change comes
-/// with a revision are assigned first and together, because the revision then reaches them one at a time. Workers that have just joined get
-/// their first settings together and beyond maxUnavailable, once those work on another node: new workers have little to disturb. Pure.
+/// once; settings that failed on one node go to no other; an offline node blocks no other. Control-plane nodes that get the change through
+/// a revision are all assigned first, because the revision's rollout takes them one at a time anyway. New workers run few pods, so they all
+/// get their first settings at once, regardless of maxUnavailable, when those work on another node. Pure.
 /// </summary>
 public static class BatchRolloutPlan
 {
@@ -46,16 +46,16 @@ public static class BatchRolloutPlan
 
         var hasWorker = given.Any(node => !node.IsControlPlane && node.Has(wanted) && node.IsReady);
 
-        // Update all newly joined workers at once, but not during a drain: a step that omits the draining node cancels its drain.
+        // Update all new workers at once, but not while a node is being drained: a step without that node would cancel its drain.
         if (hasWorker && !outdated.Any(node => node.IsCordoned) && outdated.Where(AwaitsFirstSettings).ToArray() is { Length: > 0 } joined)
             return Give(joined);
 
         busy = [.. busy.Union(members.Where(node => node.IsOccupied && node.Given == node.Runs))];
         var room = (hasWorker ? maxUnavailable : 1) - busy.Count(node => !node.IsControlPlane);
 
-        // Nodes that failed or have not finished earlier settings go first, because those settings may be why they are not Ready. Unready
-        // nodes with verified settings go last: they may have another fault and would block the others. A failed node that is offline is
-        // skipped.
+        // Order: first the nodes that failed with earlier settings or have not finished them, because those settings may be the fault. Last
+        // come nodes that are not Ready although their settings worked: they may have another fault, and would block the rollout. A failed
+        // node that is offline is skipped.
         var able = outdated
             .Except(busy)
             .Where(node => !node.IsSkipped && (node.IsReady || node.Answers || (node.Given != node.Runs && node.Failure is null)))

@@ -34,7 +34,7 @@ public sealed record CanaryTracker(
     /// <summary>The nodes among <see cref="Nodes"/> that already have the change or may get it.</summary>
     public IReadOnlyList<BatchRolloutNode> Members { get; init; } = [];
 
-    /// <summary>Whether the loss of this node during the change would count as a failure. A reported failure always counts.</summary>
+    /// <summary>Whether the change counts as failed if the given node goes offline. A failure that a node reports always counts.</summary>
     public Func<ControlPlaneNode, bool> IsWatched { get; init; } = _ => false;
 
     /// <summary>Whether the change is retried when a failed canary node returns to the cluster or pool that it had left.</summary>
@@ -136,7 +136,8 @@ public sealed record CanaryTracker(
         };
 
     /// <summary>
-    /// Returns a canary node's problem. It starts as "not heard from", which the node can clear even after leaving its pool.
+    /// Returns a canary node's problem; null if it has none. A new canary counts as "not heard from" until its next heartbeat, which clears
+    /// that problem even if the node has left its pool.
     /// </summary>
     private string? ProblemOf(CanaryNodeRecord canary) =>
         canary.Problem is null or Unheard && All.FirstOrDefault(node => Is(canary, node)) is { } present

@@ -6,15 +6,13 @@ using Cpctl.StaticPods.NodeObjects;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Decides which node holds the cluster's single permission to disrupt a control-plane node (the grant). It renews or releases the current
-/// grant, then asks <see cref="DisruptionGate"/> for the next rollout step, restart, reboot or machine configuration. The operator does
-/// this for every agent, so agents of earlier releases are covered too. Pure.
+/// Decides which control-plane node may be disrupted. Only one at a time has that permission (the grant). This class renews or releases the
+/// grant, then asks <see cref="DisruptionGate"/> whether the next rollout step, restart, reboot or machine configuration may have it. The
+/// operator does this on behalf of the agents, so the rule also holds for agents of earlier releases. Pure.
 /// </summary>
 internal static class DisruptionPlan
 {
-    /// <summary>
-    /// How long a rebooting node keeps its permission to be down before a new revision may take it. The time covers shutdown and boot.
-    /// </summary>
+    /// <summary>How long a reboot (shutdown and boot) may delay a waiting revision that might repair the same, unhealthy node.</summary>
     private static readonly TimeSpan RebootSettles = TimeSpan.FromMinutes(3);
 
     public static DisruptionDecision Next(RolloutPlanInputs state)
@@ -54,8 +52,8 @@ internal static class DisruptionPlan
     }
 
     /// <summary>
-    /// Whether any operation disrupts a control-plane node, waits to do so or is due. Only then must etcd's members be observed before the
-    /// next decision.
+    /// Whether an operation that disrupts a control-plane node is running, queued or about to be requested. Only then does the next
+    /// decision need the health of etcd's members.
     /// </summary>
     public static bool IsNeeded(RolloutPlanInputs state) =>
         !state.Gate.Record.IsEmpty || state.Outdated.Any() || state.Nodes.Any(node => node.Request is not null || UnderWay(node).Any());
@@ -99,7 +97,7 @@ internal static class DisruptionPlan
 
     /// <summary>
     /// Renews an agent's permission to disrupt its node while the operation runs, and releases it when the operation has finished. Returns
-    /// the state to store. A cancelled operation's permission is left to expire, because the agent may have just begun.
+    /// the state to store. If the operation was cancelled, the permission is left to expire: the agent may have just begun the operation.
     /// </summary>
     private static DisruptionGateRecord Tended(RolloutPlanInputs state, DisruptionInputs gate)
     {

@@ -6,9 +6,9 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Rolls out registry credentials, and the mirrors and CAs of cluster and pools. Agents read the settings themselves, so the operator
-/// only lists in status.rollouts which nodes may apply them. This rollout waits for no other, because another rollout may need the new
-/// settings to pull an image. Pure.
+/// Rolls out registry credentials, and the registry mirrors and CAs of the cluster and its node pools. Agents read the settings themselves,
+/// so the operator only lists in status.rollouts which nodes may apply them. This rollout never waits for other rollouts, because they may
+/// need the new settings to pull an image. Pure.
 /// </summary>
 public static class RegistryRollout
 {
@@ -100,7 +100,8 @@ public static class RegistryRollout
         );
 
     /// <summary>
-    /// Whether a node's agent takes part in this rollout. An older agent does not, and may leave a newer agent's id in the status.
+    /// Whether a node's agent takes part in this rollout. An agent of an earlier release does not. RegistriesId alone does not tell,
+    /// because a newer agent may have left it in the status before a downgrade.
     /// </summary>
     private static bool TakesTurns(ControlPlaneNode node) =>
         node is { Spec.Leave: not true, Status.RegistriesId: not null } && AgentLiveness.DiagnosticsOf(node) is not null;

@@ -35,7 +35,7 @@ internal static class RevisionCanary
             && !IsEverywhere(tried)
             && (tried == latest || find(tried) is not { } before || find(latest) is not { } after || IsSameChange(before, after, staying));
 
-        // Ignore failures of a revision that all remaining nodes run: no node is left to protect, and it must not block the next one.
+        // A failure no longer matters once all remaining nodes run the revision, and it must not block the next revision.
         bool IsEverywhere(long revision) =>
             staying.Exists(node => !node.IsNew) && staying.TrueForAll(node => node.IsNew || node.LastGood >= revision);
 
@@ -48,8 +48,8 @@ internal static class RevisionCanary
     }
 
     /// <summary>
-    /// Whether two revisions differ only in rotated keys, and in the kubelet files of nodes that have come or gone. A rotation makes such a
-    /// revision, as does replacing a node that has a pool. Neither fixes a failed change.
+    /// Whether two revisions differ only in rotated keys, or in the kubelet files of added or removed nodes. Such a revision results from a
+    /// key rotation or from replacing a pool's node, so it still contains any change that failed in the earlier revision.
     /// </summary>
     private static bool IsSameChange(Revision before, Revision after, IEnumerable<RolloutNode> staying)
     {

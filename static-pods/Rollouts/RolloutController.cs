@@ -29,8 +29,8 @@ public sealed partial class RolloutController : ControlPlaneController
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// The time that a node's disruption may take in addition to spec.rollout.verifyTimeout, for image pulls, packages, a boot and a
-    /// fallback.
+    /// The time that a node's disruption may take in addition to spec.rollout.verifyTimeout. It allows for pulling images, installing
+    /// packages, booting, and falling back to the last good revision.
     /// </summary>
     private static readonly TimeSpan HoldMargin = TimeSpan.FromMinutes(5);
 

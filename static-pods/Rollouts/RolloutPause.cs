@@ -10,7 +10,7 @@ public sealed class RolloutPause(IKubernetesClient api)
     /// <param name="paused">True to pause, false to resume.</param>
     /// <param name="dryRun">Only describes the change.</param>
     /// <returns>The message for the user.</returns>
-    /// <exception cref="CpctlException">Failed (1): there is no ControlPlane.</exception>
+    /// <exception cref="CpctlException">There is no ControlPlane (exit code 1).</exception>
     public async Task<string> SetAsync(bool paused, bool dryRun, CancellationToken cancellationToken)
     {
         var controlPlane = await new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken);

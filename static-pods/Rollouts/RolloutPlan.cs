@@ -5,8 +5,8 @@ using Cpctl.StaticPods.NodeObjects;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Rolls a revision out by <see cref="BatchRolloutPlan"/>, one node at a time, and adds what only the control plane needs: a joining node
-/// gets a proven revision at once; deleting a revision never moves a node to an older one; a node begins only if
+/// Decides the next step of a revision's rollout, one node at a time. It adds three rules to <see cref="BatchRolloutPlan"/>: a joining node
+/// immediately gets a revision that is known to work; deleting a revision never moves a node to an older one; a node is updated only if
 /// <see cref="DisruptionGate"/> currently allows it. Pure.
 /// </summary>
 internal static class RolloutPlan
@@ -40,7 +40,7 @@ internal static class RolloutPlan
     {
         var failed = state.Nodes.Select(node => node.Failed).ToHashSet();
 
-        // If a failed canary node was removed, use the oldest of the nodes' last good revisions: some may run the failed one.
+        // If a failed canary was removed, pick the oldest last good revision: other nodes may run the revision that failed there.
         var serving = state.Nodes.Where(node => node is { Reachable: true, Target: > 0 });
         if (state.Trial?.Failed is not null && serving.Min(node => node.LastGood) is { } earlier)
             return earlier;
@@ -79,8 +79,8 @@ internal static class RolloutPlan
     }
 
     /// <summary>
-    /// The node that failed or fell silent with an earlier revision of the same change, such as the one before a key rotation. The latest
-    /// revision does not fix that change, so only this node may try it.
+    /// The canary node that failed or stopped answering with an earlier revision of the same change. The latest revision differs only in
+    /// details such as rotated keys, so it would probably fail too, and only this node may try it.
     /// </summary>
     private static RolloutNode? FailedCanary(RolloutPlanInputs state) =>
         state.Outdated.FirstOrDefault(node =>
@@ -90,14 +90,14 @@ internal static class RolloutPlan
 
     private static BatchRolloutNode Member(RolloutNode node, RolloutPlanInputs state)
     {
-        // If a revision fails on a joining node and works on others, the fault is that node's.
+        // If a revision works on other nodes, its failure on a joining node is that node's fault and does not stop the rollout.
         var isProved = state.Nodes.Any(other => other.LastGood == state.Latest);
         var hasFailed = node.Target == state.Latest && node.Failed == state.Latest && !(node.IsNew && isProved);
         var given = Id(node.IsNew ? state.Latest : node.Target);
         var failure = hasFailed ? node.FailureReason ?? "no reason was given" : null;
 
-        // A node that went silent while it applied an unproven revision is awaited, because the revision may be the cause. An outdated node
-        // that is silent gets its target when it returns; otherwise it could start at any time, alongside another node.
+        // Wait for a node that stopped answering while it applied a revision that no node runs yet: the revision may be the cause. Skip a
+        // silent node that has not begun. If it were assigned the revision now, it could return and start alongside another node.
         var isAwaited = node.IsBusy ? !node.IsHeldUp && (node.Reachable || (node.SawTarget && !isProved)) : node.Reachable;
         return new(node.Name, IsControlPlane: false, given, node.IsBusy || hasFailed ? null : given, node.Ready, node.Reachable, failure)
         {
@@ -109,7 +109,7 @@ internal static class RolloutPlan
     /// <summary>Assigns the latest revision to the first of these nodes that may be disrupted now; returns a wait if none may.</summary>
     private static RolloutStep Advance(RolloutPlanInputs state, RolloutNode[] able)
     {
-        // A node that is applying an older revision is redirected to this one; no other node may start meanwhile.
+        // A node that is applying an older revision is redirected to the latest one; no other node may start meanwhile.
         var underWay = able.Where(node => node.IsBusy).ToArray();
         if (underWay.Length > 1)
             return new RolloutStep.Wait($"{Names(underWay)} are applying older revisions; one of them was unreachable before");

@@ -38,11 +38,12 @@ internal sealed record RolloutPlanInputs
     /// <summary>The wait or pause that an automatic update or a backup imposes before the next node may change; null for none.</summary>
     public RolloutStep? UpdateDelay { get; init; }
 
-    /// <summary>How many nodes have committed the latest revision.</summary>
+    /// <summary>How many nodes have successfully applied the latest revision.</summary>
     public int Done => Nodes.Count(node => node.IsCommitted && node.Target == Latest);
 
     /// <summary>
-    /// Which operations have or await the permission to disrupt a node, and the state of etcd's members, observed after that list was read.
+    /// The operations that have or await permission to disrupt a node, and the state of etcd's members. etcd is queried after the
+    /// operations are read.
     /// </summary>
     public DisruptionInputs Gate { get; init; } =
         new(new DisruptionGateRecord(), ClusterView.Unknown("etcd has not been checked yet"), default);
@@ -50,7 +51,7 @@ internal sealed record RolloutPlanInputs
     /// <summary>How long one node may keep the cluster's single permission to be disrupted while other work waits for it.</summary>
     public TimeSpan LongestHold { get; init; } = TimeSpan.MaxValue;
 
-    /// <summary>Whether the latest revision restarts the node's etcd. Unknown revisions count as different.</summary>
+    /// <summary>Whether the latest revision restarts the node's etcd. Also true if that or the node's revision is unknown.</summary>
     public bool RestartsEtcd(RolloutNode node) =>
         !EtcdHashes.TryGetValue(Latest, out var after)
         || (node.Current ?? node.LastGood) is not { } running

@@ -27,7 +27,7 @@ public sealed record RolloutReport(
 }
 
 /// <param name="State">done, applying, waiting, failed, joining or silent.</param>
-/// <param name="CurrentRevision">The committed revision that the node runs.</param>
+/// <param name="CurrentRevision">The revision that the node has applied successfully and runs.</param>
 /// <param name="TargetRevision">The revision assigned to the node.</param>
 /// <param name="Why">What the node is doing or waiting for; null when it is up to date.</param>
 public sealed record NodeRolloutStatus(

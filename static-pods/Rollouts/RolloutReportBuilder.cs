@@ -42,7 +42,7 @@ public static class RolloutReportBuilder
             (phase, reason) = (RolloutPhase.RollingOut, $"{other.Metadata.Name} does not run revision {latest}");
         }
 
-        // Read RolloutsComplete instead of status.rollouts: an older operator drops the condition, but leaves that list stale.
+        // Use the condition, not status.rollouts: after a downgrade, the older operator removes the former but leaves the latter stale.
         var waves = status?.Conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.RolloutsComplete);
         if (phase == RolloutPhase.Complete && waves is { Status: not ConditionStatus.True })
             (phase, reason) = (PhaseOfWaves(waves, controlPlane), waves.Message ?? "");

@@ -25,8 +25,8 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
     private readonly RolloutObjectReader _objects = new(api);
 
     /// <summary>
-    /// Makes a rollout skip a failed node that has been offline since before the user's last retry. Only the node's agent can clear its
-    /// failure, which would otherwise stop the rollout for as long as the node is offline.
+    /// Lets a rollout skip a failed node if the user ran <c>cpctl rollout retry</c> after the node went offline. Only the node's agent can
+    /// clear the failure, so the rollout would otherwise stay stopped until the node returns.
     /// </summary>
     public static BatchRolloutNode SkipIfOff(BatchRolloutNode failed, ControlPlaneNode node, ControlPlane cluster) =>
         !failed.Answers
@@ -74,8 +74,8 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
     }
 
     /// <summary>
-    /// Whether the node failed to apply its target revision. For a worker the agent's phase is checked, because workers number their
-    /// revisions themselves.
+    /// Whether the node failed to apply its target revision. A worker's revision numbers are local and can't be compared with the target,
+    /// so its agent's phase is checked instead.
     /// </summary>
     private static bool HasFailed(ControlPlaneNode node) =>
         node.Status is { FailedRevision: { } revision } status
@@ -83,7 +83,8 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
 
     /// <param name="hasWorker">A worker has failed, so <see cref="SkipIfOff"/> needs the time of this retry.</param>
     /// <returns>
-    /// Whether a change of registries, kube-proxy, DNS, or a pool's labels and taints has failed, or any change on a node that has left.
+    /// Whether there is a failed rollout to retry: of registries, kube-proxy, DNS, or a pool's labels and taints, or one whose canary node
+    /// has left.
     /// </returns>
     private async Task<bool> RetryByAnnotationAsync(bool hasWorker, bool dryRun, CancellationToken cancellationToken)
     {

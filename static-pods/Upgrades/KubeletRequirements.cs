@@ -5,7 +5,10 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Upgrades;
 
-/// <summary>Checks a kubelet release's requirements on its machine. They do not apply to the control-plane components.</summary>
+/// <summary>
+/// Checks that each machine meets the host requirements of the kubelet version that it would run. The control-plane components do not have
+/// these requirements.
+/// </summary>
 internal static class KubeletRequirements
 {
     public static IEnumerable<Finding> Unmet(UpgradePlanInputs facts, ReleaseVersion server)

@@ -77,8 +77,8 @@ public sealed record SpecPreview(
         };
 
     /// <summary>
-    /// Returns the preview with the list of changed fields. If an accepted file has no other changes to show, these fields are shown as its
-    /// changes, so that no edit goes unreported.
+    /// Returns the preview with the list of changed fields. If the spec is valid but the preview has no other changes to show, these fields
+    /// are shown as its changes, so that no edit goes unreported.
     /// </summary>
     public SpecPreview WithFields(IReadOnlyList<string> fields) =>
         this with

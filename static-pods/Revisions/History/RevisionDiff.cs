@@ -31,7 +31,7 @@ public sealed record RevisionDiff(long From, long To, IReadOnlyList<FileDiff> Fi
 
     private static FileDiff Of(string path, RevisionFile? from, RevisionFile? to)
     {
-        // A user's file may hold secrets in any form, so it is hidden entirely; even a hash would reveal a short secret.
+        // Hide a file from extraFiles entirely: it may hold secrets in any form, and even a hash would reveal a short secret.
         var (old, present) = ComponentExtras.IsFile(path)
             ? (SensitiveValues.Hidden, from is null ? SensitiveValues.Hidden : SensitiveValues.HiddenAndChanged)
             : (

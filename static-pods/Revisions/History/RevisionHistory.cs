@@ -29,7 +29,7 @@ public sealed record RevisionHistory(IReadOnlyList<RevisionEntry> Items)
 /// <param name="MadeAt">When the operator created it.</param>
 /// <param name="Components">The components that it changed.</param>
 /// <param name="Changes">Its changes from the previous revision, one per line; empty for the oldest retained revision.</param>
-/// <param name="RunsOn">The nodes that have committed it and run it.</param>
+/// <param name="RunsOn">The nodes that have applied it successfully and still run it.</param>
 /// <param name="FailedOn">The nodes on which it failed.</param>
 public sealed record RevisionEntry(
     long Revision,

@@ -20,7 +20,7 @@ public static partial class SensitiveValues
     /// <summary>The text without confidential values.</summary>
     /// <param name="text">A file's content.</param>
     /// <param name="known">
-    /// The confidential values of the text being compared; any other value is marked as changed. Null if there is no comparison.
+    /// For a diff, the confidential values in the other version of the file; any other value is marked as changed. Otherwise null.
     /// </param>
     public static string Hide(string text, IReadOnlySet<string>? known = null)
     {
