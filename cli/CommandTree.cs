@@ -85,7 +85,7 @@ internal static class CommandTree
             RunnerCommands.AddTo(MachineCommand.Create(services), services, CommandLine.RunAsync),
             OperatorCommand.Create(services),
             WorkstationHelperCommand.Create(services),
-            // These two only reserve their names: Program runs them before it parses the command line.
+            // etcd-launch and verify-pod are listed only to reserve their names: the Program class runs them without this parser.
             new Command("etcd-launch", "Checks identity and lock, then executes etcd. Runs in the etcd pod; not for interactive use.")
             {
                 Hidden = true,

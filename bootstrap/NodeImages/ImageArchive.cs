@@ -72,8 +72,8 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
         var images = ImagesIn(file);
         await CtrAsync(["images", "import", file], $"{file} can't be loaded", cancellationToken);
 
-        // Add digest references: a pull records an image by tag and digest, an import only by tag, and pods may name the digest. Skip a
-        // name that the archive has for several digests, because containerd keeps only one of them.
+        // Also name each image by digest, as a pull does and an import does not, because pods may refer to the digest. Skip a tag that has
+        // several digests in the archive, because containerd keeps only one of those images.
         foreach (var named in images.GroupBy(image => image.Name, StringComparer.Ordinal))
         {
             if (named.Distinct().ToList() is not [(var name, { } digest)])

@@ -7,8 +7,8 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Bootstrap.NodeImages;
 
 /// <summary>
-/// Reads a running cluster's configuration, so that its images can be listed. If the spec does not say whether cpctl manages kube-proxy,
-/// that setting is derived from the kube-proxy deployed in the cluster.
+/// Reads a running cluster's ControlPlane, so that its images can be listed. If the spec leaves open whether cpctl manages kube-proxy, the
+/// result fills that in according to whether cpctl deployed the cluster's kube-proxy.
 /// </summary>
 public static class LiveClusterConfig
 {

@@ -108,8 +108,8 @@ public sealed class BreakGlassAccess(NodeServices services, TextWriter output)
             );
 
     /// <summary>
-    /// Records a warning Event that an emergency (break-glass) certificate was issued, and returns whether that worked. The request uses
-    /// another short-lived certificate, so that every request with the emergency certificate is the user's own.
+    /// Records a warning Event that an emergency (break-glass) certificate was issued, and returns whether that worked. It authenticates
+    /// with a separate short-lived certificate, so that only the user's requests appear under the emergency identity.
     /// </summary>
     private async Task<bool> TryRecordEventAsync(NodeIdentity node, SignerSet signers, string detail, CancellationToken cancellationToken)
     {

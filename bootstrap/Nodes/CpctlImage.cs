@@ -33,11 +33,11 @@ public static class CpctlImage
     }
 
     /// <summary>
-    /// Returns the cpctl image that the cluster runs, for a joining node's agent. A cluster reports no image for some seconds after its
-    /// ControlPlane was recreated. A worker then chooses an image itself with <see cref="FindAsync"/>.
+    /// Returns the cpctl image that the cluster runs, for a joining node's agent. For some seconds after the ControlPlane was recreated,
+    /// its status names no image; a joining worker then chooses one with <see cref="FindAsync"/>.
     /// </summary>
     /// <param name="cluster">The cluster that the node joins.</param>
-    /// <param name="isWorker">True for a worker, which may not read revisions.</param>
+    /// <param name="isWorker">True for a worker, which has no permission to read the image from the cluster's revisions.</param>
     /// <param name="version">The version of this cpctl.</param>
     /// <param name="released">As for <see cref="FindAsync"/>.</param>
     /// <returns>Null for a control-plane node when the cluster reports no image; the node's revision then names it.</returns>

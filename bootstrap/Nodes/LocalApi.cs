@@ -7,7 +7,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Cpctl.Bootstrap.Nodes;
 
 /// <summary>
-/// Administrator access to this node's API server through port 6443, which is redirected to the port that the server uses.
+/// Connects as an administrator to this node's API server at 127.0.0.1:6443, and checks its readiness. nftables redirects port 6443 to the
+/// port on which the server listens.
 /// </summary>
 public static class LocalApi
 {
@@ -24,8 +25,8 @@ public static class LocalApi
         FaultAsync(api, "/readyz", cancellationToken);
 
     /// <summary>
-    /// Checks that this node's API server is ready for an administrator; returns the problem, or null. Missing default roles are accepted,
-    /// because a new cluster takes seconds to create them and its first administrator needs none.
+    /// Checks that this node's API server is ready for an administrator; returns the problem, or null. It does not wait for the default
+    /// RBAC roles, because a new cluster takes seconds to create them and its first administrator needs none.
     /// </summary>
     internal static Task<string?> FaultForAdministratorAsync(IKubernetesClient api, CancellationToken cancellationToken) =>
         FaultAsync(api, "/readyz?exclude=poststarthook/rbac/bootstrap-roles", cancellationToken);

@@ -16,8 +16,8 @@ public sealed class NewClusterDefaults(ICri cri)
     public bool RequiresImage { get; init; } = true;
 
     /// <summary>
-    /// Reads an environment variable of the installing process. The default returns null, so an existing cluster gets no proxy settings
-    /// from it.
+    /// Reads the installing process's environment, for the proxy settings. The default finds no variable, so that a cluster that is adopted
+    /// or restored does not inherit the proxy of the user's shell.
     /// </summary>
     public Func<string, string?> Environment { get; init; } = _ => null;
 
@@ -38,8 +38,8 @@ public sealed class NewClusterDefaults(ICri cri)
     private static NodeNaming Shared(ControlPlaneSpec spec, NodeNaming node) =>
         spec.VirtualAddresses is [var address, ..] ? node with { Ip = address } : node;
 
-    // Finds the cpctl image; null if the runtime does not answer and this build is not a release. Preflight reports that with its other
-    // findings and stops the installation.
+    // Finds the cpctl image. Returns null if the container runtime does not answer and this build has no released image; the preflight
+    // checks then report the missing image with their other findings, and stop the installation.
     private async Task<string?> ImageAsync(CancellationToken cancellationToken)
     {
         try

@@ -19,12 +19,11 @@ public static class NoProxyEntries
     public static IReadOnlyList<string> Present(Func<string, string?> variable) => NoProxyList.FromEnvironment(variable).Entries;
 
     /// <summary>
-    /// The entries that <paramref name="present"/> lacks. Matches as Go does: addresses, CIDR ranges, and domains with their subdomains.
+    /// The NO_PROXY entries that the cluster needs and <paramref name="present"/> lacks. Entries are matched as in Go: as addresses, CIDR
+    /// ranges, and domains with their subdomains.
     /// </summary>
     /// <param name="present">The result of <see cref="Present"/>.</param>
-    /// <param name="nodeIp">
-    /// API servers connect to the kubelets of all nodes: for a private address, its whole private range is excepted.
-    /// </param>
+    /// <param name="nodeIp">If private, its whole private range is added, because API servers connect to every node's kubelet.</param>
     public static IReadOnlyList<string> Missing(IReadOnlyList<string> present, ControlPlaneSpec spec, string nodeIp)
     {
         var missing = new List<string>();

@@ -7,7 +7,7 @@ namespace Cpctl.Bootstrap.Nodes;
 
 /// <summary>
 /// API access for commands on a control-plane node that must work even if the cluster's RBAC is broken: an in-memory, one-hour certificate
-/// of system:masters, signed by the node's CA. Falls back to admin.conf without a CA.
+/// of system:masters, signed with the CA key on this node. If the node lacks that key, admin.conf is used.
 /// </summary>
 internal static class NodeAdminAccess
 {

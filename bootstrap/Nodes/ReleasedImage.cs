@@ -1,8 +1,8 @@
 namespace Cpctl.Bootstrap.Nodes;
 
 /// <summary>
-/// The released image of this version. Packages ship its archive and its digest as separate files, because the program can't contain
-/// the digest of an image that contains the program.
+/// Locates the container image that was released with this cpctl version. Packages ship the image's archive and digest as files beside the
+/// cpctl binary. The digest can't be compiled into the binary, because the image contains that binary.
 /// </summary>
 public static class ReleasedImage
 {
@@ -14,7 +14,7 @@ public static class ReleasedImage
     /// <summary>The path of the image's archive, relative to the install prefix.</summary>
     internal const string ArchiveFile = "share/cpctl/image.tar";
 
-    /// <summary>The released container image of the running cpctl; null in a build that knows no registry.</summary>
+    /// <summary>The released container image of the running cpctl; null if it was built without an image repository.</summary>
     public static string? OfThisProgram => Of(BuildInfo.ImageRepository, BuildInfo.Version, Environment.ProcessPath);
 
     /// <summary>Returns the image archive that was installed with a cpctl program; null if there is none.</summary>

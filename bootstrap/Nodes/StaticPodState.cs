@@ -40,9 +40,7 @@ public sealed class StaticPodState(ICri cri, NodePaths paths, string nodeName)
     private Task<IReadOnlyList<CriContainer>> ContainersAsync(string podName, CancellationToken cancellationToken) =>
         cri.ListContainersAsync(null, new Dictionary<string, string> { [CriLabels.PodName] = $"{podName}-{nodeName}" }, cancellationToken);
 
-    /// <summary>
-    /// Finds an image of the pod that the node lacks. Looks it up by its exact name in the manifest, as the kubelet does.
-    /// </summary>
+    /// <summary>Finds an image of the pod that the node lacks. Like the kubelet, it looks for the manifest's exact image name.</summary>
     private async Task<string?> MissingImageAsync(string podName, CancellationToken cancellationToken)
     {
         foreach (var image in ImagesOf(podName))
@@ -78,7 +76,7 @@ public sealed class StaticPodState(ICri cri, NodePaths paths, string nodeName)
         if (status is null)
             return "exited and was removed";
 
-        // Omit the log of a container that exited with code 0: it was stopped, and its shutdown log would hide more useful output.
+        // Omit the log after exit code 0: the container was stopped on purpose, and its shutdown messages would only distract.
         if (status.ExitCode == 0)
             return "exited; the kubelet has not restarted it yet";
 

@@ -27,9 +27,7 @@ public sealed record PreflightReport(IReadOnlyList<Finding> Findings)
                 .Select(check => check.Name),
         ];
 
-    /// <summary>
-    /// Downgrades the errors of the named checks to warnings. Findings that existing data would be harmed are never downgraded.
-    /// </summary>
+    /// <summary>Downgrades the errors of the named checks to warnings, except findings of severity Harm (data is at risk).</summary>
     internal PreflightReport Ignoring(IReadOnlyList<string> names) =>
         new([
             .. Findings.Select(finding =>
@@ -51,8 +49,8 @@ public sealed record PreflightReport(IReadOnlyList<Finding> Findings)
             ? new([.. Findings.Where(finding => finding.Check == OtherClusterCheck.Definition.Name)])
             : this;
 
-    /// <exception cref="CpctlException">Lists every blocking finding with its remedy. Refused (3) when one is Harm, failed (1)
-    /// otherwise.</exception>
+    /// <exception cref="CpctlException">Lists every blocking finding with its remedy. The exit code is 3 (refused) if the command would
+    /// harm existing data, and 1 (failed) otherwise.</exception>
     public void ThrowIfBlocked()
     {
         var blocking = Blocking;

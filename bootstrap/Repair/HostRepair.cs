@@ -30,7 +30,7 @@ public sealed class HostRepair
     {
         var problems = IsCommandRunning() || File.Exists(_paths.LeftMarker) ? [] : await RepairAsync(cancellationToken);
 
-        // Write the repair report, whose modification time tells the agent that the repair's systemd unit works. Skip it without systemd.
+        // With systemd, write the report file: its modification time tells the agent that the unit that runs this repair works.
         if (_services.Host.HasSystemd && File.Exists(_paths.NodeIdentityFile))
         {
             AtomicFile.Write(_paths.RepairReportFile, string.Join('\n', problems), FileModes.Secret);
@@ -64,8 +64,8 @@ public sealed class HostRepair
     }
 
     /// <summary>
-    /// Whether a cpctl command, such as join or reset, holds the node's lock. The test takes the lock for a moment, which could make a
-    /// starting command fail, so it is skipped when no lock file exists.
+    /// Whether a cpctl command, such as join or reset, holds the node's lock. Finding out takes the lock for a moment, which could make a
+    /// command that is just starting fail, so the lock is not tried when its file does not exist.
     /// </summary>
     private bool IsCommandRunning()
     {
@@ -77,7 +77,7 @@ public sealed class HostRepair
     }
 
     /// <summary>
-    /// Whether a quorum recovery or in-place restore is unfinished. It keeps the agent stopped until it is resumed or aborted.
+    /// Whether a quorum recovery or in-place restore is unfinished. The agent must stay stopped until that is resumed or aborted.
     /// </summary>
     private bool IsRecovering()
     {

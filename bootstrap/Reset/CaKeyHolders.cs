@@ -3,15 +3,15 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Bootstrap.Reset;
 
-/// <summary>Decides whether another node holds the cluster's CA and signing keys, so that a reset may delete this copy. Pure.</summary>
+/// <summary>Finds another node with the cluster's CA and signing keys, so that a reset may delete this node's copy. No I/O.</summary>
 internal static class CaKeyHolders
 {
     /// <summary>The maximum heartbeat age at which another node still counts as holding the cluster's keys.</summary>
     private static readonly TimeSpan MaxHeartbeatAge = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// Returns the name of another node that holds the cluster's CAs and keys, in this node's version or a newer one; null if there is
-    /// none. That node must also be a healthy etcd voter with a recent heartbeat.
+    /// Returns the name of another node whose copy of the cluster's CAs and keys is at least as new as this node's; null if there is none.
+    /// That node must also be a healthy etcd voter with a recent heartbeat.
     /// </summary>
     /// <param name="own">This node's copy of the cluster's CAs and keys.</param>
     /// <param name="name">This node's name.</param>

@@ -41,7 +41,7 @@ internal sealed class ControlPlaneNodeRemoval(
             cancellationToken
         );
 
-        // Remove the port 6443 redirect, so that the load balancer notices at once: without its etcd member, this API server can only fail.
+        // Stop serving port 6443, so that the load balancer drops this node at once: without its etcd member, this API server only fails.
         await slots.RemoveAsync(cancellationToken);
         LeftClusterMarker.Write(paths);
         reportProgress("deleting this node's objects in the API");
@@ -57,9 +57,7 @@ internal sealed class ControlPlaneNodeRemoval(
             reportProgress(warning);
     }
 
-    /// <summary>
-    /// Describes what this node's departure from etcd still waits for; null once another node's member reports that it has left.
-    /// </summary>
+    /// <summary>Describes why this node has not left etcd yet; null once the remaining members confirm its removal.</summary>
     private async Task<string?> MissingAsync(AgentSocketClient agent, CancellationToken cancellationToken)
     {
         try

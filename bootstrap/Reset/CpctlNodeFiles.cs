@@ -51,7 +51,7 @@ public static class CpctlNodeFiles
             paths.FirstMachineFile,
         ];
 
-    // Lists the entries to archive. The directory itself stays, because it may be a mount point, and so does the archive in it.
+    // Lists a directory's entries to archive, except the archive itself. The directory is not moved, because it may be a mount point.
     internal static IEnumerable<string> Contents(string directory) =>
         Directory.Exists(directory)
             ? Directory.EnumerateFileSystemEntries(directory).Where(entry => Path.GetFileName(entry) is not ("lost+found" or "archive"))

@@ -3,9 +3,9 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Bootstrap.Reset;
 
 /// <summary>
-/// Overwrites and deletes a leaving node's credentials: its copies of the CA, service account and encryption keys, its sealing key, and all
-/// client keys and kubeconfigs, which stay valid for up to a year. Safe to repeat. The file system or the disk may still retain overwritten
-/// blocks.
+/// Overwrites and deletes a leaving node's credentials: its copies of the CA, service account and encryption keys, the private key that
+/// decrypts keys sent to this node (its sealing key), and all client keys and kubeconfigs, which stay valid for up to a year. Safe to
+/// repeat. The file system or the disk may still retain overwritten blocks.
 /// </summary>
 internal static class KeyDestruction
 {

@@ -3,10 +3,10 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Bootstrap.Reset;
 
 /// <summary>
-/// A marker file that tells a reset that no cluster needs this node's etcd member, so the reset need not query etcd. It is written when the
-/// other members have confirmed the node's removal, because a removed node can hardly query them again. It is also written when bootstrap
-/// stops because an older cluster uses the endpoint: this node's etcd is then stopped and never had other nodes. And
-/// <c>cpctl recover -f</c> and <c>cpctl reset -f</c> write it on a node whose cluster they end.
+/// A marker file that tells a reset that no cluster needs this node's etcd member, so the reset need not query etcd. It is written in three
+/// cases: the other members have confirmed the node's removal, after which the node can hardly query them; bootstrap stopped because
+/// another cluster already uses the endpoint, so this node's etcd is stopped and never had other nodes; or <c>cpctl recover -f</c> or
+/// <c>cpctl reset -f</c> is taking the whole cluster down.
 /// </summary>
 internal static class LeftClusterMarker
 {

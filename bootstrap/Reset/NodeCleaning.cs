@@ -50,8 +50,8 @@ internal sealed class NodeCleaning(
         await slots.RemoveAsync(cancellationToken);
         await new PodNetworkSetup(paths, cri, time).RemoveAsync(cancellationToken);
 
-        // Revert the NodePool's OS settings now: the service that applies them and all pods have stopped, and the list of changes is not
-        // archived yet.
+        // Revert the OS settings that the NodePool made. This must come after the pods and the service that applies the settings have
+        // stopped, and before the file that records the changes is archived.
         var advice = await MachineConfigRevert.RunAsync(paths, report, cancellationToken);
         if (destroyKeys)
         {

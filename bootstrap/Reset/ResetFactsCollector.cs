@@ -15,7 +15,7 @@ internal sealed class ResetFactsCollector(NodePaths paths, TimeProvider time)
         var identity = NodeIdentity.TryLoad(paths);
         var traces = CpctlNodeFiles.Of(paths).Any(Path.Exists);
 
-        // If this machine is a clone of another node, don't touch etcd or the API: the member and objects belong to the original.
+        // Don't query etcd on a worker, a node that has left, or a clone of another node, whose member and objects are the original's.
         if (identity is not { Role: NodeRole.ControlPlane } || LeftClusterMarker.Exists(paths) || File.Exists(paths.FirstMachineFile))
             return new ResetFacts(identity, traces, IsMember: false, 0, 0, null);
         try
@@ -55,8 +55,8 @@ internal sealed class ResetFactsCollector(NodePaths paths, TimeProvider time)
     }
 
     /// <summary>
-    /// Whether this is a cluster's first node and its bootstrap is unfinished. Its etcd member's only peer is then bootstrap's temporary
-    /// etcd.
+    /// Whether this is a cluster's first node and its bootstrap is unfinished. The only other etcd member is then the temporary one that
+    /// bootstrap started.
     /// </summary>
     private bool IsBeingInstalled() => File.Exists(paths.BootstrapEtcdEndpointFile) && AppliedRevision.Of(paths) is null;
 

@@ -2,7 +2,7 @@ using Cpctl.NodeLocal;
 
 namespace Cpctl.Bootstrap.Reset;
 
-/// <summary>Decides whether and how a node may be reset. Pure.</summary>
+/// <summary>Decides whether and how a node may be reset. It does no I/O.</summary>
 internal sealed record ResetPlan(ResetKind Kind, string Reason)
 {
     public static ResetPlan For(ResetFacts situation) =>

@@ -9,7 +9,7 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.Support;
 
 /// <summary>
-/// Collects the control plane's API objects (never Secrets), and each other node's data by running a collection in its agent's pod.
+/// Collects the control plane's API objects (never Secrets), and other nodes' data by running <c>cpctl support</c> in their agents' pods.
 /// </summary>
 internal sealed class ClusterSupportCollector(KubernetesClient api)
 {

@@ -65,8 +65,8 @@ internal sealed class SupportArchive : IAsyncDisposable
     public void RecordMissing(string path, Exception error) => _missing.Add($"{path}: {error.Message.ReplaceLineEndings(" ")}");
 
     /// <summary>
-    /// Copies the files of another node's support archive into this archive. They must be below <paramref name="folder"/>, except for that
-    /// archive's index file, which is moved there.
+    /// Copies the files of another node's support archive into this archive. Each file's path must start with <paramref name="folder"/>;
+    /// only the node's index file is at the top level, and is copied into that folder.
     /// </summary>
     /// <param name="archive">The archive that the node sent.</param>
     /// <param name="folder">The node's folder in this archive.</param>

@@ -102,7 +102,7 @@ internal static class SupportFileAllowlist
 
     /// <summary>
     /// Lists the manifests and configuration files of each revision stored on this node. The document that combines all files of a revision
-    /// is left out, because files with secrets are recognized by their names.
+    /// is left out: secrets are filtered out by file name, which would miss those embedded in that document.
     /// </summary>
     private static IEnumerable<string> Staged(NodePaths paths) =>
         Directory.Exists(paths.RevisionsDirectory)

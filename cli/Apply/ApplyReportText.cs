@@ -8,7 +8,7 @@ namespace Cpctl.Cli.Apply;
 /// <summary>Prints the result of <c>cpctl apply</c> and <c>cpctl recover</c>.</summary>
 internal static class ApplyReportText
 {
-    /// <returns>The exit code. After errors it is 1, unless nothing was changed and all errors have the same exit code.</returns>
+    /// <returns>The exit code: 0 without errors; the errors' code if they all have the same one and nothing was changed; else 1.</returns>
     public static int Write(CliConsole console, RunReport report, bool isDryRun)
     {
         foreach (var warning in report.Warnings)
@@ -32,7 +32,7 @@ internal static class ApplyReportText
             console.Out.WriteLine("Nothing was changed.");
         foreach (var error in report.Errors)
         {
-            // A command on a host speaks only of itself when it says that nothing was changed.
+            // Drop "Nothing was changed" from the error if this run did change something: it is true only of the step that failed.
             var remedy = hasChanged ? error.Remedy.Replace(" Nothing was changed.", "", StringComparison.Ordinal) : error.Remedy;
             ErrorText.Write(console.Error, new CpctlException(error.Code, error.What, error.Why, remedy));
         }

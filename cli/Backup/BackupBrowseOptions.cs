@@ -8,7 +8,7 @@ using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary>The arguments of every command that reads a backup through an API server.</summary>
+/// <summary>The arguments of every command that reads a backup's objects by starting a temporary API server on it.</summary>
 internal sealed class BackupBrowseOptions
 {
     private readonly Argument<string?> _location = PointInTimeOptions.Location();

@@ -62,7 +62,7 @@ internal static class BackupCommand
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                // Use this node's admin.conf: $KUBECONFIG may point to another cluster, whose keys must not open this cluster's backup.
+                // Use this node's admin.conf: $KUBECONFIG may name another cluster, and the backup would be encrypted to its keys.
                 var backup = new BackupCreateCommand(services, services.Console.Error, BackupBrowseOptions.Live(services))
                 {
                     Compress = parsed.GetValue(compress),

@@ -12,7 +12,7 @@ internal sealed class KeygenHandler(CliServices services)
     public const string MayBeTheOnlyKey = "the file exists and may be the only key to existing backups";
 
     /// <param name="file">The key file to create, with mode 0600. It must not exist.</param>
-    /// <returns>0. Standard output holds only the recipient (the public key).</returns>
+    /// <returns>Exit code 0. Standard output holds only the recipient (the public key).</returns>
     /// <exception cref="CpctlException">Refused (3): the file exists. Replacing a key would make the backups encrypted to it
     /// unreadable.</exception>
     public async Task<int> RunAsync(string file)

@@ -9,7 +9,7 @@ namespace Cpctl.Cli.Backup;
 internal sealed class OfflineInspectHandler(CliServices services)
 {
     /// <param name="directory">The --data-dir of a stopped etcd member.</param>
-    /// <returns>1 when the data directory is damaged.</returns>
+    /// <returns>The exit code: 1 when the data directory is damaged.</returns>
     public async Task<int> DataDirectoryAsync(string directory, OutputFormat format, CancellationToken cancellationToken)
     {
         var found = await InspectedDataDirectory.ReadAsync(directory, cancellationToken);
@@ -21,7 +21,7 @@ internal sealed class OfflineInspectHandler(CliServices services)
     }
 
     /// <param name="identities">Key files, any of which may open a bundle.</param>
-    /// <returns>1 when the backup is damaged or can't be opened.</returns>
+    /// <returns>The exit code: 1 when the backup is damaged or can't be opened.</returns>
     public async Task<int> BackupAsync(
         string backup,
         IReadOnlyList<string> identities,
@@ -37,7 +37,7 @@ internal sealed class OfflineInspectHandler(CliServices services)
         return Exit(found.IsGood);
     }
 
-    /// <returns>1 when the backup is damaged or can't be opened.</returns>
+    /// <returns>The exit code: 1 when the backup is damaged or can't be opened.</returns>
     public async Task<int> VerifyAsync(string backup, IReadOnlyList<string> identities, CancellationToken cancellationToken)
     {
         var found = await InspectedBackup.ReadAsync(services.Backups, backup, identities, cancellationToken);

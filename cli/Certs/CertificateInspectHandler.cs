@@ -14,7 +14,7 @@ internal sealed class CertificateInspectHandler(CliServices services)
 {
     /// <param name="files">PEM files and kubeconfigs.</param>
     /// <param name="authority">A PEM file with the CA that must have signed the certificates; null accepts any issuer.</param>
-    /// <returns>1 when something is wrong with a file.</returns>
+    /// <returns>The exit code: 1 when something is wrong with a file.</returns>
     public int Run(IReadOnlyList<string> files, string? authority, OutputFormat format)
     {
         var now = services.Time.GetUtcNow();

@@ -14,7 +14,7 @@ namespace Cpctl.Cli.Certs;
 internal sealed class CertificateListHandler(CliServices services, ClusterChoice kubeconfig)
 {
     /// <param name="node">Null for all nodes.</param>
-    /// <returns>1 when a certificate needs attention.</returns>
+    /// <returns>The exit code: 1 when a certificate needs attention.</returns>
     public async Task<int> RunAsync(string? node, OutputFormat format, CancellationToken cancellationToken)
     {
         var list = await new ApiWithAgentFallback(services, kubeconfig).QueryAsync(

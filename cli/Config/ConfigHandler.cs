@@ -27,7 +27,7 @@ internal sealed class ConfigHandler(CliServices services)
     public async Task<int> MigrateAsync(string file, CancellationToken cancellationToken)
     {
         var (text, objects) = await ConfigFile.MigrateAsync(file, cancellationToken);
-        // Redirected output bypasses the filter for control characters, so that characters such as carriage returns are preserved.
+        // Filter out control characters only on a terminal, so that a redirected file keeps characters such as carriage returns.
         await (services.Console.OutIsTerminal ? services.Console.Out : services.Console.Out.Plain).WriteAsync(text);
         await services.Console.Error.WriteLineAsync(
             objects switch

@@ -25,7 +25,7 @@ internal sealed class DoctorHandler(CliServices services)
 
     private static void Write(TerminalWriter output, DoctorReport report)
     {
-        // Group identical findings into one entry, because one cause often makes doctor skip many checks.
+        // Print identical findings as one entry: a single cause often makes many checks report the same reason for being skipped.
         foreach (var same in report.Findings.GroupBy(finding => (finding.Severity, finding.What, finding.Remedy)))
         {
             var checks = string.Join(", ", same.Select(finding => finding.Check));
@@ -59,7 +59,8 @@ internal sealed class DoctorHandler(CliServices services)
     private static string Name(Severity severity) => severity <= Severity.Error ? "critical" : severity.ToString().ToLowerInvariant();
 
     /// <summary>
-    /// Checks whether the ControlPlane's status is stale. Unlike <c>cpctl status</c>, doctor can't wait for the operator's next update.
+    /// Describes how stale the ControlPlane's status is; null if it is fresh. Unlike <c>cpctl status</c>, doctor judges by the status's age
+    /// alone, because it can't wait for the operator's next update.
     /// </summary>
     private async Task<string?> StalenessAsync(IKubernetesClient api, ControlPlane controlPlane, CancellationToken cancellationToken)
     {

@@ -10,7 +10,7 @@ namespace Cpctl.Cli.Etcd;
 /// <summary>The read-only commands <c>cpctl etcd status</c>, <c>members</c> and <c>alarms</c>.</summary>
 internal sealed class MembersHandler(CliServices services)
 {
-    /// <returns>1 when a member is unhealthy or an alarm is raised.</returns>
+    /// <returns>The exit code: 1 when an etcd member is unhealthy or an alarm is raised.</returns>
     public async Task<int> StatusAsync(OutputFormat format, CancellationToken cancellationToken)
     {
         var view = await ObserveAsync(cancellationToken);

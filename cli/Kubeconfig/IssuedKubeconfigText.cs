@@ -8,9 +8,7 @@ namespace Cpctl.Cli.Kubeconfig;
 /// <summary>The notes that <c>cpctl kubeconfig user</c> prints: how long the kubeconfig is valid, and which roles its user has.</summary>
 internal static class IssuedKubeconfigText
 {
-    /// <summary>
-    /// How much a certificate's lifetime may differ from the requested one, because issuers round it and backdate certificates.
-    /// </summary>
+    /// <summary>The accepted gap between a certificate's requested and actual lifetime. Issuers round and backdate the dates.</summary>
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(10);
 
     public static void Write(TerminalWriter output, UserKubeconfigRequest user, UserKubeconfig issued)

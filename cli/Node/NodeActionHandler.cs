@@ -9,7 +9,7 @@ namespace Cpctl.Cli.Node;
 /// <summary><c>cpctl node remove</c>, <c>replace</c>, <c>promote</c>, <c>demote</c>, <c>restart</c> and <c>reboot</c>.</summary>
 internal sealed class NodeActionHandler(CliServices services, ClusterChoice kubeconfig, bool dryRun, bool wait)
 {
-    /// <returns>1 when an evicted node's keys can't be rotated now.</returns>
+    /// <returns>The exit code: 1 when, with <paramref name="evict"/>, the keys that the node held can't be rotated now.</returns>
     public async Task<int> RemoveAsync(string name, bool evict, bool skipDrain, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);

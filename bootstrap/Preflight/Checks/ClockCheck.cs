@@ -36,7 +36,8 @@ internal static class ClockCheck
     }
 
     /// <summary>
-    /// Compares the local time with the time of a cluster that has been authenticated. Passes if the cluster's time is null.
+    /// Compares this machine's clock with the time that the cluster to join reported. Passes if it reported none. The caller must have
+    /// verified the cluster's identity.
     /// </summary>
     public static IReadOnlyList<Finding> Compare(DateTimeOffset now, DateTimeOffset? cluster) =>
         cluster is { } theirs && (now - theirs).Duration() > Tolerance

@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Checks;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Warns when fsync is slow on etcd's disk. etcd waits for the disk on every write; its authors ask for fsync below 10 ms, and elections
-/// fail far above it.
+/// Warns when fsync is slow on etcd's disk, because etcd waits for it on every write. etcd's authors recommend less than 10 ms; at much
+/// higher latencies, etcd's leader elections fail.
 /// </summary>
 public static class FsyncCheck
 {

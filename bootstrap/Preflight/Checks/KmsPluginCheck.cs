@@ -4,8 +4,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Checks that the KMS plugins of the cluster's keys answer, because an API server does not become ready without them. A plugin that runs
-/// as a pod can't be up yet; in that case the user ignores this check, and the API server waits for the plugin.
+/// Checks that the KMS plugins that encrypt Secrets answer, because an API server does not become ready without them. A plugin that runs as
+/// a pod can't be up yet; the user then passes --ignore for this check, and the API server waits for the plugin.
 /// </summary>
 internal static class KmsPluginCheck
 {

@@ -32,7 +32,7 @@ internal static class KubeProxyCheck
         if (missing.Count == 0)
             return [];
 
-        // A machine that is about to join does not know yet whether the cluster runs kube-proxy, or in which mode.
+        // Only warn unless kube-proxy is known to be enabled: a joining machine does not know yet whether it is, or in which mode.
         var finding = new Finding(
             proxy.Enabled == true ? Severity.Error : Severity.Warning,
             null,

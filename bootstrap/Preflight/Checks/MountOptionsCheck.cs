@@ -4,8 +4,8 @@ using Cpctl.NodeLocal.Host;
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
 /// <summary>
-/// Checks that the directory of the program that launches etcd is not mounted with noexec, as /var is on hardened machines. That program is
-/// part of cpctl and not of etcd's image, so it runs from the host's disk.
+/// Checks that /var/lib/cpctl/bin is not mounted with noexec, as /var is on hardened machines. The etcd pod runs cpctl's etcd launcher from
+/// that host directory, because etcd's image does not contain it.
 /// </summary>
 internal static class MountOptionsCheck
 {

@@ -4,7 +4,7 @@ using Cpctl.Bootstrap.Preflight.Firewalls;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Checks what spec.podNetwork needs of a machine. With these faults, the Node would be Ready and pods would fail.</summary>
+/// <summary>Checks the prerequisites of spec.podNetwork. Without them the Node would become Ready, but its pods would fail.</summary>
 internal static class PodNetworkCheck
 {
     public static PreflightCheck Definition { get; } =
@@ -39,7 +39,8 @@ internal static class PodNetworkCheck
             );
         }
 
-        // The agent exempts pods from this policy, but can't reach the tables of iptables-legacy. ufw gets its own rules for pods.
+        // Warn if Docker makes iptables-legacy drop forwarded packets. The agent exempts pod traffic from that policy, but can't do so in
+        // iptables-legacy. With ufw there is no problem, because ufw gets separate rules that allow pod traffic.
         if (
             machine.Host.FindProgram("dockerd") is not null
             && Ufw.Read(subject.Paths, null) is null

@@ -4,7 +4,10 @@ using Cpctl.NodeLocal.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Checks;
 
-/// <summary>Checks that the ports of the components and the temporary etcd are free. In a resumed run, cpctl's pods hold them.</summary>
+/// <summary>
+/// Checks that the ports of the node's components and of bootstrap's temporary etcd are free. The check is skipped when an interrupted
+/// command resumes, because cpctl's pods already listen on them.
+/// </summary>
 internal static class PortsCheck
 {
     public static PreflightCheck Definition { get; } =
@@ -15,7 +18,7 @@ internal static class PortsCheck
 
     private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
-        // List the used ports twice: a crash-looping kubelet may exit between the scan of the ports and the scan of the processes.
+        // Count only ports found in two scans: a crash-looping kubelet may exit mid-scan, and its port would then seem another process's.
         var (first, second) = (Taken(machine.Host), Taken(machine.Host));
         var taken = first.IntersectBy(second.Select(port => port.Port), port => port.Port).ToDictionary(port => port.Port);
         return from need in ComponentPorts.All

@@ -4,10 +4,10 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Bootstrap.Preflight.Firewalls;
 
-/// <summary>What an active firewall allows, and the commands that make it allow more. A command begins with its program.</summary>
+/// <summary>An active firewall's rules, and the commands that open it further. Each command is a program and its arguments.</summary>
 /// <param name="Rules">The rules for traffic to the machine itself.</param>
-/// <param name="AllowPorts">The command that allows these ports of one protocol from a range; from everywhere if that is null.</param>
-/// <param name="AllowPods">The commands that a range of pods still needs, to reach the machine and to be forwarded to and from.</param>
+/// <param name="AllowPorts">Builds the command that opens ports, given a protocol, the ports and a source CIDR (null for any).</param>
+/// <param name="AllowPods">Builds the commands still needed to allow a pod CIDR's traffic, both to the machine and forwarded.</param>
 internal sealed record Firewall(
     string Name,
     IReadOnlyList<FirewallRule> Rules,
@@ -29,7 +29,10 @@ internal sealed record FirewallRule(string Protocol, string Ports, string? Sourc
     /// <summary>Whether the rule gives access to every port, as a rule for a trusted network does.</summary>
     public bool IsForAllPorts => Ports == Any;
 
-    /// <summary>Whether the rule decides the port. A rule that names the port does, whatever its source: it limits the port.</summary>
+    /// <summary>
+    /// Whether this rule already handles the port, so that cpctl need not open it. A rule that names the port counts whatever its source,
+    /// because the administrator has then chosen who may reach the port.
+    /// </summary>
     public bool Covers(string protocol, int port, IPAddress node) =>
         (Protocol == Any || Protocol == protocol) && (IsForAllPorts ? IsFrom(node) : End(0) <= port && port <= End(^1));
 

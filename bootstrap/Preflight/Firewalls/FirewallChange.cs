@@ -36,7 +36,7 @@ internal sealed record FirewallChange(Finding Finding, IReadOnlyList<string[]> C
         );
         var udp = Closed("udp", subject.IsWorker ? [ComponentPorts.ServerAnnouncements] : []);
 
-        // Trusted sources may be the other nodes, listed one by one. Opening the ports to everybody would then undo that limit.
+        // Look for fully trusted sources. They may be the other nodes, and opening ports to everybody would then undo that restriction.
         var trusted = firewall.Rules.FirstOrDefault(rule =>
             rule is { IsForAllPorts: true, Source: not null } && !rule.IsFrom(node) && !pods.Exists(range => rule.IsFrom(range.Written))
         );
@@ -63,7 +63,7 @@ internal sealed record FirewallChange(Finding Finding, IReadOnlyList<string[]> C
         int[] Closed(string protocol, IEnumerable<int> ports) =>
             [.. ports.Where(port => !firewall.Rules.Any(rule => rule.Covers(protocol, port, node))).Order()];
 
-        // A change with a condition is left to the administrator.
+        // If the remedy has a condition that only the administrator can judge, mark it as manual, so that --fix does not apply it.
         FirewallChange Change(string what, IEnumerable<string[]> steps, string? condition)
         {
             List<string[]> all = [.. steps, .. firewall.Reload];

@@ -11,7 +11,7 @@ internal static partial class Firewalld
 {
     private const string Program = "firewall-cmd";
 
-    /// <summary>The policy that forwards to pods. A zone can't do that, because it only matches the source.</summary>
+    /// <summary>The firewalld policy that allows forwarding to pods. A zone can't do that: it matches only a packet's source.</summary>
     private const string Policy = "cpctl-pods";
 
     /// <summary>The ports that firewalld's predefined Kubernetes services open.</summary>
@@ -74,7 +74,10 @@ internal static partial class Firewalld
         }
     }
 
-    /// <summary>The rules of a zone. Of the zone of another interface, only those that name ports count, because they limit them.</summary>
+    /// <summary>
+    /// Parses a zone's rules. In the zone of an interface without the node's address, only rules that name ports count: they show that the
+    /// administrator has restricted those ports to that interface.
+    /// </summary>
     private static IEnumerable<FirewallRule> Rules(string zone, bool isOwn)
     {
         string?[] sources = isOwn ? [null] : [.. Field(zone, "sources")];

@@ -28,7 +28,7 @@ internal static class Ufw
             let source = rule.From is "0.0.0.0/0" or "::/0" ? null : rule.From
             let namesPorts = rule.Ports != Any
 
-            // A port that is denied to everybody counts as decided, because `ufw allow` could replace that rule.
+            // Keep a rule that denies a port to everybody, so that cpctl leaves that port alone: `ufw allow` could replace the rule.
             where rule.Action is "allow" or "limit" || (rule.Action is "deny" or "reject" && namesPorts && source is null)
             where rule.Way == "in" || rule.Way == $"in_{link}" || (namesPorts && rule.Way.StartsWith("in_", StringComparison.Ordinal))
             from ports in rule.Ports.Split(',')

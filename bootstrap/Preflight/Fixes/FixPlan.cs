@@ -9,7 +9,7 @@ namespace Cpctl.Bootstrap.Preflight.Fixes;
 /// </summary>
 internal static class FixPlan
 {
-    /// <param name="subject">The planned node. Findings of its ignored checks are not fixed.</param>
+    /// <param name="subject">The node to be installed. Findings of the checks named in --ignore are not fixed.</param>
     /// <param name="host">The machine to inspect.</param>
     public static async Task<IReadOnlyList<FixStep>> OfAsync(PreflightInput subject, IHost host, CancellationToken cancellationToken) =>
         [
@@ -73,7 +73,7 @@ internal static class FixPlan
         yield return new FixStep.Write(check, $"comment out swap in {FstabSwap.Path}", FstabSwap.Path, FstabSwap.WithoutSwap(text));
     }
 
-    /// <summary>A command that several changes share, which is the reload, runs only at its last place.</summary>
+    /// <summary>The firewall commands to run. Of a repeated command (the firewall's reload), only the last occurrence is kept.</summary>
     private static IEnumerable<FixStep> FirewallSteps(IEnumerable<FirewallChange> changes) =>
         changes
             .Where(change => !change.Finding.IsManual)

@@ -14,7 +14,7 @@ internal static class KernelSettings
     public const string SysctlFile = "/etc/sysctl.d/cpctl.conf";
 
     /// <summary>
-    /// The sysctls that the kubelet needs. It sets them itself, unless protectKernelDefaults makes it refuse to start instead.
+    /// The sysctls that the kubelet needs. It normally sets them itself; with protectKernelDefaults it refuses to start if one differs.
     /// </summary>
     private static readonly (string Name, string Value)[] OfKubelet =
     [

@@ -30,9 +30,7 @@ internal static class NetworkManagerConfig
 
     private static readonly string[] Folders = ["usr/lib/NetworkManager/conf.d", "run/NetworkManager/conf.d", "etc/NetworkManager/conf.d"];
 
-    /// <summary>
-    /// The lines of the NetworkManager configuration file, which add pod interfaces to the existing list of unmanaged devices.
-    /// </summary>
+    /// <summary>The configuration file's lines, which add the pod interfaces to NetworkManager's list of unmanaged devices.</summary>
     public static IReadOnlyList<string> Lines { get; } =
     ["[keyfile]", $"{Key}+={string.Join(';', Interfaces.Select(name => $"interface-name:{name}"))}"];
 

@@ -3,9 +3,7 @@ using Cpctl.NodeLocal.Host;
 
 namespace Cpctl.Bootstrap.Preflight.Fixes;
 
-/// <summary>
-/// Applies the steps of <see cref="FixPlan"/>. A failed step does not stop the others; the checks report its problem again.
-/// </summary>
+/// <summary>Applies a <see cref="FixPlan"/>. If a step fails, the others still run, and its check reports the problem again.</summary>
 public sealed class PreflightFixes(IHost host, TimeProvider time)
 {
     /// <returns>What would be changed.</returns>
