@@ -4,7 +4,7 @@ namespace Cpctl.Etcd.Launch;
 
 /// <summary>Arguments of <c>cpctl etcd-launch</c>.</summary>
 /// <param name="DataDirectory">etcd's --data-dir.</param>
-/// <param name="IdentityFile">membership.json.</param>
+/// <param name="IdentityFile">The path of membership.json, which names the etcd cluster and member that this node runs.</param>
 /// <param name="WaitPorts">TCP ports that must be free first.</param>
 /// <param name="WaitTimeout">How long to wait for ports and data before giving up.</param>
 /// <param name="Command">etcd and its arguments.</param>

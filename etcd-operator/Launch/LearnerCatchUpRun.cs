@@ -11,8 +11,8 @@ namespace Cpctl.Etcd.Launch;
 internal static class LearnerCatchUpRun
 {
     /// <summary>
-    /// The etcd flags appended for the catch-up run; the last occurrence of a flag wins. They hide the run from clients, so that a member
-    /// about to stop is not promoted, and send its log to stderr.
+    /// The flags appended to etcd's command for the run that only fetches data; the last occurrence of a flag wins. They send the log to
+    /// stderr, and hide the member from clients, so that the operator does not promote it just before this run is killed.
     /// </summary>
     private static readonly string[] Overrides = ["--listen-client-urls=https://127.0.0.1:0", "--log-level=info", "--log-outputs=stderr"];
 

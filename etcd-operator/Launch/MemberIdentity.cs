@@ -6,8 +6,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Etcd.Launch;
 
 /// <summary>
-/// The content of membership.json, which names the etcd cluster and member that a node runs. The agent (or bootstrap) writes the file when
-/// the member is added to the cluster, and <c>cpctl etcd-launch</c> reads it at every start.
+/// The content of membership.json, which names the etcd cluster and member that a node runs. The agent (or the installer) writes the file
+/// when the member is added, and <c>cpctl etcd-launch</c> reads it at every start.
 /// </summary>
 /// <param name="Name">The member's name: the node's, or "bootstrap".</param>
 /// <param name="ClusterId">etcd's cluster id in hexadecimal; null for the cluster's first member, which generates it.</param>
@@ -45,8 +45,8 @@ public sealed record MemberIdentity(
         new(name, ClusterId: null, MemberId: null, epoch, $"{name}={peerUrl}", StateNew, token, peerUrl);
 
     /// <summary>
-    /// The identity of a member that was added to a live cluster. etcd matches the initial cluster to the live list by peer URL. Members
-    /// that have never started have no name in that list, so this member gets its own name and any other gets its id.
+    /// Creates the identity of a member that was added to a running cluster. Members that never started have no name in etcd's member list.
+    /// In --initial-cluster, the joining one is called <paramref name="name"/> and the others by their ids; etcd matches only peer URLs.
     /// </summary>
     /// <returns>Null while no member of the list has the peer URL.</returns>
     public static MemberIdentity? Joining(MemberList list, string name, string peerUrl, long epoch)

@@ -2,7 +2,7 @@ namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>Recent maintenance actions. Kept only in memory; losing them is harmless.</summary>
 /// <param name="Now">The time of the decision.</param>
-/// <param name="CompactedAt">When the history was last compacted to reclaim space.</param>
+/// <param name="CompactedAt">When etcd's old revisions were last compacted to reclaim space.</param>
 /// <param name="DefragmentedAt">When each member was last defragmented.</param>
 internal sealed record MaintenanceHistory(
     DateTimeOffset Now,
@@ -18,11 +18,11 @@ internal sealed record MaintenanceHistory(
 
     /// <summary>
     /// Whether defragmentation may reclaim space that etcd does not report as free. etcd counts compacted pages as free only after the next
-    /// write, which a NOSPACE alarm blocks (3.5.30 reported none of 26 MB freed in 60 MB). Under the alarm only deletions advance the
-    /// revision, so an advance makes defragmentation worth trying.
+    /// write, which a NOSPACE alarm blocks (3.5.30 showed no free space after 26 of 60 MB were compacted). Under the alarm only deletions
+    /// raise the revision, so a higher compacted revision makes defragmentation worth trying.
     /// </summary>
     /// <param name="costsLeadership">
-    /// Defragmenting the member needs a leadership transfer. A deletion must then have been observed, or leadership would rotate endlessly.
+    /// Whether the member must give up leadership first. If so, a deletion must have been observed, or leadership would rotate endlessly.
     /// </param>
     internal bool MayHaveUncountedHoles(ulong member, bool costsLeadership) =>
         Compacted is { } compacted

@@ -8,7 +8,6 @@ public sealed record MaintenanceOptions
     /// <summary>The poll interval. A full database can block writes for this long before maintenance starts.</summary>
     public TimeSpan PollInterval { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>The poll interval while maintenance is in progress.</summary>
     public TimeSpan BusyPollInterval { get; init; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>The interval between comparisons of the members' content; each reads every database once.</summary>

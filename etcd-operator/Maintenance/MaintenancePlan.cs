@@ -6,9 +6,9 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
-/// Decides the next maintenance step. Invariants, tested as properties: one member at a time; routine defragmentation only while every
-/// voter is healthy and caught up; never the leader while another member could lead; an alarm is disarmed only when every member that
-/// answers has free space.
+/// Decides the next maintenance step. Invariants, tested as properties: one member is defragmented at a time; routine defragmentation needs
+/// every voter healthy and caught up; etcd's leader is never defragmented while another member could lead; an alarm is disarmed only when
+/// every member that answers has free space.
 /// </summary>
 internal static class MaintenancePlan
 {

@@ -50,7 +50,7 @@ internal sealed class MaintenanceRound(
             pool.Refresh();
             if (!await LeadsAsync(cancellationToken))
             {
-                // Forget the last data comparison, so that one runs at once if this member becomes etcd's leader again.
+                // Forget when the members' data was last compared, so that it is compared at once if this node's member leads etcd again.
                 _compared = null;
                 return false;
             }
@@ -136,7 +136,7 @@ internal sealed class MaintenanceRound(
     {
         var now = time.GetUtcNow();
 
-        // Compare the members' data sooner when one has gone down or come back: the others may diverge while it is away.
+        // Compare the members' data sooner when a member has gone down or come back: the remaining members may diverge in its absence.
         var answering = view.Voters.Where(voter => voter.IsHealthy).Select(voter => voter.Id).ToHashSet();
         var soon = _differed || _failedComparisons == 1 || !answering.SetEquals(_comparedMembers);
 
@@ -158,8 +158,8 @@ internal sealed class MaintenanceRound(
     }
 
     /// <summary>
-    /// Compares the etcd members' hashes. A failure is retried once soon, and then reported as a notice in the status. Failing the round is
-    /// not enough, because the rounds between two comparisons succeed.
+    /// Compares the etcd members' hashes. A second failure in a row is reported as a notice in the status. The exception alone would go
+    /// unnoticed: most maintenance rounds compare nothing and succeed, so the controller would look healthy.
     /// </summary>
     private async Task<MemberHashComparison?> HashAsync(ClusterView view, CancellationToken cancellationToken)
     {

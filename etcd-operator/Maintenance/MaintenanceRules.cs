@@ -18,7 +18,7 @@ public sealed record MaintenanceRules(int FragmentationPercent, long MinimumSize
     public static readonly TimeSpan CompactInterval = TimeSpan.FromSeconds(15);
 
     /// <summary>
-    /// An alarm is disarmed only when databases are at most this share of the quota, or the next write would raise it again.
+    /// NOSPACE is disarmed only when the databases use at most this percentage of the quota; otherwise the next write would raise it again.
     /// </summary>
     public const int EnoughRoomPercent = 90;
 
@@ -35,7 +35,7 @@ public sealed record MaintenanceRules(int FragmentationPercent, long MinimumSize
             spec.QuotaBackendBytes
         );
 
-    /// <summary>Whether the member's database is large and empty enough for a routine defragmentation.</summary>
+    /// <summary>Whether the member's database is large enough, and has enough unused space, for a routine defragmentation.</summary>
     public bool IsFragmented(ObservedMember member) =>
         member.Status is { } status && status.DbSize >= MinimumSizeBytes && Defragmentation.Percent(member) >= FragmentationPercent;
 

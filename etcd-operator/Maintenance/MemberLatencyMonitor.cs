@@ -25,8 +25,8 @@ internal sealed class MemberLatencyMonitor(
     private long? _measured;
     private DateTimeOffset? _movedAt;
 
-    /// <param name="controlPlane">Supplies the published latency and comparison.</param>
-    /// <param name="mayMove">Whether no node is being disrupted.</param>
+    /// <param name="controlPlane">Its status supplies the last latencies, and the members whose data differs.</param>
+    /// <param name="mayMove">Whether etcd's leadership may be transferred now; false while a node is being disrupted.</param>
     /// <returns>The move of leadership that is due; null if there is none.</returns>
     /// <exception cref="EtcdException">A member that answers other requests does not serve its metrics.</exception>
     public async Task<MaintenanceStep.MoveLeader?> ObserveAsync(

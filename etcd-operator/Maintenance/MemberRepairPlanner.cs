@@ -8,8 +8,8 @@ namespace Cpctl.Etcd.Maintenance;
 /// <summary>
 /// Decides how to repair members whose content differs. Invariants, tested as properties: a member is removed only when a majority of all
 /// voters has other content, or when the user names it and there is no majority; the remaining members keep a quorum; the CORRUPT alarm is
-/// disarmed only while a majority of voters is known to agree and no answering member differs. A member that is down runs etcd's own
-/// comparison before it serves again. Pure.
+/// disarmed only while a majority of voters is known to agree and no answering member differs. Members that are down need no check, because
+/// etcd compares their data at startup. Pure.
 /// </summary>
 internal static class MemberRepairPlanner
 {

@@ -67,7 +67,7 @@ internal static class SlowMemberRules
             is > 0
                 and < Sustained;
 
-    /// <summary>Whether the latencies should be written to the status again. Every agent receives each change of the status.</summary>
+    /// <summary>Whether the latencies are worth a status update. Updates are kept rare because every agent receives each one.</summary>
     public static bool IsNews(IReadOnlyList<EtcdMemberLatency> members, EtcdLatencyStatus? published, DateTimeOffset now)
     {
         if (published?.ObservedAt is not { } at || (now - at).Duration() >= RepublishAfter)

@@ -10,7 +10,7 @@ internal static class StallProbe
 {
     private const int Probes = 5;
 
-    /// <summary>The pause before each probe, in which a member that has just answered can stall again.</summary>
+    /// <summary>The pause before each probe. Without it, etcd would still be on the CPU from the last probe and show no stall.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(150);
 
     /// <summary>Returns the mean request time minus the fastest request's time, which is taken as the network latency.</summary>

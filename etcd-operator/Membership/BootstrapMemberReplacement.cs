@@ -5,8 +5,8 @@ using Cpctl.KubeClient.Resilience;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Replaces a new cluster's temporary etcd member with the first node's own, by the steps that the operator would take once it has an API.
-/// Bootstrap runs them while the API server is still starting, so that few writes, if any, coincide with a membership change.
+/// Replaces a new cluster's temporary etcd member with the first node's permanent one. The operator would do that once the API serves; the
+/// installer does it earlier, while the API server is still starting, so that few writes, if any, coincide with a membership change.
 /// </summary>
 /// <param name="peerUrl">The peer URL of the node's own member.</param>
 /// <param name="clientUrls">The client URLs of both members.</param>
@@ -20,9 +20,9 @@ public sealed class BootstrapMemberReplacement(
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
-    /// <summary>Returns when the node's member, which must have been added as a learner, is the only one.</summary>
-    /// <param name="leaveTemporary">Connects the API server to the node's member. Called once, when it is etcd's leader.</param>
-    /// <exception cref="TimeoutException">It takes too long, and is left to the operator.</exception>
+    /// <summary>Promotes the node's etcd member, which must have been added as a learner, and removes the temporary member.</summary>
+    /// <param name="leaveTemporary">Connects the API server to the node's member. Called once, when that member leads etcd.</param>
+    /// <exception cref="TimeoutException">The replacement takes too long; the operator will finish it.</exception>
     public async Task RunAsync(Func<Task> leaveTemporary, CancellationToken cancellationToken)
     {
         using var pool = new EtcdClientPool(credentials, MembershipRound.Timeouts);

@@ -65,8 +65,8 @@ public static class DisruptionGate
 
     /// <summary>
     /// Whether the running operation's permission to disrupt its node must be left to expire, because more urgent work waits. Rollouts and
-    /// restarts can be paused, because agents ask again before they stop etcd. A reboot or a trial of a machine configuration can be paused
-    /// only if its start was refused. Otherwise it yields only to work on an etcd member that is down.
+    /// restarts always give way, because agents ask again before they stop etcd. So does a reboot or a machine configuration trial whose
+    /// start was refused; one that may have started gives way only to work on an etcd member that is down.
     /// </summary>
     public static bool MustYield(DisruptionInputs state, DisruptionRequest holder)
     {

@@ -59,8 +59,8 @@ public sealed record DisruptionGateRecord
 public sealed record DisruptionTicket(DisruptionRequest Claim, DateTimeOffset Since, DateTimeOffset ExpiresAt)
 {
     /// <summary>
-    /// How long a permission to disrupt a node, or a place in the queue, lasts without a renewal. It leaves time for a standby operator to
-    /// take over the Lease.
+    /// How long a permission to disrupt a node, or a place in the queue, lasts without a renewal. If the leading operator dies, this is
+    /// long enough for a standby operator to take over the Lease and continue the renewals.
     /// </summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(45);
 
@@ -73,8 +73,8 @@ public sealed record DisruptionTicket(DisruptionRequest Claim, DateTimeOffset Si
     public TimeSpan Held { get; init; }
 
     /// <summary>
-    /// Whether the permission to disrupt a node was last renewed by the process that does the work, and not on its behalf. That process may
-    /// be acting right now.
+    /// Whether the permission to disrupt a node was last renewed by the process that does the work, and not by the operator on that
+    /// process's behalf. If so, the disruption may be under way right now.
     /// </summary>
     public bool IsConfirmed { get; init; }
 
@@ -138,8 +138,8 @@ public sealed record DisruptionInputs(DisruptionGateRecord Record, ClusterView V
 public sealed record DisruptionApiInputs(bool AllowOutage, EtcdClusterStatus? Published, IReadOnlyCollection<string> ShuttingDown)
 {
     /// <summary>
-    /// How long after its last heartbeat a node still counts as shutting down. A machine that is off never clears that phase, and by then
-    /// its etcd member is seen to be down.
+    /// How long after its last heartbeat a node still counts as shutting down. A limit is needed because a machine that is off never
+    /// updates its status. After this time, its etcd member is seen to be down anyway.
     /// </summary>
     private static readonly TimeSpan ShutdownLasts = TimeSpan.FromSeconds(100);
 

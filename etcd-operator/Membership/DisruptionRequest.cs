@@ -8,7 +8,7 @@ namespace Cpctl.Etcd.Membership;
 /// <summary>An operation's request for permission to disrupt one control-plane node. Only one request is granted at a time.</summary>
 /// <param name="Node">The node, which is also the name of its etcd member.</param>
 /// <param name="Operation">One of <see cref="DisruptionKinds"/>.</param>
-/// <param name="Id">Distinguishes requests for the same operation, as a revision's number does.</param>
+/// <param name="Id">Distinguishes requests for the same kind of operation; for a rollout, it is the revision's number.</param>
 /// <param name="StopsEtcd">Whether the node's etcd member may stop serving, so that the other members must keep the quorum.</param>
 public sealed record DisruptionRequest(string Node, string Operation, string Id, bool StopsEtcd = true)
 {

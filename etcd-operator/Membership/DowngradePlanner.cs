@@ -19,9 +19,9 @@ internal static class DowngradePlanner
 
         if (view.DowngradeTo is { } enabled)
         {
-            // Cancel the downgrade if needed: no new member can start during one (allowedVersionRange in etcd's cluster_util.go). After a
-            // cancellation the storage version stays as it is while a member is down or runs the older release; then the downgrade is
-            // enabled again.
+            // Cancel a downgrade that is no longer wanted, or that keeps a learner from starting (allowedVersionRange in etcd's
+            // cluster_util.go). In the second case a later round enables the downgrade again. Cancelling does not change the storage
+            // version while a member is down or runs the older release.
             return wanted.IsNewerMinorThan(enabled) ? new MembershipStep.CancelDowngrade(enabled, $"the nodes are to run {wanted}")
                 : view.Learners.Any(learner => learner.IsDown)
                     ? new MembershipStep.CancelDowngrade(enabled, "a new member has to start first")
@@ -38,8 +38,8 @@ internal static class DowngradePlanner
     }
 
     /// <summary>
-    /// Returns the step that adds a learner, or a wait while a downgrade has not yet converted the members' data. The joining node may
-    /// already run the older etcd release.
+    /// Delays adding a learner until an etcd downgrade has converted the members' data, because the joining node may already run the older
+    /// etcd release, which can't read unconverted data.
     /// </summary>
     /// <returns><paramref name="add"/>, or why it waits.</returns>
     public static MembershipStep Before(MembershipStep.AddLearner add, ClusterView view, ReleaseVersion? wanted) =>

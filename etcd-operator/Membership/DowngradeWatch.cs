@@ -16,10 +16,10 @@ internal sealed class DowngradeWatch(EtcdClientPool pool, TimeProvider time)
 
     private (string? Target, long At)? _last;
 
-    /// <returns>The target of an enabled downgrade, or null; the last known result while the cluster cannot be queried.</returns>
+    /// <returns>The release that etcd is set to downgrade to, or null for none. If etcd can't be queried, the previous result.</returns>
     public async Task<string?> ObserveAsync(ClusterView view, CancellationToken cancellationToken)
     {
-        // Delay the next check for a downgrade: once all members run 3.5 again, etcd's leader needs a few seconds to end it.
+        // Postpone the check while a voter runs 3.6 or later: after the last one is back on 3.5, etcd needs seconds to end the downgrade.
         if (view.Voters.Any(voter => voter.Status?.Storage is not null))
             _last = (null, time.GetTimestamp());
 

@@ -46,8 +46,8 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
     }
 
     /// <summary>
-    /// Renews the permission to disrupt a node while the work runs, and then releases it. After a failure it is left to expire, because the
-    /// work may still take effect.
+    /// Renews the permission to disrupt a node while the work runs, and then releases it. If the work fails, the permission is left to
+    /// expire instead, because the failed work may still take effect.
     /// </summary>
     public async Task HoldAsync(
         DisruptionRequest claim,

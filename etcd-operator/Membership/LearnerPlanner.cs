@@ -17,7 +17,7 @@ internal static class LearnerPlanner
 
         if (request is null)
         {
-            // Keep a running learner that is not known to have belonged to a node, because it was added by hand.
+            // A running learner that was never seen to belong to a node counts as added by a user, and is not removed.
             var isLeftBehind =
                 clock.WasOfANode(learner.Id)
                 || (learner.Status is null && (!learner.Info.HasStarted || clock.UnhealthyFor(learner.Id) >= limits.MissingNodeTimeout));

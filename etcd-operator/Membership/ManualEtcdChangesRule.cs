@@ -4,8 +4,8 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Finds manual changes to etcd that cpctl does not support, and says how to undo each. They block etcd restarts but never cause a removal
-/// or archiving. Enabled authentication is not listed, because it already shows as every member's problem. Pure.
+/// Finds manual changes to etcd that cpctl does not support, and says how to undo each. Such changes block etcd restarts, but never make
+/// cpctl remove a member or archive its data. Enabled authentication is left out: every member already reports it as a problem. Pure.
 /// </summary>
 internal static class ManualEtcdChangesRule
 {

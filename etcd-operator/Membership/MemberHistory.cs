@@ -3,7 +3,7 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Tracks how long etcd members have been learners, unhealthy or draining. A restart resets it, which only lengthens waits.
+/// Tracks how long etcd members have been learners, unhealthy or leaving. An operator restart resets the times, which only prolongs waits.
 /// </summary>
 internal sealed class MemberHistory(TimeProvider time)
 {

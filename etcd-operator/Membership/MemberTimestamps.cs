@@ -12,7 +12,7 @@ internal sealed record MemberTimestamps(
     IReadOnlyDictionary<string, DateTimeOffset> JoinFailedAt
 )
 {
-    /// <summary>When each member was first observed with a leaving node whose API server still runs.</summary>
+    /// <summary>For each etcd member of a leaving node, since when its removal has waited for the node's API server to stop.</summary>
     public IReadOnlyDictionary<ulong, DateTimeOffset> DrainingSince { get; init; } = new Dictionary<ulong, DateTimeOffset>();
 
     /// <summary>When each learner last made progress, in bytes on disk or in its lag behind the leader.</summary>

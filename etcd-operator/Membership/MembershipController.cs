@@ -10,7 +10,7 @@ namespace Cpctl.Etcd.Membership;
 /// <summary>Reconciles etcd's member list with the nodes' requests, one step per fresh observation. Runs in the leading operator.</summary>
 public sealed class MembershipController : IController
 {
-    /// <summary>The time limit of one membership round. A round before a join hashes every member's database.</summary>
+    /// <summary>The time limit of one membership round. It is long because a join first hashes every member's database.</summary>
     private static readonly TimeSpan RoundLimit = TimeSpan.FromMinutes(2);
 
     private readonly IKubernetesClient _client;

@@ -6,7 +6,8 @@ public sealed record MembershipLimits
     public static MembershipLimits Default { get; } = new();
 
     /// <summary>
-    /// A learner is promoted when it is at most this many raft entries behind. etcd's own rule (90 %) allows 100,000 at index one million.
+    /// A learner is promoted when it is at most this many raft entries behind. etcd's check is too lax: it needs only 90 % of the leader's
+    /// raft index, which allows a lag of 100,000 entries at index one million.
     /// </summary>
     public ulong MaxLearnerLag { get; init; } = 1_000;
 
@@ -41,7 +42,7 @@ public sealed record MembershipLimits
     public TimeSpan MissingNodeTimeout { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// How long a leaving member waits for its API server to stop. The limit is needed because a dead agent never reports the stop.
+    /// How long a member's removal waits for its node's API server to stop. The limit is needed because a dead agent never reports that.
     /// </summary>
     public TimeSpan Drain { get; init; } = TimeSpan.FromMinutes(1);
 }

@@ -13,7 +13,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
 {
     /// <summary>
     /// How long a membership change must be blocked before the reason is written to the status. Shorter waits do not interest users, and
-    /// reasons that contain numbers change constantly.
+    /// their reasons contain changing numbers, which would cause constant status updates.
     /// </summary>
     private static readonly TimeSpan PublishWaitAfter = TimeSpan.FromSeconds(3);
 

@@ -56,7 +56,7 @@ internal sealed class MembershipRound(
             );
             if (own is not null && choice.ClusterId != own)
             {
-                // Change no member: this operator's API server uses an etcd that a recovery replaced, so its node objects are obsolete.
+                // Change no member: this operator reads its ControlPlaneNodes from an old etcd cluster, which a recovery has replaced.
                 _reporter.Waiting($"a cluster of a later epoch, {choice.Epoch}, has taken over: this node yields to it");
                 return MembershipRoundResult.Pending;
             }

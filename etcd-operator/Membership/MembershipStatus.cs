@@ -11,7 +11,7 @@ public static class MembershipStatus
 {
     /// <param name="view">The observed cluster.</param>
     /// <param name="nodes">Supplies names for members that have not started; empty when the nodes are unknown.</param>
-    /// <param name="knownEpoch">The epoch that the caller knows.</param>
+    /// <param name="knownEpoch">The highest epoch (count of restores and recoveries) that the caller knows.</param>
     /// <param name="pending">The reason why a membership change is waiting; null for none.</param>
     public static EtcdClusterStatus Of(ClusterView view, IReadOnlyList<ControlPlaneNode> nodes, long? knownEpoch, string? pending = null) =>
         new()

@@ -11,8 +11,8 @@ namespace Cpctl.Etcd.Membership;
 public static class NodeCrdAge
 {
     /// <summary>
-    /// How long after the CRD's recreation the operator waits before it recreates missing ControlPlaneNodes. The wait lets agents, which
-    /// check twice a minute, recreate their own first: only a node's disk records its target revision.
+    /// How long after the CRD's recreation the operator waits before it recreates missing ControlPlaneNodes. Each agent checks twice a
+    /// minute and should recreate its node's object first, because only the node's disk records the target revision.
     /// </summary>
     public static readonly TimeSpan AgentsFirst = TimeSpan.FromMinutes(1);
 

@@ -13,7 +13,7 @@ internal static class PeerUrlPlanner
         MembershipStep? wait = null;
         foreach (var request in requests.Nodes.OrderBy(request => request.NodeName, StringComparer.Ordinal))
         {
-            // Do not update a learner's peer URL: etcd before 3.5.31 would promote it. It must be promoted, or removed and re-added.
+            // Skip learners until they are promoted, or removed and re-added: before etcd 3.5.31, a peer URL update makes them voters.
             if (
                 request is not { WantsToJoin: false, HasUnconfirmedAddress: false, MemberId: { } id }
                 || view.Find(id) is not { IsVoter: true } member

@@ -20,7 +20,7 @@ public static class QuorumRules
         var member = view.Find(memberId);
         if (!view.IsLinearizable)
         {
-            // Allow the restart only if the member is already down: a member that still answers may be needed to regain the quorum.
+            // Without a quorum, only a member that is already down may restart: one that still answers may be needed to regain the quorum.
             return view.Members.Count > 0 && member is { IsDown: true }
                 ? GateDecision.Allow($"{member.Info.Display} is already down")
                 : GateDecision.Refuse($"the cluster has no quorum: {view.Problem ?? "no member answered"}", DisruptionBlocker.NoQuorum);
@@ -67,7 +67,7 @@ public static class QuorumRules
             ? Unsteady(view, [.. view.Voters]) ?? GateDecision.Allow("every voter is healthy and up to date")
             : GateDecision.Refuse($"no quorum answers: {view.Problem ?? "no member was reached"}", DisruptionBlocker.NoQuorum);
 
-    /// <summary>Refuses the disruption unless the given etcd voters are healthy and up to date, and no member is joining.</summary>
+    /// <summary>Returns a refusal, or null if the given etcd voters are healthy and up to date and no member is joining.</summary>
     private static GateDecision? Unsteady(ClusterView view, List<ObservedMember> others)
     {
         if (others.Find(m => !m.IsHealthy) is { } unhealthy)

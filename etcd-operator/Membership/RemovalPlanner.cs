@@ -31,8 +31,8 @@ internal static class RemovalPlanner
 
     /// <summary>
     /// Returns the step that moves etcd's leadership off the temporary bootstrap member as soon as another voter can lead; otherwise null.
-    /// Moving early is cheaper, because the API server still writes directly to that member. During a transfer the leader rejects a write
-    /// at once, but a write that a follower forwards is lost and its client waits seven seconds for the error.
+    /// This early, the API server still writes to the leader itself, which rejects a write at once during the transfer. Later, its writes
+    /// could go through a follower, be lost in the transfer, and fail only after seven seconds.
     /// </summary>
     private static MembershipStep.MoveLeader? FromBootstrap(ClusterView view) =>
         view.Leader is { } leader && IsBootstrap(leader) && view.SuccessorOf(leader.Id) is { } successor

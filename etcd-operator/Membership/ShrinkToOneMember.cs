@@ -3,7 +3,7 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>Removes all etcd members but one, a step at a time, so that stopping that member stops all writes. Safe to repeat.</summary>
+/// <summary>Removes all etcd members but one, step by step, so that stopping the last one stops all writes. Safe to repeat.</summary>
 /// <param name="clientUrl">The client URL of the member that stays.</param>
 /// <param name="peerUrl">The peer URL that identifies that member in the member list.</param>
 public sealed class ShrinkToOneMember(EtcdClientPool pool, string clientUrl, string peerUrl)

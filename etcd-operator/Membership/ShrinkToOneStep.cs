@@ -3,8 +3,8 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// The next step in fencing etcd: removing every member except this node's. After that no quorum exists without this member, and stopping
-/// it stops all writes. Raft guarantees this, because a majority of the previous members commits each removal. Pure.
+/// The next step in removing every etcd member except this node's, so that stopping this member stops all writes to the cluster. The
+/// removed members can't form a quorum without it, because a majority of the members has committed each removal. Pure.
 /// </summary>
 public abstract record ShrinkToOneStep
 {

@@ -17,7 +17,7 @@ public sealed record Successor(long Epoch, string EtcdEndpoint, string ApiEndpoi
     /// <summary>The annotation on the old cluster's ControlPlane that describes the restored cluster which replaced it.</summary>
     public const string Annotation = "cpctl.dev/taken-over-by";
 
-    /// <returns>Null when the cluster was not taken over, or the annotation is not one of cpctl's.</returns>
+    /// <returns>Null when no restored cluster has replaced this one, or the annotation's value is malformed.</returns>
     public static Successor? Of(ControlPlane? controlPlane) =>
         controlPlane?.Metadata.Annotations?.GetValueOrDefault(Annotation) is { } text ? TryParse(text) : null;
 

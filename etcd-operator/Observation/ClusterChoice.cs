@@ -3,7 +3,7 @@ namespace Cpctl.Etcd.Observation;
 /// <summary>
 /// Selects the authoritative etcd cluster when members of several answer at a control plane's addresses. After a recovery or a restore, old
 /// nodes may boot with their old etcd and regain a quorum. The cluster with the highest epoch (a counter that each restore or recovery
-/// increases) wins; all others yield. Pure.
+/// increases) is chosen, and the nodes of the others must switch to it. Pure.
 /// </summary>
 /// <param name="ClusterId">The chosen cluster; null while none can be chosen.</param>
 /// <param name="Epoch">The chosen cluster's epoch.</param>
@@ -30,8 +30,8 @@ public sealed record ClusterChoice(ulong? ClusterId, long Epoch, IReadOnlyList<s
         var isOther = other is { Epoch: { } told } && (own is null ? told >= epoch : told > epoch);
         var chosen = isOther ? other!.Value.ClusterId : own;
 
-        // A caller that knows of a later epoch and belongs to no cluster must not use a cluster of an older or unknown epoch: that
-        // cluster's data would be stamped with the new epoch.
+        // If the caller knows that a restore or recovery has happened but no cluster was chosen, drop every endpoint that answered. They
+        // may lead to the old cluster, whose data would then be labelled with the new epoch and pass as current.
         var isAwaited = chosen is null && epoch > FirstEpoch;
         return new ClusterChoice(
             chosen,

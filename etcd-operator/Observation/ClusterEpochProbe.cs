@@ -39,7 +39,7 @@ public sealed class ClusterEpochProbe(EtcdClientPool pool, TimeProvider time)
     }
 
     /// <summary>
-    /// Whether a member of the caller's cluster answered at every endpoint. Loopback is ignored: it duplicates one of them.
+    /// Whether a member of the caller's cluster answered at every endpoint. The loopback URL is skipped: it duplicates this node's URL.
     /// </summary>
     internal static bool IsAlone(ClusterView view, IEnumerable<string> endpoints, ulong? own) =>
         view.IsLinearizable

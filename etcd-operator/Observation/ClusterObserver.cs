@@ -57,7 +57,7 @@ public sealed class ClusterObserver(EtcdClientPool pool)
         {
             asked.Add(QueryAsync(endpoint));
 
-            // Query no other endpoints if the one that answered last time answers promptly, because agents and operators poll constantly.
+            // If last time's endpoint answers promptly, skip the others. That saves load, because agents and operators poll constantly.
             if (endpoint == last && await SucceedsSoonAsync(asked[0]))
                 break;
         }

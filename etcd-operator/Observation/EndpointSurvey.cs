@@ -4,8 +4,8 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.Etcd.Observation;
 
 /// <summary>
-/// Probes every address where a member may run, before decisions that could create a second cluster. Distinguishes an absent member from
-/// one that cannot be queried, for example over an untrusted certificate, because the latter may still serve other clients.
+/// Looks for running etcd members at every known address, so that cpctl does not create a second cluster beside a live one. A member that
+/// can't be queried, for example because its certificate is not trusted, does not count as absent: it may still serve other clients.
 /// </summary>
 public sealed class EndpointSurvey(EtcdClientPool pool)
 {

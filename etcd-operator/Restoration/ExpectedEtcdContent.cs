@@ -6,8 +6,8 @@ namespace Cpctl.Etcd.Restoration;
 /// The key counts and the hash that etcd must report after a snapshot is restored unchanged. Computed from the snapshot alone, for
 /// comparison with the restored etcd. Source of the hash: etcd's mvcc/hash.go (HashByRev).
 /// </summary>
-/// <param name="Keys">Live keys without a lease.</param>
-/// <param name="LeasedKeys">Live keys with a lease, which a restore drops.</param>
+/// <param name="Keys">The number of live (not deleted) keys without a lease.</param>
+/// <param name="LeasedKeys">The number of live keys with a lease, which a restore drops.</param>
 /// <param name="Hash">The expected result of HashKV.</param>
 public sealed record ExpectedEtcdContent(long Keys, long LeasedKeys, uint Hash)
 {

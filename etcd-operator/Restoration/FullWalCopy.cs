@@ -5,9 +5,9 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Etcd.Restoration;
 
 /// <summary>
-/// Copies a surviving member's data directory and marks its whole log as committed. etcd's --force-new-cluster discards entries after the
-/// recorded commit index (server/etcdserver/raft.go, restartAsStandaloneNode), which can include acknowledged writes; on this copy it keeps
-/// them. Entries that never reached a majority are kept too, which is safe because no client saw them fail.
+/// Copies a surviving member's data directory and marks its whole WAL as committed. Otherwise etcd's --force-new-cluster would discard the
+/// entries after the recorded commit index (server/etcdserver/raft.go, restartAsStandaloneNode), which can include acknowledged writes.
+/// Entries that never reached a majority are kept too, which is safe because no client was told that they failed.
 /// </summary>
 public static class FullWalCopy
 {

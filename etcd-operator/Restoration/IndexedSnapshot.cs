@@ -7,7 +7,7 @@ namespace Cpctl.Etcd.Restoration;
 /// thread-safe.
 /// </summary>
 /// <param name="snapshot">The snapshot, which must not change.</param>
-/// <param name="later">Changes that every reader of keys sees after the snapshot's own. The bytes are those of the snapshot alone.</param>
+/// <param name="later">Writes made after the snapshot. Walks over the keys include them; reads of the raw bytes do not.</param>
 public sealed class IndexedSnapshot(IByteSource snapshot, PostSnapshotChanges? later = null) : IByteSource
 {
     public long Length => snapshot.Length;

@@ -6,7 +6,7 @@ namespace Cpctl.Etcd.Restoration;
 /// <summary>Writes a member as the JSON that etcd keeps in its log, its database and its v2 store.</summary>
 internal static class RaftMemberJson
 {
-    /// <summary>Escapes only what is necessary, as etcd's tools do, so that the outputs can be compared.</summary>
+    /// <summary>Escapes only what is necessary, as etcd's tools do, so that cpctl's JSON can be compared with theirs.</summary>
     private static readonly JsonWriterOptions AsEtcd = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>Serializes the member as etcd's membership.Member.</summary>

@@ -95,9 +95,9 @@ internal sealed class RestoredDbWriter : IBoltVisitor
     }
 
     /// <summary>
-    /// Whether a restore must keep the database's storageVersion key, because the version is unknown or later than 3.7. Databases of 3.5 to
-    /// 3.7 differ only in this key, which etcd sets itself (schemaChanges in its storage/schema). Dropping the key lets an older etcd read
-    /// a backup that was taken early in a downgrade.
+    /// Whether a restore must keep the database's storageVersion key, because the version is unknown or later than 3.7. For 3.5 to 3.7 the
+    /// key is dropped, so that an older etcd can read a backup taken early in a downgrade. That is safe: those databases differ only in
+    /// this key, which etcd sets itself (schemaChanges in its storage/schema).
     /// </summary>
     private static bool HasOwnLayout(ReadOnlySpan<byte> storageVersion) =>
         ReleaseVersion.TryParse(Text(storageVersion)) is not { Major: 3, Minor: <= 7 };

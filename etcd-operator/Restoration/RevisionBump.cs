@@ -6,5 +6,5 @@ namespace Cpctl.Etcd.Restoration;
 /// Rewrites every key at the new revision. Needed when clients have seen later states of the keys: a restored object must never compare as
 /// older than those.
 /// </param>
-/// <param name="Above">A revision that a later history of the cluster reached. The bump is added to it if it is the higher one.</param>
+/// <param name="Above">A revision that the cluster reached after the backup. If it exceeds the backup's, the bump is added to it.</param>
 public readonly record struct RevisionBump(long Bump, bool RenewsKeys = false, long Above = 0);

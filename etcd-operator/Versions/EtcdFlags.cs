@@ -26,7 +26,7 @@ public static class EtcdFlags
         (VersionRange.Of("3.5.0", "3.5.5"), "--experimental-corrupt-check-time=4h"),
         (VersionRange.Of("3.5.5", "3.6.0"), "--experimental-compact-hash-check-enabled=true"),
         (VersionRange.Of("3.6.0", Newest), "--feature-gates=CompactHashCheck=true,InitialCorruptCheck=true"),
-        // The API server's watch cache needs progress notifications more often than every 10 minutes.
+        // The API server's watch cache needs progress notifications more often than etcd's default of every 10 minutes.
         (VersionRange.Of("3.4.11", "3.6.0"), "--experimental-watch-progress-notify-interval=5s"),
         (VersionRange.Of("3.6.0", Newest), "--watch-progress-notify-interval=5s"),
     ];
