@@ -22,7 +22,7 @@ public sealed class ObservedStream(Stream inner, Action<ReadOnlySpan<byte>> obse
         set => throw new NotSupportedException();
     }
 
-    /// <summary>Wraps a stream so that data from elsewhere can't fill the disk or the memory.</summary>
+    /// <summary>Wraps a stream so that untrusted data can't fill the disk or the memory.</summary>
     /// <param name="limit">The most bytes that may pass.</param>
     /// <param name="tooLarge">Creates the exception that is thrown instead of a write beyond the limit.</param>
     public static ObservedStream Limited(Stream target, long limit, Func<Exception> tooLarge)

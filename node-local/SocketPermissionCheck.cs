@@ -1,13 +1,14 @@
 namespace Cpctl.NodeLocal;
 
 /// <summary>
-/// Checks that an API server can connect to a socket. It runs as root without capabilities, so it is subject to file permissions that the
-/// agent bypasses.
+/// Checks that kube-apiserver may connect to a Unix socket. A test connection by the agent would not show that: the agent bypasses file
+/// permissions, while kube-apiserver runs as root without capabilities and is subject to them.
 /// </summary>
 internal static class SocketPermissionCheck
 {
     /// <returns>
-    /// Null if access is allowed. Always null for a non-root process, whose own connection already passed the permission checks.
+    /// Why access is denied; null if it is allowed. Also null if this process is not root, because the kernel then checked the permissions
+    /// when this process connected.
     /// </returns>
     public static string? Problem(string socket) =>
         !Environment.IsPrivilegedProcess ? null

@@ -9,7 +9,7 @@ public static class TcpTimeouts
     private const int UserTimeout = 18;
 
     /// <summary>Ends the connection when what was sent stays unacknowledged for <paramref name="limit"/>.</summary>
-    /// <remarks>.NET connects a socket that has this option to a single address only.</remarks>
+    /// <remarks>With this option set, .NET can't try several IP addresses on the socket, so connect it to a single one.</remarks>
     public static void LimitUnacknowledged(Socket socket, TimeSpan limit) =>
         socket.SetRawSocketOption((int)SocketOptionLevel.Tcp, UserTimeout, BitConverter.GetBytes((int)limit.TotalMilliseconds));
 

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Cpctl.NodeLocal;
 
-/// <summary>Copies a file or tree with modes and links, syncs it, and reads it back against the source.</summary>
+/// <summary>Copies a file or tree with its modes and symlinks, syncs the copy to disk, and compares it with the source.</summary>
 internal static class VerifiedCopy
 {
     internal static void Make(string source, string target)

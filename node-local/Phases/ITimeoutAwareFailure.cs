@@ -1,6 +1,6 @@
 namespace Cpctl.NodeLocal.Phases;
 
-/// <summary>An exception that tells whether its request timed out. Clients in other projects, such as etcd's, throw it.</summary>
+/// <summary>An exception that tells whether a request timed out. Client libraries, such as the etcd client, implement it.</summary>
 public interface ITimeoutAwareFailure
 {
     bool IsTimeout { get; }

@@ -6,7 +6,7 @@ namespace Cpctl.NodeLocal.Phases;
 public interface IUserDialog
 {
     /// <param name="phases">The names of the phases that will run.</param>
-    /// <param name="work">The sequence; returns its closing message.</param>
+    /// <param name="work">Runs the phases, and returns the message to show when they have finished.</param>
     Task<string> ShowAsync(IReadOnlyList<string> phases, Func<IPhaseProgress, Task<string>> work, CancellationToken cancellationToken);
 
     /// <summary>Shows a warning that does not stop the command.</summary>
@@ -17,6 +17,6 @@ public interface IUserDialog
 
     /// <param name="plan">What is about to be done.</param>
     /// <param name="answer">What the user has to type.</param>
-    /// <exception cref="CpctlException">Bad input (2): there is no terminal to prompt on, or the user did not confirm.</exception>
+    /// <exception cref="CpctlException">Exit code 2: there is no terminal to prompt on, or the user did not confirm.</exception>
     void Confirm(string plan, string answer = "yes");
 }

@@ -1,8 +1,8 @@
 namespace Cpctl.NodeLocal.Phases;
 
 /// <summary>
-/// Reads a command's earlier runs from its journal file. An unreadable journal counts as empty, so that a user who is not root gets
-/// preflight's error that root is needed.
+/// Reads a command's earlier runs from its journal file. A journal that the user may not read counts as empty, so that the command goes on
+/// to its preflight checks, which explain that it must run as root.
 /// </summary>
 public static class PhaseJournalHistory
 {

@@ -13,7 +13,7 @@ public static class SavedSettingsFile
 {
     /// <param name="read">Parses the object. It may let the exceptions of missing or mistyped fields propagate.</param>
     /// <returns>Null when the file does not exist.</returns>
-    /// <exception cref="CpctlException">Refused (3): the file is damaged, so the sequence can't be resumed.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the file is damaged, so the command can't be resumed.</exception>
     public static T? TryRead<T>(string path, Func<JsonObject, T> read)
         where T : class
     {

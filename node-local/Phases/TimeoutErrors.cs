@@ -11,7 +11,7 @@ public static class TimeoutErrors
 {
     /// <param name="exception">What ended the work. The caller has ruled out that the user interrupted it.</param>
     /// <param name="work">What was running, such as "the phase etcd".</param>
-    /// <returns>Null if the exception is no timeout, or has its own explanation.</returns>
+    /// <returns>The error to show; null if the exception is not a timeout, or is already a <see cref="CpctlException"/>.</returns>
     public static CpctlException? Explain(Exception exception, string work) =>
         exception is CpctlException || !Is(exception)
             ? null

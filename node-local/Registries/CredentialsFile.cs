@@ -36,8 +36,8 @@ public sealed class CredentialsFile
     /// <summary>The credentials as config.json text. This is a secret.</summary>
     public string Text => new JsonObject { ["auths"] = Auths.DeepClone() }.ToJsonString();
 
-    /// <param name="withHelpers">The caller runs credential helpers, so a file that only names one is accepted.</param>
-    /// <exception cref="CpctlException">Bad input (2): it can't be read, or holds no credentials.</exception>
+    /// <param name="withHelpers">Whether the caller runs credential helpers. If so, a file that only names a helper is accepted.</param>
+    /// <exception cref="CpctlException">Exit code 2: the file can't be read, or holds no credentials.</exception>
     public static CredentialsFile Read(string file, bool withHelpers = false)
     {
         try
@@ -57,8 +57,8 @@ public sealed class CredentialsFile
     }
 
     /// <summary>
-    /// Returns the credentials with the longest prefix that matches the image, since a registry may have several by path. A * matches
-    /// within one label of the host name.
+    /// Returns the credentials for an image. A registry may have several entries for different paths; the longest matching one wins. In an
+    /// entry, * is a wildcard within one label of the host name.
     /// </summary>
     /// <returns>Null when there are none.</returns>
     public RegistryCredentials? For(string image)
@@ -72,7 +72,7 @@ public sealed class CredentialsFile
     }
 
     /// <summary>The credential helper for the image's registry: the one in credHelpers, else credsStore.</summary>
-    /// <returns>What follows "docker-credential-" in its name, and the server as docker login stores it. Null when there is none.</returns>
+    /// <returns>The helper's name without "docker-credential-", and the server address to ask it for; null if there is no helper.</returns>
     public (string Helper, string Server)? HelperFor(string image)
     {
         var registry = Split(ImageName.Repository(image)).Host;

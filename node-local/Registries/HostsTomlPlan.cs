@@ -11,8 +11,8 @@ internal sealed record HostsTomlPlan(IReadOnlyList<RegistrySpec> Write, IReadOnl
     private const string Default = "_default";
 
     /// <param name="wanted">The registries in the spec.</param>
-    /// <param name="own">Folders with cpctl's files.</param>
-    /// <param name="others">Folders with files, but none of cpctl.</param>
+    /// <param name="own">The registry folders that cpctl wrote.</param>
+    /// <param name="others">The registry folders that the machine's owner wrote.</param>
     public static HostsTomlPlan Of(IReadOnlyList<RegistrySpec> wanted, IReadOnlyList<string> own, IReadOnlyList<string> others)
     {
         var write = wanted.Where(registry => !Folders(registry).Intersect(others, StringComparer.Ordinal).Any()).ToArray();
@@ -24,9 +24,8 @@ internal sealed record HostsTomlPlan(IReadOnlyList<RegistrySpec> Write, IReadOnl
     }
 
     /// <summary>
-    /// Returns the folders in which existing settings for a registry may be, in containerd's lookup order: HOST_PORT_ (if there is a port),
-    /// the host, then _default. _default counts only for a registry without mirrors, because a new folder for that registry would hide the
-    /// default mirrors.
+    /// Lists the folders where containerd looks for a registry's settings, in order: HOST_PORT_ (if there is a port), the host, _default.
+    /// The last is listed only if the spec gives the registry no mirrors: a new folder would then only hide the default mirrors.
     /// </summary>
     private static string[] Folders(RegistrySpec registry) =>
         [

@@ -1,8 +1,8 @@
 namespace Cpctl.NodeLocal.Registries;
 
 /// <summary>Explains a container runtime's pull error to the user.</summary>
-/// <param name="Why">A clause that quotes the message.</param>
-/// <param name="Remedy">A sentence.</param>
+/// <param name="Why">The cause, as a clause that quotes the runtime's error message.</param>
+/// <param name="Remedy">What the user can do about it, as a whole sentence.</param>
 public sealed record PullFailure(string Why, string Remedy)
 {
     public bool IsRateLimited { get; private init; }
@@ -10,8 +10,8 @@ public sealed record PullFailure(string Why, string Remedy)
     /// <summary>Whether the pull failed because the registry credentials were wrong or missing.</summary>
     public bool IsRefusal { get; private init; }
 
-    /// <param name="said">The runtime's message. containerd's are recognized; others are quoted with a generic remedy.</param>
-    /// <param name="credentials">A clause about the credentials that were used.</param>
+    /// <param name="said">The runtime's error message. Known containerd errors get a specific remedy, all others a generic one.</param>
+    /// <param name="credentials">What to tell the user about the credentials if the registry refuses access.</param>
     public static PullFailure Of(string said, string credentials)
     {
         var cause = Cause(said);

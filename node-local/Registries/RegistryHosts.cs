@@ -71,8 +71,8 @@ public sealed class RegistryHosts(NodePaths paths, TimeProvider time)
         new Archive(paths, time).Move(file, $"{Path.GetFileName(Path.GetDirectoryName(file))}-{Path.GetFileName(file)}");
 
     /// <summary>
-    /// Determines who manages a registry's folder. Without a hosts.toml, containerd still reads the certificates in a folder, as Docker
-    /// does. A folder with only cpctl's CA file is left from an interrupted write, and belongs to cpctl.
+    /// Determines who manages a registry's folder. A folder without hosts.toml can be in use too, because containerd reads certificates
+    /// from it, as Docker does. If it has only cpctl's CA file, it is left from an interrupted write and belongs to cpctl.
     /// </summary>
     private static RegistryHostsOwner OwnerOf(string folder)
     {

@@ -16,8 +16,8 @@ internal static class RegistryHostsToml
     private const string Overrides = "override_path = true\n";
 
     /// <summary>
-    /// Renders a registry's hosts.toml. It omits "server", so that containerd falls back to the registry itself and resolves the real
-    /// address of docker.io.
+    /// Renders a registry's hosts.toml. The "server" field is omitted, so that containerd derives the registry's address itself when it
+    /// falls back from the mirrors. For docker.io, that address differs from the name.
     /// </summary>
     public static string Render(RegistrySpec registry)
     {

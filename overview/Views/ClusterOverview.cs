@@ -39,7 +39,7 @@ public sealed record ClusterOverview
 }
 
 /// <summary>The latest view of the cluster, and whether it is still current.</summary>
-/// <param name="Picture">Null until the API has answered once.</param>
+/// <param name="Picture">The view; null until the API has answered once.</param>
 /// <param name="At">When the API last confirmed the view.</param>
 /// <param name="Lost">Why the view is stale; null while it is current.</param>
 public sealed record OverviewSnapshot(ClusterOverview? Picture, DateTimeOffset? At, string? Lost);
@@ -49,11 +49,11 @@ public sealed record OverviewSnapshot(ClusterOverview? Picture, DateTimeOffset? 
 /// </param>
 public sealed record RevisionView(long Number, IReadOnlyList<string> Changes, string? Diff);
 
-/// <param name="Name">Null for the workers without a pool.</param>
-/// <param name="Applied">The pool's condition.</param>
+/// <param name="Name">The NodePool's name; null for the group of workers that are in no pool.</param>
+/// <param name="Applied">The NodePool's status condition; null if it has none.</param>
 public sealed record NodePoolView(string? Name, Condition? Applied, IReadOnlyList<WorkerView> Workers);
 
-/// <param name="Ready">Whether its Node is Ready; null if the user may not read Nodes.</param>
+/// <param name="Ready">Whether the worker's Node is Ready; null if the user may not read Nodes.</param>
 /// <param name="Note">What is unusual about the worker, compared with an idle, healthy one.</param>
 public sealed record WorkerView(string Name, bool? Ready, string? Kubelet, string? Note);
 

@@ -138,7 +138,8 @@ internal sealed class ClusterWatch(IKubernetesClient api, TimeProvider time, Act
     }
 
     /// <summary>
-    /// Returns why the ControlPlane's status is stale, or null. Once a status update has been seen, clock skew has no effect.
+    /// Returns why the ControlPlane's status is stale; null if it is current. After this watch has seen the operator renew the status, the
+    /// age is measured with a local timer, so clock skew between the machines no longer matters.
     /// </summary>
     private string? Silence(ControlPlane cluster, List<ControlPlaneNode> members)
     {

@@ -97,7 +97,7 @@ public sealed class LiveClusterOverview(IKubernetesClient api, TimeProvider time
 
     private async Task FollowAsync(CancellationToken cancellationToken)
     {
-        // A kubeconfig's exec plugin may wait for a login, so the first request gets no extra timeout.
+        // Read without the probe's timeout the first time, because a kubeconfig's exec plugin may wait for the user to log in.
         var read = OverviewSnapshot.Picture is null
             ? await new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken)
             : await ProbeAsync(cancellationToken);

@@ -11,7 +11,7 @@ namespace Cpctl.Overview.Views;
 /// </summary>
 internal static class OverviewSections
 {
-    /// <param name="kubeNodes">By name; null if the user may not read them.</param>
+    /// <param name="kubeNodes">Looks up a Node by name; null if the user may not read Nodes.</param>
     public static IReadOnlyList<NodePoolView> Pools(
         IEnumerable<ControlPlaneNode> nodes,
         IReadOnlyList<NodePool> pools,

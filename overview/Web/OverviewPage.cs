@@ -14,7 +14,7 @@ public static class OverviewPage
     private static readonly string Script = Resource("page.js");
     private static readonly string Style = Resource("page.css");
 
-    /// <summary>The JSON fields that redaction skips: names and versions, which are most of a large cluster's strings.</summary>
+    /// <summary>The JSON fields that are not scanned for secrets, to save time: they hold only names and versions, and are many.</summary>
     private static readonly string[] Names = ["name", "node", "kubelet"];
 
     internal static string Policy { get; } =

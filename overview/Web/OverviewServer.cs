@@ -29,7 +29,7 @@ public sealed class OverviewServer(LiveClusterOverview cluster) : IHttpApplicati
 
     /// <param name="port">The port to listen on; 0 picks a free port.</param>
     /// <returns>The page's address.</returns>
-    /// <exception cref="CpctlException">Refused (3): the port can't be opened.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the port can't be opened.</exception>
     public async Task<Uri> StartAsync(int port, CancellationToken cancellationToken)
     {
         var options = new KestrelServerOptions { AddServerHeader = false, Limits = { MaxRequestBodySize = 0 } };

@@ -16,7 +16,7 @@ public static class CredentialDemotion
     }
 
     /// <summary>Deletes all control-plane keys, and installs the staged worker certificate. The kubelet keeps its certificates.</summary>
-    /// <exception cref="InvalidDataException">The staging folder has no identity.</exception>
+    /// <exception cref="InvalidDataException">The staging folder lacks the worker certificate or its key.</exception>
     public static void Install(PkiSettings settings, NodeIdentity worker, NodePaths staging, NodePaths paths)
     {
         var leaf = LeafCatalog.Agent(worker, staging);

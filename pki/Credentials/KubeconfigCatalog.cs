@@ -36,7 +36,7 @@ internal static class KubeconfigCatalog
             );
 
         var isControlPlane = node.Role == NodeRole.ControlPlane;
-        // The kubelet's flags select one of the next two kubeconfigs. Revisions that predate the loopback proxy use the first.
+        // The kubelet's flags select one of the next two kubeconfigs. Old revisions use the first, which bypasses the loopback proxy.
         yield return Of(paths.KubeletKubeconfig, $"system:node:{node.Name}", endpoint, paths.KubeletPkiDirectory, "kubelet-client");
         yield return Of(
             paths.LocalKubeletKubeconfig,

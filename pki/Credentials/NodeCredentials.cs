@@ -82,9 +82,9 @@ public static class NodeCredentials
     }
 
     /// <summary>
-    /// Writes the EncryptionConfiguration into every directory that an API server may mount; there is one for each combination of KMS
-    /// plugins. A KMS key that is not active yet goes only into the directory for the given plugins. An API server with an older manifest
-    /// may lack that plugin's socket, and would wait for it after a restart.
+    /// Writes the EncryptionConfiguration into every directory that an API server may mount: one for each set of KMS plugins. A KMS key
+    /// that is not active yet goes only into the directory for <paramref name="kmsEndpoints"/>, because an API server that mounts another
+    /// directory has an older manifest, may lack the plugin's socket, and would wait for that socket after a restart.
     /// </summary>
     private static void WriteEncryption(EncryptionKeys keys, IReadOnlyList<string> kmsEndpoints, NodePaths paths, List<string> written)
     {

@@ -9,7 +9,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Credentials;
 
 /// <summary>
-/// Verifies credentials that were read from another machine. Validity periods are ignored: a cluster may have been off for long. Pure.
+/// Verifies credentials that were read from another machine. Validity periods are ignored: certificates may have expired while the cluster
+/// was powered off. Does no I/O.
 /// </summary>
 public static class RemoteCredentialCheck
 {

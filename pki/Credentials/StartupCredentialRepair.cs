@@ -17,7 +17,7 @@ public sealed class StartupCredentialRepair(NodeIdentity node, NodePaths paths, 
     /// kubeconfigs.
     /// </summary>
     /// <param name="lost">Receives the path of each file that has no usable spare copy either.</param>
-    /// <returns>Whether a kubelet kubeconfig was rewritten, so that a running kubelet may still use the old content.</returns>
+    /// <returns>Whether a kubelet kubeconfig was rewritten. If so, a running kubelet may still use the old content.</returns>
     public bool Repair(PkiSettings settings, Action<string> lost)
     {
         if (repair.Keep(Trust, ReadTrust, mode: FileModes.Public) is FileRepairResult.Missing or FileRepairResult.Damaged)
@@ -79,7 +79,7 @@ public sealed class StartupCredentialRepair(NodeIdentity node, NodePaths paths, 
             return;
         }
 
-        // Archive the unusable certificate but not its key: the key may be intact, and the archive must not collect keys in use.
+        // Archive the unusable certificate but not its key: the key may be intact, and the archive must hold no key in use.
         if (own.Read() is not null)
             repair.ArchiveCopy(own.Path);
 

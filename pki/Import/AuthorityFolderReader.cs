@@ -59,8 +59,8 @@ public static class AuthorityFolderReader
             );
         }
 
-        // Reject CAs that share a key: any client of the cluster could then impersonate other users. Kubernetes' docs warn of this
-        // (kube-apiserver, authenticating proxy).
+        // Reject CAs that share a key: a client certificate of the cluster CA would then pass as the front proxy's, which may impersonate
+        // any user. Kubernetes' docs warn of this (kube-apiserver, authenticating proxy).
         problems.AddRange(
             found
                 .GroupBy(pair => Convert.ToHexString(pair.Value.Key.PublicKeyInfo))

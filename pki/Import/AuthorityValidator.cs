@@ -34,7 +34,7 @@ internal static class AuthorityValidator
             yield return problem;
         }
 
-        // Old kubeadm releases made CAs without a subject key identifier. Accept one that is in use: leaves still identify its key.
+        // Require a subject key identifier only of a new CA. Old kubeadm CAs lack one, but their leaves still identify the key.
         if (!isInUse && certificates[0].Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() is null)
             yield return $"{place}: it has no subject key identifier, which is needed to tell two CAs with the same name apart";
 
@@ -59,7 +59,7 @@ internal static class AuthorityValidator
             yield return $"{place}: its extended key usage does not allow both server and client certificates";
     }
 
-    /// <summary>Whether the CA has an extended key usage that Go would enforce as a limit on the certificates it signs.</summary>
+    /// <summary>Whether the CA has an extended key usage, which Go clients enforce on all certificates that the CA signs.</summary>
     private static bool IsRestricted(X509Certificate2 certificate) =>
         certificate.Extensions.OfType<X509EnhancedKeyUsageExtension>().FirstOrDefault() is { } extension
         && extension.EnhancedKeyUsages.Cast<Oid>().All(use => use.Value != AnyUse);

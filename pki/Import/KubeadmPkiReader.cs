@@ -97,7 +97,7 @@ public sealed record ImportedClusterKeys(
     /// <param name="read">The existing encryption keys. They are kept for decryption; a new key encrypts.</param>
     /// <param name="settings">The settings for the new encryption key.</param>
     public SignerSet ToSigners(IReadOnlyList<EncryptionKey> read, PkiSettings settings, TimeProvider time) =>
-        // Let the new key cover only Secrets: a restore decrypts the rest, and the operator re-encrypts those that the spec lists.
+        // The new key covers only Secrets. A restore decrypts other resources, and the operator re-encrypts them if the spec lists them.
         ToSigners(
             Guid.NewGuid(),
             new EncryptionKeys { Active = EncryptionKey.Create(settings with { EncryptedResources = [] }, time), Retired = read }

@@ -6,7 +6,7 @@ namespace Cpctl.Pki.Inspection;
 
 public sealed record InspectedCertificate
 {
-    /// <summary>The certificate's position in the file: the certificate itself, an issuer, or a user or cluster of a kubeconfig.</summary>
+    /// <summary>Names the certificate's place in the file: the first certificate, an issuer, or a kubeconfig's user or cluster.</summary>
     public required string Place { get; init; }
 
     public required CertificateFacts Certificate { get; init; }

@@ -38,7 +38,7 @@ internal static class KeyPairInspector
         }
         catch (CryptographicException e)
         {
-            // Report a malformed certificate here too: .NET decodes keys, names and extensions only when they are first used.
+            // Catch a malformed certificate here too, because .NET decodes keys, names and extensions only when they are first used.
             return ([], [$"{Named(place, "certificate")}: it has an unreadable part: {e.Message}"]);
         }
     }

@@ -30,7 +30,7 @@ internal sealed class KubeconfigInspector
             return null;
         }
 
-        // kubectl accepts a file without a kind or with only some sections, because it merges several kubeconfig files.
+        // Recognize a kubeconfig even without a kind or with only some sections: kubectl accepts such files, since it merges several.
         return config is not null && (config["kind"] is null ? Parts.Count(config.ContainsKey) > 1 : IsConfig(config["kind"]))
             ? new KubeconfigInspector(path, now).Inspect(
                 config["users"] as JsonArray ?? [],

@@ -15,14 +15,14 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
     /// <summary>The NodePool of nodes that join with tokens created here; null for none.</summary>
     public string? Pool { get; init; }
 
-    /// <summary>The only existing worker that new tokens allow to add a cpctl agent; null for tokens that admit new nodes.</summary>
+    /// <summary>If set, new tokens admit only this existing worker, so that it can get a cpctl agent. Null for new nodes.</summary>
     public string? Adopts { get; init; }
 
     /// <summary>How many workers a token created here admits; null for any number.</summary>
     public int? Count { get; init; }
 
-    /// <summary>Creates a new token; control-plane tokens admit one node, worker tokens <see cref="Count"/> until they expire.</summary>
-    /// <param name="lifetime">Null for the role's default.</param>
+    /// <summary>Creates a token. A control-plane token admits one node; a worker token admits up to <see cref="Count"/> nodes.</summary>
+    /// <param name="lifetime">How long the token is valid; null for the role's default.</param>
     public async Task<BootstrapToken> CreateAsync(
         NodeRole role,
         TimeSpan? lifetime,
@@ -55,7 +55,7 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
         return client.TryCreateAsync(ResourceTypes.Secrets, secret, cancellationToken);
     }
 
-    /// <summary>Lists all bootstrap tokens by id, including those that cpctl did not create, without their secrets.</summary>
+    /// <summary>Lists all bootstrap tokens without their secrets, sorted by id. Includes tokens that cpctl did not create.</summary>
     public async Task<IReadOnlyList<BootstrapTokenInfo>> ListAsync(CancellationToken cancellationToken)
     {
         var secrets = await client.ListAllAsync(

@@ -19,9 +19,7 @@ internal sealed class CertificateRequester(IKubernetesClient client, TimeProvide
     /// <param name="request">The CertificateSigningRequest, built by <see cref="JoinRequest.ToObject"/>.</param>
     /// <param name="waiting">Called once a poll while there is no answer, with the time waited so far.</param>
     /// <returns>The chain, PEM: the leaf, then the CA.</returns>
-    /// <exception cref="CpctlException">
-    /// Refused: the token is not accepted, or the request was denied, with the operator's reason.
-    /// </exception>
+    /// <exception cref="CpctlException">Exit code 3: the token is rejected, or the operator denied the request.</exception>
     /// <exception cref="KubernetesTransportException">
     /// No API server has answered for ten seconds; the same request may be repeated.
     /// </exception>
@@ -70,7 +68,7 @@ internal sealed class CertificateRequester(IKubernetesClient client, TimeProvide
     }
 
     /// <summary>Creates the CertificateSigningRequest once, without waiting for a certificate.</summary>
-    /// <exception cref="CpctlException">Refused: the token is not accepted.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the token is not accepted.</exception>
     public async Task<bool> SubmitAsync(CertificateSigningRequest request, CancellationToken cancellationToken)
     {
         try

@@ -58,8 +58,8 @@ public static class ClusterInfo
     }
 
     /// <summary>
-    /// Returns a patch that reverts manual changes to cpctl's fields in cluster-info. Keys, kubeconfig fields and clusters that users added
-    /// are kept. An unreadable kubeconfig is replaced.
+    /// Returns a patch that reverts manual changes to cpctl's fields in cluster-info. It keeps what users added: ConfigMap keys, and fields
+    /// and clusters in the kubeconfig. An unreadable kubeconfig is replaced.
     /// </summary>
     /// <param name="info">The ConfigMap as stored in the API.</param>
     /// <param name="wanted">The desired ConfigMap, built by <see cref="Of"/>.</param>

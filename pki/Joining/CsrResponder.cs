@@ -19,9 +19,9 @@ internal sealed class CsrResponder(IKubernetesClient client, TimeProvider time)
         request.Status?.Conditions?.Any(condition => condition.Type == type && condition.Status != ConditionStatus.False) == true;
 
     /// <summary>Returns the issued certificate, PEM; null while the request is unanswered.</summary>
-    /// <param name="refused">The error's first line, if the request was refused.</param>
-    /// <param name="remedy">Gives the remedy for the reason of a refusal.</param>
-    /// <exception cref="CpctlException">Refused: the request is denied or has failed.</exception>
+    /// <param name="refused">The headline of the exception that is thrown if the request was refused.</param>
+    /// <param name="remedy">Maps the reason of the Denied or Failed condition to advice for the user.</param>
+    /// <exception cref="CpctlException">Exit code 3: the request was denied or has failed.</exception>
     internal static string? Certificate(CertificateSigningRequest request, string refused, Func<string?, string> remedy)
     {
         if (request.Status?.Certificate is { Length: > 0 } certificate)

@@ -7,7 +7,7 @@ namespace Cpctl.Pki.Joining;
 
 /// <summary>
 /// The list of nodes that `cpctl node remove --evict` shut out. ConfigMap cpctl-system/evicted-nodes maps a ControlPlaneNode's uid to an
-/// <see cref="EvictedNode"/>. Operators add entries and never remove them.
+/// <see cref="EvictedNode"/>. The cpctl operator adds entries and never removes them.
 /// </summary>
 public sealed class EvictedNodes(IKubernetesClient client)
 {
@@ -17,7 +17,7 @@ public sealed class EvictedNodes(IKubernetesClient client)
     public async Task<IReadOnlyList<EvictedNode>> ListAsync(CancellationToken cancellationToken) =>
         await TryListAsync(cancellationToken) ?? [];
 
-    /// <returns>Null when the ConfigMap does not exist: no node was evicted yet, or it was deleted.</returns>
+    /// <returns>Null when the ConfigMap does not exist: either no node was evicted yet, or someone deleted the ConfigMap.</returns>
     /// <exception cref="InvalidDataException">An entry can't be read.</exception>
     public async Task<IReadOnlyList<EvictedNode>?> TryListAsync(CancellationToken cancellationToken) =>
         await client.TryGetAsync(ResourceTypes.ConfigMaps, WellKnownNames.SystemNamespace, Name, cancellationToken) is { } map
@@ -75,16 +75,16 @@ public sealed record EvictedNode
     public required DateTimeOffset EvictedAt { get; init; }
 
     /// <summary>
-    /// The generation (change counter) of the cluster's CAs and keys when the node lost access to them. The node does not know the keys of
-    /// rotations that began at this generation or later. Times are not used, because operators' clocks may differ. Null for a node that an
-    /// earlier cpctl evicted.
+    /// The generation (change counter) of the cluster's CAs and keys when the node lost access to them. A rotation that began at this
+    /// generation or later made keys that the node never saw. A counter is used because the nodes' clocks may differ. Null if an older
+    /// cpctl release evicted the node.
     /// </summary>
     public long? Generation { get; init; }
 
     /// <summary>Fingerprint of the node's identity key, if it was recorded.</summary>
     public string? Key { get; init; }
 
-    /// <summary>Fingerprint of the node key to which the cluster's CAs and keys were encrypted; control-plane nodes only.</summary>
+    /// <summary>Fingerprint of the public key to which the node's copy of the cluster's CA keys was encrypted; null for workers.</summary>
     public string? Sealing { get; init; }
 
     /// <summary>

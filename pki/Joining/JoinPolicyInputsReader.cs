@@ -80,7 +80,7 @@ internal sealed class JoinPolicyInputsReader(IKubernetesClient client, NodeAddre
                 owners[NodeAddressIndex.Normal(address)] = node.Metadata.Name ?? "";
         }
 
-        // Add the ControlPlaneNodes' addresses last, so that they win: the operator writes them, while a kubelet reports its Node's.
+        // Add the ControlPlaneNodes' addresses last, so that they win: the operator sets them, while any kubelet can edit its Node's.
         foreach (var node in controlPlaneNodes)
             owners[NodeAddressIndex.Normal(node.Spec.Ip)] = node.Metadata.Name ?? "";
 
@@ -129,12 +129,12 @@ internal sealed record JoinPolicyInputs
     public ControlPlaneSpec? Spec { get; init; }
 
     /// <summary>
-    /// The fingerprint of the public key with which a node of the requested name has already been given the cluster's CAs and keys; null if
-    /// no such node has.
+    /// The fingerprint of the public key to which the cluster's CAs and keys are already encrypted for the requested node name; null if
+    /// there is no encrypted copy for that name.
     /// </summary>
     public string? SealedTo { get; init; }
 
-    /// <summary>Maps normalized IP addresses to the nodes that use them. It includes the requested address if that is taken.</summary>
+    /// <summary>Maps normalized IP addresses to the nodes that use them. Has the joining node's address if that is taken.</summary>
     public IReadOnlyDictionary<string, string> Addresses { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>Names and addresses of the API server, which a worker's certificate must never contain.</summary>

@@ -39,7 +39,7 @@ internal static class JoinRequest
         );
 
     /// <summary>Wraps a PEM request in a CertificateSigningRequest for the operator.</summary>
-    /// <param name="prefix">The name's prefix, such as <c>cpctl-join</c>; the node and five random characters follow.</param>
+    /// <param name="prefix">Starts the object's name, such as <c>cpctl-join</c>; the node name and five random characters follow.</param>
     public static CertificateSigningRequest ToObject(string prefix, string node, string signer, LeafKeyUsage use, string pem) =>
         new()
         {

@@ -47,9 +47,9 @@ internal static class JoinRequestPolicy
     }
 
     /// <summary>
-    /// Rechecks an approved certificate request before it is signed; returns a denial, or null if the approval still holds. The approval
-    /// may come from a user, or from an operator that then died. Also, two machines with the same name can both be approved while joins
-    /// wait for the first control-plane revision; only the first to be admitted gets the name.
+    /// Rechecks an approved certificate request before it is signed; returns a denial, or null if the approval still holds. This is needed
+    /// because a user may have approved it, or an operator that then died. Also, two machines with the same name can both be approved while
+    /// their joins wait for the cluster's first revision; only the first to be admitted gets the name.
     /// </summary>
     internal static JoinDecision? ChangeSinceApproval(JoinPolicyInputs facts, ParsedJoinRequest terms) =>
         EvictedProblem(facts, terms)
@@ -140,7 +140,7 @@ internal static class JoinRequestPolicy
         if (ReservedNames.Contains(terms.Node) || (terms.Role == NodeRole.Worker && facts.ApiServerNames.Overlaps(matches)))
             return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: the API server uses it");
 
-        // The kubelet's serving certificate has the node's name, and would let the node pose as that Service.
+        // Deny names like those of Services: the kubelet's serving certificate has the node's name, so the node could pose as a Service.
         if (HostNames.IsWithin(terms.Node, "svc") || HostNames.IsWithin(terms.Node, $"svc.{facts.Spec?.Networking.DnsDomain}"))
             return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: Services have such names");
 
@@ -161,7 +161,7 @@ internal static class JoinRequestPolicy
         var isRetry = facts.Token is { } secret && BootstrapTokenSecret.Read(secret)?.UsedBy == terms.KeyFingerprint;
         if (facts.ControlPlaneNode is { } worker)
         {
-            // Admit only the machine that joined under this name. Another must not take over its ControlPlaneNode, which may be promoted.
+            // Admit only the machine that first joined under this name. An impostor would get the cluster's keys if the worker is promoted.
             return WorkerIdentityRule.JoinedKey(worker) == terms.KeyFingerprint || (isRetry && WorkerIdentityRule.JoinedKey(worker) is null)
                 ? null
                 : JoinDecision.Deny(

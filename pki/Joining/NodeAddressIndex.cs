@@ -6,9 +6,9 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// An index of node addresses, so that a join need not list all nodes. It may return a node that is gone, so the caller reads the returned
-/// nodes. It never misses a new node: it lists all nodes once after this operator becomes the leader, and then learns of each admission
-/// directly and of other changes from the caches. Thread-safe.
+/// An index of node addresses, so that a join need not list all nodes. It may return deleted nodes, so the caller checks them against the
+/// API. It never misses a new node: it lists all nodes once after this operator wins the leader election, and is then updated by each join
+/// that this operator admits and by the informers. Thread-safe.
 /// </summary>
 internal sealed class NodeAddressIndex(IKubernetesClient client)
 {
@@ -21,7 +21,7 @@ internal sealed class NodeAddressIndex(IKubernetesClient client)
 
     public static string Normal(string address) => IpAddressRules.Normal(address) ?? address;
 
-    /// <summary>Makes the next lookup list all nodes: the caches may lack nodes that the previous leading operator admitted.</summary>
+    /// <summary>Makes the next lookup list all nodes: the informers may lack nodes that another operator replica admitted.</summary>
     public void Invalidate() => _isListed = false;
 
     public void Follow(InformerChange<ControlPlaneNode> change) => Follow(change, node => [node.Spec.Ip]);

@@ -50,7 +50,7 @@ internal sealed class NodeAdmission(IKubernetesClient client, NodeAddressIndex a
     /// Creates what a control-plane node's agent needs at its start: its encrypted copy of the cluster's CAs and keys, a ControlPlaneNode
     /// with a revision, and RBAC.
     /// </summary>
-    /// <returns>False when no revision exists yet, or the given signers are no longer the published generation.</returns>
+    /// <returns>False when the cluster has no revision yet, or <paramref name="signers"/> is outdated by a key rotation.</returns>
     internal async Task<bool> PrepareControlPlaneAsync(
         SignerSet signers,
         ParsedJoinRequest terms,
@@ -73,7 +73,7 @@ internal sealed class NodeAdmission(IKubernetesClient client, NodeAddressIndex a
     /// Changes a worker's ControlPlaneNode to the control-plane role. This happens before the cluster's keys are encrypted for the node, so
     /// that no worker ever holds them. The rollout then assigns a verified revision.
     /// </summary>
-    /// <param name="worker">The version that the policy evaluated, so that a withdrawn promotion gets a conflict.</param>
+    /// <param name="worker">The object as the policy read it. If the promotion was withdrawn since, the write gets a conflict.</param>
     /// <returns>False on a conflict.</returns>
     internal async Task<bool> PromoteAsync(ControlPlaneNode worker, ParsedJoinRequest terms, CancellationToken cancellationToken)
     {
@@ -103,8 +103,8 @@ internal sealed class NodeAdmission(IKubernetesClient client, NodeAddressIndex a
     }
 
     /// <summary>
-    /// Creates a worker's ControlPlaneNode, where its agent reports status. It gets no target revision, because workers number their
-    /// configurations themselves.
+    /// Creates a worker's ControlPlaneNode, where its agent reports status. The object gets no target revision, because rollouts assign
+    /// revisions only to control-plane nodes; a worker numbers its configurations itself.
     /// </summary>
     /// <returns>The stored object, to whose uid the worker's identity is bound; null when it is gone and may not be created.</returns>
     internal Task<ControlPlaneNode?> PrepareWorkerAsync(

@@ -18,7 +18,7 @@ public sealed class NodeJoin(IKubernetesClient client, NodePaths paths, TimeProv
     /// </summary>
     /// <param name="authority">The cluster CA, verified by its hash (<see cref="PinnedCaFetcher"/>).</param>
     /// <param name="waiting">Called while there is no answer.</param>
-    /// <exception cref="CpctlException">Refused, with the operator's reason.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the request was refused. The message has the operator's reason.</exception>
     public async Task<LeafCheckResult> RequestIdentityAsync(
         string node,
         string ip,
@@ -39,8 +39,8 @@ public sealed class NodeJoin(IKubernetesClient client, NodePaths paths, TimeProv
         return LeafInstaller.Install(leaf, chain, key, LeafDefect.Missing, renewBefore: null);
     }
 
-    /// <summary>Tests the bootstrap token with a request for a throwaway key. Writes no file; needs a dry-run client.</summary>
-    /// <exception cref="CpctlException">Refused: the token is not accepted. Unreachable or failed: the API server's error.</exception>
+    /// <summary>Tests the bootstrap token with a CSR for a throwaway key. Writes no file; the client must be in dry-run mode.</summary>
+    /// <exception cref="CpctlException">The token is rejected (exit code 3), or the API is unreachable (4) or fails (1).</exception>
     public Task CheckTokenAsync(string node, string ip, NodeRole role, CancellationToken cancellationToken)
     {
         var pem = JoinRequest.Create(node, ip, role, PrivateKey.Create(KeyAlgorithm.EcdsaP256), sealing: null);

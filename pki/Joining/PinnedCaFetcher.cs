@@ -18,7 +18,7 @@ public static class PinnedCaFetcher
     /// <param name="pin">The CA's pin, from a place the user trusts.</param>
     /// <param name="timeout">The limit for the connection and the handshake together.</param>
     /// <exception cref="CpctlException">
-    /// Unreachable: no answer, or not TLS. Refused: the server does not match the pin; both hashes are shown.
+    /// Exit code 4: the server does not answer, or not with TLS. Exit code 3: it does not match the pin; the message shows both hashes.
     /// </exception>
     public static async Task<X509Certificate2> FetchAuthorityAsync(
         string host,
@@ -35,7 +35,7 @@ public static class PinnedCaFetcher
     /// <summary>
     /// Returns the chain that a server presents in the TLS handshake, leaf first, without verifying it or sending any data.
     /// </summary>
-    /// <exception cref="CpctlException">Unreachable: nobody answered in time, or not TLS.</exception>
+    /// <exception cref="CpctlException">Exit code 4: the server did not answer in time, or not with TLS.</exception>
     public static async Task<X509Certificate2Collection> PresentedChainAsync(
         string host,
         int port,

@@ -4,8 +4,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// Decides whether a worker gets the identity of a control-plane node, and with it the cluster's keys. Only spec.desiredRole of its
-/// ControlPlaneNode allows that, which no node and no token can write. Pure.
+/// Decides whether a worker gets the identity of a control-plane node, and with it the cluster's keys. That requires spec.desiredRole on
+/// its ControlPlaneNode, a field that neither nodes nor bootstrap tokens may write. Does no I/O.
 /// </summary>
 internal static class PromotionRule
 {

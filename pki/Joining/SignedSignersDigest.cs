@@ -9,9 +9,9 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// A signed list of hashes that authenticates the Secret with the cluster's CAs and keys, stored in an annotation. It has one hash for each
-/// node's encrypted copy (sealed box). Every trusted key of the cluster CA signs the list, so a node that is one rotation step behind can
-/// still verify it. Forging it takes a CA key; write access to the Secret is not enough.
+/// An annotation that authenticates the Secret holding the cluster's CAs and keys. It lists the hash of each node's encrypted copy in that
+/// Secret. Every trusted key of the cluster CA signs the list, so a node that is one step behind in a CA rotation can still verify it.
+/// Forging it takes a CA key; write access to the Secret is not enough.
 /// </summary>
 internal sealed record SignedSignersDigest
 {
@@ -19,8 +19,8 @@ internal sealed record SignedSignersDigest
     public required long Generation { get; init; }
 
     /// <summary>
-    /// Maps each node to the hexadecimal SHA-256 of its encrypted copy of the cluster's CAs and keys. The hash also covers the node's
-    /// public key, which the copy names.
+    /// Maps each node to the hexadecimal SHA-256 of its encrypted copy of the cluster's CAs and keys. The copy includes the public key to
+    /// which it is encrypted, so the hash protects that key too.
     /// </summary>
     public required IReadOnlyDictionary<string, string> Boxes { get; init; }
 
@@ -54,7 +54,7 @@ internal sealed record SignedSignersDigest
     internal bool IsSignedBy(IEnumerable<X509Certificate2> authorities, Guid clusterId) =>
         AuthoritySignatures.IsSignedBy(Signatures, authorities, Content(clusterId, Generation, Boxes));
 
-    /// <summary>Returns the signers Secret's encrypted entries that match the signed hashes, and ignores all others.</summary>
+    /// <summary>Returns the nodes' encrypted copies in the Secret whose hashes are in this signed list, and ignores all others.</summary>
     internal IReadOnlyDictionary<string, byte[]> Genuine(Secret secret) =>
         (secret.Data ?? new Dictionary<string, byte[]>(StringComparer.Ordinal))
             .Where(entry => Boxes.GetValueOrDefault(entry.Key) == Hash(entry.Value))

@@ -27,8 +27,8 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     /// Stores the cluster's CAs and keys encrypted to a node's key, replacing that node's earlier entry. Removes entries that the Secret's
     /// signature does not cover.
     /// </summary>
-    /// <returns>False when another generation has been published; nothing was written, and the caller must reload the signers.</returns>
-    /// <exception cref="CpctlException">Refused (3): the Secret was written by a party that does not hold the signers.</exception>
+    /// <returns>False, with nothing written, when the Secret has another generation of the keys; the caller must reload them.</returns>
+    /// <exception cref="CpctlException">Exit code 3: the Secret was written by someone without the cluster's CA key.</exception>
     public async Task<bool> PutAsync(SignerSet signers, string node, SealingPublicKey recipient, CancellationToken cancellationToken)
     {
         var box = SealedBox.Seal(signers.ToJson(), recipient, signers.ClusterId, node);
@@ -47,8 +47,8 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     /// <param name="own">The CAs and keys on this node's disk, against which the Secret is verified.</param>
     /// <param name="next">The next generation of the CAs and keys.</param>
     /// <param name="evicted">Evicted nodes, which get no copy.</param>
-    /// <returns>False on a write conflict; nothing was written, and the caller must reload the signers.</returns>
-    /// <exception cref="CpctlException">Refused (3): the Secret was written by a party that does not hold the signers.</exception>
+    /// <returns>False on a write conflict; nothing was written, and the caller must reload the CAs and keys.</returns>
+    /// <exception cref="CpctlException">Exit code 3: the Secret was written by someone without the cluster's CA key.</exception>
     /// <exception cref="InvalidOperationException">A node's entry lacks the public key to which it is encrypted.</exception>
     internal async Task<bool> ReplaceAsync(
         Secret read,
@@ -70,9 +70,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
         return await TryPatchAsync(read, boxes, next, cancellationToken);
     }
 
-    /// <summary>
-    /// Signs the Secret with the cluster's CAs and keys if an older cpctl left it unsigned, so that later tampering is detected.
-    /// </summary>
+    /// <summary>Adds a signature to a Secret that an older cpctl left unsigned, so that later tampering is detected.</summary>
     /// <param name="own">The CAs and keys on this node's disk, which must equal those in the Secret.</param>
     internal Task<bool> SignAsync(Secret read, SignersSecretCheck.Unsigned unsigned, SignerSet own, CancellationToken cancellationToken) =>
         TryPatchAsync(read, unsigned.Boxes, own, cancellationToken);
@@ -106,7 +104,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     /// </summary>
     /// <param name="own">The CAs and keys on this node's disk.</param>
     /// <exception cref="CryptographicException">
-    /// The box is sealed to another key, was altered, or was written by a party that does not hold the signers.
+    /// The node's copy is encrypted to another key, was altered, or was written by someone without the cluster's CA key.
     /// </exception>
     public async Task<SignerSet?> TryOpenAsync(string node, SealingKey key, SignerSet own, CancellationToken cancellationToken) =>
         await GetAsync(cancellationToken) is { } secret ? Open(secret, node, key, own) : null;
@@ -161,7 +159,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
 
     /// <summary>Removes a departed node's encrypted copy of the cluster's CAs and keys from the Secret.</summary>
     /// <param name="own">
-    /// This node's CAs and keys, or null. They re-sign the remaining copies, so that the removed copy cannot be put back.
+    /// This node's CAs and keys, or null. They are used to sign the Secret anew, so that the removed copy cannot be put back.
     /// </param>
     public async Task RemoveAsync(string node, SignerSet? own, CancellationToken cancellationToken)
     {
@@ -188,7 +186,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
         if (await GetAsync(cancellationToken) is not { Data: { } data } secret || !data.ContainsKey(node))
             return true;
 
-        // Remove the node's copy without re-signing the Secret, unless this node has the same key generation and the signature is valid.
+        // Skip re-signing if this node has no keys or keys of another generation, or if the Secret's current signature is not valid.
         if (
             own is null
             || GenerationOf(secret) != own.Generation
@@ -235,7 +233,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     /// <summary>
     /// Returns each node's encrypted copy of the cluster's CAs and keys from the Secret, omitting copies that fail signature verification.
     /// </summary>
-    /// <exception cref="CpctlException">Refused (3): the Secret was not written by an operator.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the Secret was not written by a cpctl operator.</exception>
     internal static IReadOnlyDictionary<string, byte[]> VerifiedBoxes(Secret secret, SignerSet own) =>
         SignersSecretCheck.Of(secret, own) switch
         {

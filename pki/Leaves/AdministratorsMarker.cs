@@ -3,8 +3,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>
-/// A file which records that group <see cref="LeafCatalog.AdministratorsGroup"/> is bound to its role. Until then, during installation, a
-/// restore or an upgrade from an earlier release, a certificate of that group would have no permissions.
+/// A marker file which records that the ClusterRoleBinding of <see cref="LeafCatalog.AdministratorsGroup"/> exists. Until it does (during
+/// an installation, restore or upgrade), admin certificates can't rely on that group, which would have no permissions.
 /// </summary>
 public static class AdministratorsMarker
 {

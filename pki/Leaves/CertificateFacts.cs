@@ -44,9 +44,9 @@ public sealed record CertificateFacts
 
 /// <summary>A CA that a node trusts, and the bundle file that lists it.</summary>
 /// <param name="Name">
-/// The bundle's name (ca, etcd/ca, front-proxy-ca). A CA that does not sign has its role appended: ca (next), ca (retired).
+/// The trust bundle's name: ca, etcd/ca or front-proxy-ca. For a CA that is not the active one, "(next)" or "(retired)" is appended.
 /// </param>
-/// <param name="Path">The bundle.</param>
+/// <param name="Path">The path of the trust bundle's file.</param>
 /// <param name="Certificate">The CA's certificate.</param>
 public sealed record TrustedAuthority(string Name, string Path, CertificateFacts Certificate)
 {

@@ -16,7 +16,7 @@ internal sealed class Kubeconfig
     internal string? Proxy { get; init; }
     internal string? TlsServerName { get; init; }
 
-    /// <summary>The path of the CA file. This path and those of certificate and key are used when no PEM is set.</summary>
+    /// <summary>The path of the CA file. Each of these three paths is used only if the matching PEM property is null.</summary>
     internal string? AuthorityFile { get; init; }
     internal string? CertificateFile { get; init; }
     internal string? KeyFile { get; init; }
