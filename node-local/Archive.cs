@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.NodeLocal;
 
 /// <summary>
-/// Puts files and directories aside under archive/&lt;utc&gt;-&lt;name&gt;. Nothing is deleted before a verified copy of it is on disk.
+/// Moves a node's files and directories to archive/&lt;utc&gt;-&lt;name&gt;. No source is deleted before a verified copy of it is on disk.
 /// </summary>
 public sealed class Archive(string directory, TimeProvider time)
 {
@@ -32,7 +32,7 @@ public sealed class Archive(string directory, TimeProvider time)
     /// resort, if there is space, the source is copied, verified and then removed.
     /// </summary>
     /// <param name="name">The name in the archive; the source's own name when null.</param>
-    /// <param name="beside">An archive on the source's own file system. It may be inside the source, and then stays there.</param>
+    /// <param name="beside">A second archive directory, on the source's file system. If it is inside the source, it is not moved.</param>
     /// <returns>The new path, or null if there was nothing to move.</returns>
     /// <exception cref="IOException">The move did not complete. Nothing is lost, and repeating the call resumes it.</exception>
     public string? Move(string source, string? name = null, string? beside = null)
@@ -118,8 +118,8 @@ public sealed class Archive(string directory, TimeProvider time)
     /// </summary>
     private string? MoveContent(string source, string beside, string name)
     {
-        // Move files before directories: etcd data that has lost its identity file is archived again, whereas an identity file left without
-        // its data would go unnoticed.
+        // Move files before directories, in case of an interruption: etcd data left without the file that names its cluster is noticed and
+        // archived later, whereas that file left without the data would go unnoticed.
         string[] entries =
         [
             .. Directory

@@ -11,7 +11,7 @@ public sealed class ArchiveContents(NodePaths paths)
     internal const string RemovingSuffix = ".removing";
 
     /// <summary>Lists the archived entries, oldest first.</summary>
-    /// <exception cref="IOException">It can't be read.</exception>
+    /// <exception cref="IOException">An archive directory can't be read.</exception>
     public IReadOnlyList<ArchivedEntry> List() =>
         [
             .. Paths()

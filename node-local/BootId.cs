@@ -1,7 +1,7 @@
 namespace Cpctl.NodeLocal;
 
 /// <summary>
-/// A random id of the current boot. It is never stored on disk, so a machine cloned from this machine's disks gets a different id. The
+/// A random id of the current boot. It is kept in /run, not on disk, so a machine cloned from this machine's disks gets a different id. The
 /// kernel's boot_id can't be used, because machines that are containers share it.
 /// </summary>
 public static class BootId

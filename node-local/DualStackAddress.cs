@@ -5,7 +5,7 @@ using System.Net.Sockets;
 
 namespace Cpctl.NodeLocal;
 
-/// <summary>Finds a node's address of the other IP family, on the interface that has its first one.</summary>
+/// <summary>Finds a dual-stack node's second address: one of the other IP family, on the interface that has the primary address.</summary>
 public static class DualStackAddress
 {
     private const string IPv6Table = "/proc/net/if_inet6";
@@ -18,7 +18,7 @@ public static class DualStackAddress
     /// <summary>IFA_F_PERMANENT: configured statically, not derived from a router advertisement.</summary>
     private const int Permanent = 0x80;
 
-    /// <returns>Null if the interface has no stable address of that family.</returns>
+    /// <returns>The address of the other IP family on the same interface; null if the interface has no stable one.</returns>
     public static IPAddress? Of(IPAddress first) =>
         Beside(first, first.AddressFamily == AddressFamily.InterNetwork ? AddressFamily.InterNetworkV6 : AddressFamily.InterNetwork);
 

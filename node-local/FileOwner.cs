@@ -1,6 +1,6 @@
 namespace Cpctl.NodeLocal;
 
-/// <summary>Changes file ownership, for processes that may read only their own files.</summary>
+/// <summary>Changes the owner of files, so that control-plane components that don't run as root can read them.</summary>
 public static class FileOwner
 {
     /// <summary>

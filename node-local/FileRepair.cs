@@ -17,7 +17,7 @@ public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string
     private const string Suffix = "-damaged";
     private const UnixFileMode WritableByOthers = UnixFileMode.GroupWrite | UnixFileMode.OtherWrite;
 
-    /// <summary>The last error of <see cref="Keep"/> in writing a file's spare copy. Callers clear it before each pass.</summary>
+    /// <summary>Why <see cref="Keep"/> last failed to write a spare copy. Callers clear it before they check their files again.</summary>
     public string? SpareProblem { get; set; }
 
     /// <summary>Returns what <paramref name="load"/> reads; null if the file is missing or its content is unusable.</summary>
@@ -67,7 +67,7 @@ public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string
     /// </summary>
     /// <param name="file">Selects the file, in the node's paths and in those of the spare copies.</param>
     /// <param name="load">Reads the file from either set of paths.</param>
-    /// <param name="mayFollow">Whether the file's value (first) can be a later version of the spare's (second); null if any can.</param>
+    /// <param name="mayFollow">Tests that the file's value (first) can be newer than the copy's (second); null skips the test.</param>
     public FileRepairResult Keep<T>(
         Func<NodePaths, string> file,
         Func<NodePaths, T?> load,

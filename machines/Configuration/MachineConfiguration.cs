@@ -11,7 +11,7 @@ namespace Cpctl.Machines.Configuration;
 /// <summary>The desired configuration of a node's operating system.</summary>
 public sealed record MachineConfiguration
 {
-    /// <summary>The separator between the settings part and the update part of a configuration id. No settings id contains it.</summary>
+    /// <summary>Separates the two parts of a configuration id: the settings' id, which never contains it, and the OS update's id.</summary>
     private const char UpdateMark = 'U';
 
     public string Id { get; set; } = AssignedMachineConfig.NoneId;
@@ -23,7 +23,7 @@ public sealed record MachineConfiguration
     /// <summary>The version of the kubelet package, such as 1.20.2; null if cpctl does not manage it.</summary>
     public string? KubeletPackage { get; set; }
 
-    /// <summary>The name of the kubelet to install if <c>cpctl apply</c> has staged it on the machine; null for none.</summary>
+    /// <summary>The name of the kubelet binary to install, if <c>cpctl apply</c> has copied it to the machine; null for none.</summary>
     public string? StagedKubelet { get; set; }
 
     /// <summary>Content of the files from Secrets, by path. Filled only on the node.</summary>
@@ -32,8 +32,8 @@ public sealed record MachineConfiguration
     /// <param name="pool">The pool's spec.</param>
     /// <param name="kubeletPackage">The version of the kubelet package; null for none.</param>
     /// <param name="versions">
-    /// Further inputs to the id. Secrets contribute their resource versions, because a hash of their content would let anyone who reads the
-    /// id test guesses.
+    /// Further values to hash into the configuration's id. A Secret contributes its resourceVersion, because a hash of its content would
+    /// let anyone who can read the id check guesses of that content.
     /// </param>
     /// <param name="staged">The name of a staged kubelet; null for none.</param>
     public static MachineConfiguration Of(NodePoolSpec pool, string? kubeletPackage, IEnumerable<string?> versions, string? staged = null)

@@ -25,7 +25,7 @@ public sealed partial class MachineJson : JsonSerializerContext
         AtomicFile.Write(file, JsonSerializer.SerializeToUtf8Bytes(value, type), FileModes.Secret);
 
     /// <summary>
-    /// Saves a file and always updates its modification time, which is a heartbeat. A plain save leaves an unchanged file untouched.
+    /// Saves a file and updates its modification time even if the content is unchanged, because readers use that time as a heartbeat.
     /// </summary>
     internal static void Renew<T>(string file, T value, JsonTypeInfo<T> type, TimeProvider time)
     {

@@ -7,8 +7,8 @@ namespace Cpctl.Machines.Configuration;
 public sealed record MachineServiceRequest
 {
     /// <summary>
-    /// How long the agent's approval of a reboot or configuration change is valid. It expires before the node's cluster-wide permission to
-    /// be down (its grant) can pass to another node.
+    /// How long the agent's approval of a reboot or configuration change is valid. The approval must expire before the operator can
+    /// withdraw this node's permission to be down and give it to another node.
     /// </summary>
     public static readonly TimeSpan ApprovalLifetime = TimeSpan.FromSeconds(20);
 
@@ -21,21 +21,19 @@ public sealed record MachineServiceRequest
     public TimeSpan VerifyTimeout { get; set; }
 
     /// <summary>
-    /// The id of the new machine configuration's test period (<see cref="MachineServiceReport.Trial"/>) in which the agent found the node
-    /// healthy.
+    /// Confirms a new configuration: the agent copies <see cref="MachineServiceReport.Trial"/> here once it finds the node healthy.
     /// </summary>
     public long? Confirmed { get; set; }
 
     /// <summary>Why the agent has not yet confirmed that the node is healthy with the new machine configuration.</summary>
     public string? Objection { get; set; }
 
-    /// <summary>Id of the requested reboot.</summary>
     public string? Reboot { get; set; }
 
     /// <summary>When the agent last confirmed that the machine may reboot, by the machine's clock; see <see cref="IsApproved"/>.</summary>
     public DateTimeOffset? RebootApprovedAt { get; set; }
 
-    /// <summary>When the agent last confirmed that the machine may begin with <see cref="Configuration"/>.</summary>
+    /// <summary>When the agent last confirmed that the machine may start to apply <see cref="Configuration"/>.</summary>
     public DateTimeOffset? ConfigurationApprovedAt { get; set; }
 
     /// <summary>
@@ -47,8 +45,8 @@ public sealed record MachineServiceRequest
 }
 
 /// <param name="Status">The status that the agent reports to the API.</param>
-/// <param name="Trial">Identifies the attempt that awaits the agent's confirmation; null when none does.</param>
-/// <param name="SpareProblem">Why the service can't write a spare copy of its files; null if it can.</param>
+/// <param name="Trial">The id of a new configuration's running health check, which the agent must confirm; null if none runs.</param>
+/// <param name="SpareProblem">Why the machine service can't write the spare copies of its state files; null if it can.</param>
 public sealed record MachineServiceReport(MachineStatus Status, long? Trial = null, string? SpareProblem = null)
 {
     /// <summary>The report for a machine for which no configuration or reboot is requested.</summary>

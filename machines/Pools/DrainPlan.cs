@@ -15,7 +15,7 @@ internal static class DrainPlan
 
     /// <param name="nodes">All nodes of the cluster.</param>
     /// <param name="reasons">Why a node needs a drain now, by node name.</param>
-    /// <param name="maxUnavailable">Returns the limit for a pool's name; the name is null for nodes without a pool.</param>
+    /// <param name="maxUnavailable">Returns how many workers of the named pool may be drained at once; null stands for no pool.</param>
     /// <param name="now">The operator's clock.</param>
     public static IEnumerable<NodeChange> Next(
         IReadOnlyList<ControlPlaneNode> nodes,
@@ -74,8 +74,8 @@ internal static class DrainPlan
         node.Spec.Drain?.State == NodeDrain.Done && (MachineConfigProgress.IsUnderWay(node) || IsKubeletChanging(node));
 
     /// <summary>
-    /// Whether a change of the node's kubelet is pending, so that the node stays drained. A failed change still counts, because it may be
-    /// retried, unless the node was drained for a reboot.
+    /// Whether the node must stay drained for a pending change of its kubelet. A failed change also keeps it drained, because the change
+    /// may be retried. The exception is a node that was drained for a reboot.
     /// </summary>
     private static bool IsKubeletChanging(ControlPlaneNode node) =>
         PoolKubelet.IsPending(node) && node is not { Spec.Drain.Reason: ForReboot, Status.Phase: AgentPhases.Failed };

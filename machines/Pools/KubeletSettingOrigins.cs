@@ -12,7 +12,7 @@ internal static class KubeletSettingOrigins
     internal const string Cluster = "ControlPlane";
 
     /// <param name="cluster">ControlPlane.spec.kubelet.</param>
-    /// <param name="node">The node's spec. The settings assigned to it count, not the pool's current ones.</param>
+    /// <param name="node">The node's spec. Its copy of the pool's settings is listed, even if the pool has changed since.</param>
     public static IReadOnlyList<SettingOrigin> Of(KubeletSpec? cluster, ControlPlaneNodeSpec node)
     {
         var settings = new SortedDictionary<string, SettingOrigin>(StringComparer.Ordinal);

@@ -26,7 +26,7 @@ public static class KubeletSources
         return source is null && pool is null ? null : (pool ?? new KubeletSpec()) with { Source = source };
     }
 
-    /// <summary>The version for kubelets that are upgraded after the API servers; by default spec.version.</summary>
+    /// <summary>The version of the kubelets that cpctl upgrades: spec.version, unless an automatic update has chosen another.</summary>
     public static ReleaseVersion? Version(ControlPlaneSpec cluster) =>
         ReleaseVersion.TryParse(cluster.KubeletTag()?.Split('@')[0] ?? cluster.Version);
 
@@ -43,8 +43,8 @@ public static class KubeletSources
         Of(pool, cluster) is { Type: KubeletSourceSpec.PackageType } ? Version(cluster) : null;
 
     /// <summary>
-    /// The name of the <see cref="StagedKubelet"/> that some of the pool's nodes have; null if they have none, the pool has a source, or
-    /// spec.version has returned to an older release.
+    /// The name of the kubelet binary that <c>cpctl apply</c> has copied to nodes of the pool (<see cref="StagedKubelet"/>). Null if no
+    /// node has it, the pool gets its kubelet from a configured source, or the binary is newer than spec.version.
     /// </summary>
     public static string? Staged(KubeletSpec? pool, ControlPlane cluster, IEnumerable<ControlPlaneNode> nodes) =>
         Of(pool, cluster.Spec) is null

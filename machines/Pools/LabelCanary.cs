@@ -42,7 +42,7 @@ internal sealed record LabelCanary(
         return text == Stored(node) ? null : new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
     }
 
-    /// <summary>The canary's next state; null when it has passed, the user retries it, or its Node went offline before it failed.</summary>
+    /// <summary>Returns the test's next state; null if it passed, the user asks for a retry, or the Node went offline mid-test.</summary>
     /// <param name="isMarked">Whether the Node has the labels and taints under test.</param>
     public LabelCanary? Next(KubeNode node, bool isMarked, ControlPlane cluster, DateTimeOffset now)
     {

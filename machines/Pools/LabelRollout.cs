@@ -17,13 +17,13 @@ internal sealed record LabelRollout(BatchRolloutStep Step, IReadOnlySet<string> 
     /// </summary>
     private static readonly TimeSpan NewFor = TimeSpan.FromMinutes(1);
 
-    /// <summary>Whether a canary Node is being tested. The test ends after a fixed time, which causes no watch event.</summary>
+    /// <summary>Whether a canary Node is being tested. The controller then polls, because no watch event marks the test's end.</summary>
     public bool IsOnTrial => Trials.Any(trial => trial.Value.FailedAttempt is null && !Waiting.Contains(trial.Key));
 
     /// <summary>Tracks the canary test of the labels and taints, so that a failure is remembered after its node is deleted.</summary>
     public required CanaryTracker Trial { get; init; }
 
-    /// <param name="change">The rollout's name in <see cref="Trial"/>.</param>
+    /// <param name="change">The name under which this rollout's canaries are stored in the ControlPlane's status.</param>
     public static LabelRollout Of(
         string change,
         NodePoolSpec pool,
@@ -46,8 +46,8 @@ internal sealed record LabelRollout(BatchRolloutStep Step, IReadOnlySet<string> 
         ).ToArray();
         BatchRolloutNode[] members = [.. observed.Select(one => one.Member)];
 
-        // A Node that is not Ready with the new labels and taints blocks the others only while no Ready Node has them, because a network
-        // plugin may need a label.
+        // Suspect the new labels and taints only if some Nodes are Ready but none of those has them. Otherwise a Node that has them and is
+        // not Ready must not block the rollout: the network plugin may need a label on more Nodes before it works.
         var isSuspect = members.Any(node => node.IsReady) && !members.Any(node => node.IsReady && node.Has(Marked));
         var off = kubeNodes.Where(IsOff).Select(node => node.Metadata.Name!).ToHashSet(StringComparer.Ordinal);
         BatchRolloutNode[] paced =
@@ -90,7 +90,7 @@ internal sealed record LabelRollout(BatchRolloutStep Step, IReadOnlySet<string> 
 
         waiting.UnionWith(members.Where(node => node.Failure is not null).Select(node => node.Name));
 
-        // While the rollout is stopped, withhold the labels and taints from new Nodes too, even from the failed Node's replacement.
+        // While a failed canary stops the rollout, withhold the labels and taints from new Nodes too, even from the canary's replacement.
         var isHeld = stop is not null && (step is BatchRolloutStep.Stopped || members.Length == 0);
         if (isHeld)
             waiting.UnionWith(nodes.Select(node => node.Metadata.Name!).Except(judged, StringComparer.Ordinal));

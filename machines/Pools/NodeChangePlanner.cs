@@ -93,9 +93,8 @@ internal static class NodeChangePlanner
     }
 
     /// <summary>
-    /// Returns the change that writes the cluster's worker settings into a worker's spec when the rollout reaches it, or that removes them
-    /// once the worker runs them. They are removed to keep them out of backups: a restore would otherwise apply them to every worker at
-    /// once.
+    /// Writes the cluster's worker settings into a worker's spec when the rollout reaches that worker, and clears the field once the worker
+    /// runs them. Clearing keeps the settings out of backups, from which a restore would apply them to all workers at once.
     /// </summary>
     private static NodeChange.GiveWorkerSettings? OfWorker(ControlPlaneNode node, WorkerSettingsRollout workers) =>
         IsTurnOf(node, workers.Step) ? new(node, workers.Settings)
@@ -105,9 +104,9 @@ internal static class NodeChangePlanner
         : null;
 
     /// <summary>
-    /// The changes that are due in a pool, each with the kubelet version that it installs, if any. Kubelet changes normally wait for a
-    /// rollout of machine configuration. A node whose last kubelet change is unfinished does not wait, because that change may be what
-    /// blocks the rollout.
+    /// Lists the changes that are due in a pool, each with the kubelet version that it installs, if any. New kubelet settings wait until
+    /// the pool's machine configuration has been rolled out, except on a node whose previous kubelet change is unfinished: that unfinished
+    /// change may be what blocks the machine configuration.
     /// </summary>
     private static IEnumerable<(NodeChange Change, ReleaseVersion? Kubelet)> Turns(PoolRollouts pool)
     {

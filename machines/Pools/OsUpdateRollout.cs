@@ -9,21 +9,21 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Machines.Pools;
 
 /// <summary>
-/// Decides which machines of a pool install OS updates. A machine gets an update as a variant of its configuration, so the disruption gate,
-/// the reboot and the health check are the same as for any configuration. Invariants: each set of packages is verified on one node first; a
-/// batch starts only when the previous one has ended; after a failure, only the failed node may retry. Pure.
+/// Decides which machines of a pool install OS updates. An update is assigned like a new machine configuration, so it needs the same
+/// permission to disrupt the node, and gets the same reboot and health check. Invariants: each set of packages is verified on one node
+/// first; a batch starts only when the previous one has ended; after a failure, only the failed node may retry. Pure.
 /// </summary>
 /// <param name="Step">The next step; Settled while no update is under way or may begin.</param>
 /// <param name="Drained">The nodes that stay drained, because their update is under way or has failed.</param>
 /// <param name="Waiting">Which nodes have updates that may not start yet, and why, as a clause; null if there are none.</param>
 internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<string> Drained, string? Waiting = null)
 {
-    /// <summary>Tracks a failed update. The failure is tied to the machine configuration, so later packages stay blocked too.</summary>
+    /// <summary>Remembers a failed OS update, which blocks newer updates too until the machine configuration changes.</summary>
     public CanaryTracker? Trial { get; private init; }
 
     /// <param name="pool">The pool, with the next steps of its other rollouts.</param>
-    /// <param name="members">The pool's nodes as input to the plan for kubelets, in the same order.</param>
-    /// <param name="trial">The canary tracker of the pool's updates, without its members.</param>
+    /// <param name="members">The rollout state of each of the pool's nodes, in the order of <see cref="PoolRollouts.Nodes"/>.</param>
+    /// <param name="trial">Remembers failed OS updates of the pool. This method fills in its list of nodes.</param>
     public static OsUpdateRollout Of(
         PoolRollouts pool,
         ControlPlane cluster,
@@ -56,7 +56,7 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
         var hold = pool.Problems.Count > 0 ? "the pool is invalid" : BatchRolloutHold.OfPause(cluster)?.Reason;
         if (failed is [var first, ..])
         {
-            // Any change of the pool's machine configuration removes the failed OS update from the node's spec, so the update is retried.
+            // Retry on a failed node once its spec no longer names the update, as after any change of the pool's machine configuration.
             return
                 hold is null && running.Count == 0 && failed.Find(machine => machine is { Given: null, Pending: not null }) is { } retried
                 ? new(new BatchRolloutStep.Give([retried.Name]), drained)
@@ -128,7 +128,7 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
         /// <summary>The id of the set of packages that the node was told to install; null for none.</summary>
         public string? Given { get; } = MachineConfiguration.Split(MachineConfigProgress.Given(Node)).Update;
 
-        /// <summary>The id of the pending package updates; null until the node has checked with the pool's current settings.</summary>
+        /// <summary>The id of the updates that the node has found; null until it has checked with the pool's current settings.</summary>
         public string? Pending =>
             MachineConfiguration.Split(MachineConfigProgress.Given(Node)).Settings == Configuration
             && MachineConfigProgress.Phase(Node) == MachinePhases.Applied
@@ -145,7 +145,7 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
         public bool IsDue => Member is { IsReady: true, Answers: true } && Report?.Pending > 0 && Pending is { } id && id != Given;
 
         /// <summary>
-        /// Whether the node is online, and either another change is in progress on it or it has not been Ready since its update.
+        /// Whether the node delays the pool's OS updates: it is online, and is making another change or is not Ready after its own update.
         /// </summary>
         public bool IsBusy =>
             Member.Answers
@@ -158,7 +158,7 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
                 || (Given is not null && !Member.IsReady)
             );
 
-        /// <summary>Whether this is a worker that may need the same updates, in which case it gets them first.</summary>
+        /// <summary>Whether this healthy worker has yet to check for updates. Control-plane nodes wait, so that workers go first.</summary>
         public bool IsWorkerThatChecks =>
             Member is { IsControlPlane: false, IsReady: true, Answers: true } && Pending is null && Report is { Problem: null };
 

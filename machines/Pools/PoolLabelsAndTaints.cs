@@ -5,8 +5,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Machines.Pools;
 
 /// <summary>
-/// Applies a pool's labels and taints to one Node. Ownership is recorded in the ControlPlaneNode before they are added and cleared after
-/// they are removed, so an interrupted operator leaves nothing behind. It is not recorded on the Node, which the kubelet may change. Pure.
+/// Computes the patches that give one Node its pool's labels and taints. The ControlPlaneNode lists each one from before it is added until
+/// after it is removed, so an interrupted operator orphans none. The list is not on the Node, because the kubelet may edit that. Pure.
 /// </summary>
 /// <param name="Labels">The pool's labels; empty without a pool.</param>
 /// <param name="Taints">The pool's taints; empty if there is no pool, like <paramref name="Labels"/>.</param>

@@ -11,7 +11,7 @@ namespace Cpctl.Machines.Pools;
 /// <param name="Secrets">The files from Secrets, by path.</param>
 public sealed record PoolMachineConfig(MachineConfiguration Configuration, Dictionary<string, byte[]> Secrets)
 {
-    /// <summary>Changing this annotation's value makes machines retry the same configuration.</summary>
+    /// <summary>The annotation of a NodePool or the ControlPlane whose change makes machines retry a failed configuration.</summary>
     public const string Retry = "cpctl.dev/retry";
 
     public static PoolMachineConfig Of(
@@ -31,15 +31,15 @@ public sealed record PoolMachineConfig(MachineConfiguration Configuration, Dicti
     }
 
     /// <summary>
-    /// Builds the <see cref="BatchRolloutPlan"/> input for rolling out a machine configuration to a node. Control-plane nodes are batched
-    /// like workers, because machine configuration is not part of a control-plane revision. Each also waits for the same approval as a
-    /// restart of etcd.
+    /// Describes a node to <see cref="BatchRolloutPlan"/> for the rollout of a machine configuration. Control-plane nodes are batched like
+    /// workers, because the rollout of control-plane revisions does not cover machine configuration. Before such a node applies the change,
+    /// it still needs the same permission as for a restart of its etcd member.
     /// </summary>
     /// <param name="node">The node's object.</param>
-    /// <param name="kubelet">The same node as input to the plan for kubelets.</param>
+    /// <param name="kubelet">The same node's state in the rollout of kubelet settings.</param>
     internal static BatchRolloutNode Member(ControlPlaneNode node, BatchRolloutNode kubelet)
     {
-        // A node gets OS updates only after it has verified the pool's settings. OsUpdateRollout decides whether the update succeeded.
+        // A node with an OS update has already verified the pool's settings, so count them as applied. OsUpdateRollout judges the update.
         var (settings, update) = MachineConfiguration.Split(MachineConfigProgress.Given(node));
         return kubelet with
         {

@@ -26,9 +26,7 @@ public sealed record PoolRollouts(
     BatchRolloutStep MachineStep
 )
 {
-    /// <summary>
-    /// How long a worker counts as new. Within this time it must get its machine configuration, and then its kubelet settings.
-    /// </summary>
+    /// <summary>How long a worker counts as new: long enough to get its machine configuration, then its kubelet settings.</summary>
     private static readonly TimeSpan NewFor = TimeSpan.FromMinutes(5);
 
     /// <summary>
@@ -93,12 +91,13 @@ public sealed record PoolRollouts(
         var members = Members(nodes, kubeNodes, now);
         BatchRolloutNode[] machines = [.. nodes.Zip(members, PoolMachineConfig.Member)];
 
-        // Keep a kubelet from an image until the machine has installed the new package. Its previous package may be years old.
+        // When a pool switches from a kubelet image to the kubelet package, a node keeps the image until it has installed the new package,
+        // because the package that it had before may be years old.
         var kubelets = members
             .Select((member, i) => WorkerSettingsRollout.AfterRetry(member, nodes[i], cluster))
             .Where((_, i) => package is null || !RunsImage(nodes[i]) || machines[i].Has(machine.Configuration.Id));
 
-        // When nodes without a pool only revert a former pool's settings, don't make them wait for the nodes that never had any.
+        // Nodes that have left a pool must revert its kubelet settings. Leave out the nodes without any, so that they can't delay this.
         if (pool == Unpooled && kubelet is null)
             kubelets = kubelets.Where(node => !node.Has(null));
 
@@ -141,7 +140,7 @@ public sealed record PoolRollouts(
             ],
         };
 
-        // Count a lost worker as a failure of the new settings only until some node has verified them, because workers come and go.
+        // Builds a rollout's canary tracker. Workers come and go, so losing one fails the settings only until some node has verified them.
         CanaryTracker Trial(string part, string? wanted, BatchRolloutNode[] of, Func<ControlPlaneNode, bool> watchesControlPlane)
         {
             var isProved = of.Any(node => node.Has(wanted));
@@ -152,12 +151,12 @@ public sealed record PoolRollouts(
             };
         }
 
-        // Control-plane nodes all get new kubelet settings at once, but apply them one node at a time.
+        // All control-plane nodes are assigned new kubelet settings at once, so only the one that is changing its revision is a canary.
         static bool IsApplyingRevision(ControlPlaneNode node) =>
             node.Status?.CurrentRevision is { } runs && runs != node.Spec.TargetRevision;
 
-        // A kubelet image is rolled out with the kubelet settings, a package or a staged kubelet with the machine configuration. The choice
-        // of the binary depends on the cluster's spec, so that spec must be valid.
+        // Plans the next step for the kubelet settings (which carry a kubelet image) or the machine configuration (which carries a kubelet
+        // package or staged binary). A new kubelet binary is chosen from the cluster's spec, so it waits until that spec is valid.
         BatchRolloutStep Next(CanaryTracker trial, string source, bool changesProgram)
         {
             BatchRolloutNode[] of = [.. trial.Members];

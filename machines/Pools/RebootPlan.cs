@@ -21,8 +21,8 @@ internal static class RebootPlan
                 : null;
         }
 
-        // Decide from the machine's status whether the reboot request is obsolete: it may be rebooting with a cancelled configuration. It
-        // is also obsolete if the machine has rejected the configuration or was rebooted by someone else.
+        // Clear the request if the machine has moved to another configuration, has rejected this one, or was rebooted by someone else. Read
+        // that from its status, not its spec: the machine may still be rebooting for a configuration that the spec no longer has.
         var isWithdrawn =
             reboot.Configuration is { } id
             && node.Status?.Machine is { } machine

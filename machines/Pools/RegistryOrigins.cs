@@ -7,7 +7,7 @@ namespace Cpctl.Machines.Pools;
 internal static class RegistryOrigins
 {
     /// <param name="cluster">ControlPlane.spec.registries.</param>
-    /// <param name="node">The node's spec. The registries assigned to it count, not the pool's current ones.</param>
+    /// <param name="node">The node's spec. Its copy of the pool's registries is listed, even if the pool has changed since.</param>
     public static IReadOnlyList<RegistryOrigin> Of(IReadOnlyList<RegistrySpec> cluster, ControlPlaneNodeSpec node)
     {
         var registries = new NodeRegistries(cluster, node.PoolRegistries);

@@ -27,7 +27,7 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
         }
     }
 
-    /// <param name="cluster">Must carry the effective spec.</param>
+    /// <param name="cluster">The ControlPlane, with its spec already resolved by <c>EffectiveSpec</c>.</param>
     public static WorkerSettingsRollout Of(
         ControlPlane cluster,
         IReadOnlyList<NodePool> pools,
@@ -41,8 +41,8 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
             : null;
         var wanted = WorkerSettings.IdOf(settings);
 
-        // Without a network plugin no Node can be Ready, so a Node that lacks only the plugin counts as healthy. When spec.podNetwork is
-        // removed, the control plane loses it first.
+        // In a cluster without a network plugin no Node can be Ready, so a Node that lacks only the plugin counts as healthy. Check the
+        // control-plane Nodes separately, because they lose the plugin before the workers when spec.podNetwork is removed.
         var controlPlane = nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).Select(node => node.Metadata.Name);
         var isBare =
             KubeNode.HaveNoNetworkPlugin(kubeNodes)
@@ -73,7 +73,7 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
         {
             Members = members,
 
-            // A joining worker gets the settings immediately, without waiting for its turn in the rollout.
+            // A joining worker, which reports no settings yet, is no canary: it gets the settings outside the rollout's order.
             IsWatched = node => !isProved && node.Status?.WorkerSettingsId is not null,
         };
         var step = BatchRolloutPlan.Next(wanted, members.Length, trial.Stop ?? Hold(cluster, nodes, now), members);
@@ -127,7 +127,7 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
     {
         var answers = !AgentLiveness.IsSilent(node, now);
 
-        // A joining worker and an agent of an earlier release report no settings, and get the verified ones without waiting for their turn.
+        // A worker that reports no settings (it is joining, or its agent is older) gets the verified settings outside the rollout's order.
         var isUnpaced = Given(node) is null;
         var given = isUnpaced && answers ? wanted : Given(node);
 

@@ -5,7 +5,7 @@ using Cpctl.Machines.Service;
 
 namespace Cpctl.Machines.Previews;
 
-/// <summary>Predicts what the machine service would do for a changed configuration, from the files that it would want. Pure.</summary>
+/// <summary>Predicts what a changed configuration would do to a machine, by comparing the old and new spec's files. Pure.</summary>
 internal static class MachineChangePreview
 {
     /// <summary>The files and units that the change would remove from the machine.</summary>

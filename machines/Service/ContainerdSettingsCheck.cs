@@ -11,7 +11,7 @@ internal sealed class ContainerdSettingsCheck(NodePaths paths, HostCommandRunner
 {
     private (string Process, bool IsContainerd1)? _release;
 
-    /// <returns>Always empty: only the machine's owner can fix a setting that has no effect.</returns>
+    /// <returns>No changes, ever: cpctl can't fix a setting that containerd ignores, so this method throws instead.</returns>
     /// <exception cref="MachineException">A setting has no effect.</exception>
     public async Task<IReadOnlyList<MachineChange>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {

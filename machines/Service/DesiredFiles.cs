@@ -110,7 +110,7 @@ internal static class DesiredFiles
 }
 
 /// <param name="Path">An absolute path.</param>
-/// <param name="Mode">Null keeps the mode of the machine's own file, which may contain passwords.</param>
+/// <param name="Mode">The file's permissions; null keeps those of the existing file, because that file may contain passwords.</param>
 /// <param name="Owner">user:group; null for the service's user, root.</param>
 /// <param name="Effects">The restarts or reboot that a change requires.</param>
 internal sealed record DesiredFile(string Path, byte[] Content, UnixFileMode? Mode, string? Owner, FileChangeRestarts Effects);

@@ -5,8 +5,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Machines.Service;
 
 /// <summary>
-/// Manages the files of a configuration without losing data. The machine's original file is saved, and restored when the configuration no
-/// longer names it. The last version that was overwritten is saved too.
+/// Writes the files of a machine configuration without losing data. It saves the machine's original of each file, and restores it when the
+/// configuration no longer lists the file. It also saves the content that its latest write replaced.
 /// </summary>
 internal sealed class FileReconciler(NodePaths paths, MachineChangeLedger ledger, HostCommandRunner programs)
 {
@@ -52,7 +52,7 @@ internal sealed class FileReconciler(NodePaths paths, MachineChangeLedger ledger
 
     private string? Own(string path) => OwnContent(path) is { } content ? Encoding.UTF8.GetString(content) : null;
 
-    /// <summary>The content that a file had before cpctl managed it. A saved link is resolved relative to its original directory.</summary>
+    /// <summary>A file's content from before cpctl managed it. A saved symlink is resolved from the directory it came from.</summary>
     private byte[]? OwnContent(string path) =>
         !ledger.Entries.Files.ContainsKey(path) ? Read(paths.At(path))
         : new FileInfo(Original(path)).LinkTarget is { } target ? Read(Path.Combine(Path.GetDirectoryName(paths.At(path))!, target))
@@ -129,7 +129,7 @@ internal sealed class FileReconciler(NodePaths paths, MachineChangeLedger ledger
         });
     }
 
-    /// <summary>Makes the target mirror the source: a file with its owner and labels, a link, or absent.</summary>
+    /// <summary>Copies a file with its owner and SELinux labels, or a symlink as such. A missing source deletes the target.</summary>
     private async Task CopyAsync(string source, string target, CancellationToken cancellationToken)
     {
         if (!File.Exists(source))

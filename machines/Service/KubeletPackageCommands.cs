@@ -62,8 +62,8 @@ internal sealed record KubeletPackageCommands
     public required string[] Unhold { get; init; }
 
     /// <summary>
-    /// The commands of a machine; null without apt and dnf. Where both generations of dnf are installed, the one that <c>dnf</c> runs
-    /// counts, because each ignores the other's locks.
+    /// Selects the commands of the machine's package manager; null if it has neither apt nor dnf. If both dnf 4 and dnf 5 are installed, it
+    /// selects the one that <c>dnf</c> runs, because each ignores the other's version locks.
     /// </summary>
     public static KubeletPackageCommands? Of(NodePaths paths) =>
         All.Where(commands => File.Exists(paths.At(commands.Program)))
@@ -71,7 +71,7 @@ internal sealed record KubeletPackageCommands
 
     /// <param name="dnf">The program's name.</param>
     /// <param name="withoutExcludes">
-    /// The option that disables excludes. Kubernetes' installation instructions exclude the package in its repository.
+    /// The option that disables dnf's excludes. It is needed because the repository file that kubernetes.io recommends excludes kubelet.
     /// </param>
     /// <param name="locks">The file in which versionlock keeps its entries.</param>
     private static KubeletPackageCommands Dnf(string dnf, string withoutExcludes, string locks) =>

@@ -5,9 +5,9 @@ using Cpctl.Machines.Configuration;
 namespace Cpctl.Machines.Service;
 
 /// <summary>
-/// Decides the machine service's next step. Invariants: a configuration stays only if the agent confirms it in time; a failed one is not
-/// retried; the machine reboots once per request; it reboots without a request only to revert a configuration that it has booted with;
-/// nothing begins on an approval that was revoked or has expired. Pure.
+/// Decides the machine service's next step. Invariants: a new configuration is reverted unless the agent confirms it in time; a failed one
+/// is not retried; each reboot request causes one reboot; the only unrequested reboot reverts a configuration that the machine has booted
+/// with; no change or reboot starts after the agent's approval was revoked or has expired. Pure.
 /// </summary>
 internal static class MachinePlan
 {
@@ -41,8 +41,8 @@ internal static class MachinePlan
             return new MachineStep.Reboot(reboot);
         }
 
-        // A new configuration interrupts the test of the previous one, unless the machine has rebooted for that: the node stays drained,
-        // and may reboot again, only until that test ends.
+        // A new configuration may replace one that is still being verified, unless the machine has already rebooted for the old one. Then
+        // the verification finishes first: only until it ends does the node stay drained and may it reboot to revert.
         if (
             request.Configuration.Id != state.Target.Id
             && !state.BootedWithTarget
@@ -58,7 +58,7 @@ internal static class MachinePlan
         {
             MachinePhases.Applying => new MachineStep.Apply(),
             MachinePhases.Verifying when isConfirmed => new MachineStep.Commit(),
-            // Time out while awaiting a reboot too: a node that is cut off would never receive the approval or a fix.
+            // Time out while awaiting a reboot too: if the change has cut the node off, no reboot approval or fix can reach it.
             MachinePhases.Verifying or MachinePhases.RebootRequired when isOverdue => new MachineStep.GiveUp(
                 $"the node was not healthy after {GoDuration.Format(request.VerifyTimeout)}: "
                     + $"{request.Objection ?? "its agent did not answer"}"

@@ -7,7 +7,7 @@ namespace Cpctl.Machines.Service;
 /// <summary>Tracks what the machine service is doing, and for how long. <see cref="MachineServiceRunRecorder"/> saves it to disk.</summary>
 public sealed class MachineProgress(TimeProvider time)
 {
-    /// <summary>The duration after which work counts as slow. It is also longer than timeout(1) waits before it kills a program.</summary>
+    /// <summary>The duration after which work counts as slow. It must exceed the 10 s between SIGTERM and SIGKILL of timeout(1).</summary>
     private static readonly TimeSpan SlowAfter = TimeSpan.FromSeconds(15);
 
     private const string FileAccess = "the access to its files";

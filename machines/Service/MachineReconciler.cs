@@ -25,7 +25,7 @@ internal sealed class MachineReconciler
         _staged = new StagedKubeletInstaller(paths, ledger);
         _containerd = new ContainerdSettingsCheck(paths, programs);
         _kernel = new KernelParameters(paths, ledger, programs);
-        // Keep this order: units stop before their files are removed, files configure packages and modules, and modules add sysctls.
+        // Keep this order: units stop before their files go, files configure packages and modules, and some sysctls need a loaded module.
         _inOrder =
         [
             _units.ReleasedAsync,
@@ -45,7 +45,7 @@ internal sealed class MachineReconciler
     /// <summary>Whether a file that takes effect at boot has changed since the machine booted.</summary>
     public bool NeedsReboot => _files.NeedsReboot;
 
-    /// <summary>Makes the installed kubelet the one to which a failed configuration returns.</summary>
+    /// <summary>Forgets the previous kubelet, so that a later failed configuration reverts to the one that is installed now.</summary>
     public void KeepKubelet()
     {
         _ledger.Update(entries => entries.KubeletBefore = null);

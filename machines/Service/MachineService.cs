@@ -75,7 +75,7 @@ public sealed class MachineService
 
     private TimeSpan Uptime => _time.GetElapsedTime(0);
 
-    /// <summary>Runs until the request is removed, or the agent installs another release of cpctl, which systemd then starts.</summary>
+    /// <summary>Runs until the agent's request file is removed, or the cpctl binary is replaced; systemd starts the new one.</summary>
     /// <exception cref="InvalidDataException">The request is damaged; the agent writes it again.</exception>
     public static async Task RunAsync(
         NodePaths paths,
@@ -153,7 +153,7 @@ public sealed class MachineService
 
         _settings.KeepKubelet();
 
-        // Detect the retry of a failed OS update. That update may have broken a unit, which only the retry's packages can repair.
+        // When a failed OS update is retried, skip the comparison: the update may have broken a unit that only the retry can repair.
         var isRetry = _state.UpdateFailure is not null && (configuration with { Id = _state.Good.Id }).Write() == _state.Good.Write();
         return configuration.UpdatesToInstall() is null && (isRetry || await _settings.CompareAsync(configuration, cancellationToken) is [])
             ? begun.Committed()

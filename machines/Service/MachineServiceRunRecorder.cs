@@ -11,8 +11,8 @@ public static class MachineServiceRunRecorder
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long the machine service must run, and then finish a step, to no longer count as crash-looping. The time includes its first
-    /// check for configuration drift.
+    /// The machine service no longer counts as crash-looping once it has run this long and then finished a step. The time is long enough to
+    /// cover the service's first check for configuration drift.
     /// </summary>
     private static readonly TimeSpan Steady = TimeSpan.FromSeconds(25);
 

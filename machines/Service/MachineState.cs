@@ -44,7 +44,7 @@ internal sealed record MachineState
     public string? Doubted { get; set; }
 
     /// <summary>
-    /// Why the last installation of updates failed. Packages stay installed, so only a verified installation clears the error.
+    /// Why the last installation of OS updates failed. Packages are not rolled back, so only a later, verified installation clears this.
     /// </summary>
     public string? UpdateFailure { get; set; }
 

@@ -9,8 +9,8 @@ namespace Cpctl.Machines.Service;
 public static class MachineStateFiles
 {
     /// <summary>
-    /// The timeout for confirming a machine configuration that is written into a rebuilt request file. It stands in for the lost value
-    /// until the agent writes the request again.
+    /// The value of <see cref="MachineServiceRequest.VerifyTimeout"/> in a lost request file that was rebuilt. It applies until the agent
+    /// writes the request again.
     /// </summary>
     private static readonly TimeSpan VerifyTimeout = TimeSpan.FromMinutes(10);
 

@@ -4,10 +4,10 @@ using Cpctl.NodeLocal;
 
 namespace Cpctl.Machines.Service;
 
-/// <summary>Installs a <see cref="StagedKubelet"/>, and keeps the previous one for a fallback. Without the file, nothing changes.</summary>
+/// <summary>Installs a <see cref="StagedKubelet"/> if its binary is on the machine, and keeps the old kubelet for a rollback.</summary>
 internal sealed class StagedKubeletInstaller(NodePaths paths, MachineChangeLedger ledger)
 {
-    /// <summary>The suffix that turns the staged file's path into that of the kubelet which it has replaced.</summary>
+    /// <summary>The replaced kubelet is kept at the staged binary's path plus this suffix.</summary>
     private const string Before = ".before";
 
     private string Installed => paths.At(StagedKubelet.Installed);

@@ -17,11 +17,11 @@ internal sealed class SystemUpdates(NodePaths paths, HostCommandRunner programs,
 
     private const string InstallLimit = "30m";
 
-    /// <summary>The package updates that the last check found, and so those that the operator requests; null after a restart.</summary>
+    /// <summary>The updates that the last check found; the operator approves exactly these. Null if none has run in this process.</summary>
     private List<PackageUpdate>? _checked;
 
     /// <summary>Refreshes the package lists, and downloads what is pending, so that no drained node waits for a mirror.</summary>
-    /// <param name="hasFailed">Whether the last installation failed. apt downloads nothing until an interrupted one is finished.</param>
+    /// <param name="hasFailed">Whether the last installation failed. If so, it is finished first, or apt would download nothing.</param>
     public async Task<MachineUpdatesStatus> CheckAsync(MachineUpdatesSpec policy, bool hasFailed, CancellationToken cancellationToken)
     {
         var status = new MachineUpdatesStatus();
@@ -71,7 +71,7 @@ internal sealed class SystemUpdates(NodePaths paths, HostCommandRunner programs,
         if (problem is not null)
             throw new MachineException(problem);
 
-        // The running containerd is still the old binary. Restart it now, or a broken new one would fail only at some later boot.
+        // Restart containerd now, while the update is being verified. Otherwise a broken new binary would fail only at some later boot.
         var systemd = new Systemd(programs);
         await systemd.RunAsync(["daemon-reload"], cancellationToken);
         if ((await systemd.StateAsync(Systemd.Containerd, cancellationToken)).Exists)
@@ -90,7 +90,7 @@ internal sealed class SystemUpdates(NodePaths paths, HostCommandRunner programs,
         OsUpdateCommands.Of(paths, policy.Automatic == MachineUpdatesSpec.Security);
 
     /// <summary>
-    /// Finishes an interrupted installation. This may fail because of a broken package that the next installation replaces.
+    /// Tries to finish an interrupted installation. Failure is tolerated, because the next installation may replace the broken package.
     /// </summary>
     private async Task ResumeAsync(OsUpdateCommands commands, CancellationToken cancellationToken)
     {

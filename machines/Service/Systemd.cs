@@ -1,6 +1,5 @@
 namespace Cpctl.Machines.Service;
 
-/// <summary>The machine's systemd, through systemctl.</summary>
 internal sealed class Systemd(HostCommandRunner programs)
 {
     public const string Kubelet = "kubelet.service";

@@ -18,9 +18,7 @@ public static class ContainerdCommandLine
         return file == DefaultConfig ? null : file;
     }
 
-    /// <summary>
-    /// Returns advice for an error message on switching containerd to its default configuration file, without a final full stop.
-    /// </summary>
+    /// <summary>Tells the user how to switch containerd to its default configuration file, as a clause for an error message.</summary>
     public static string HowToLeave(string other) =>
         $"copy {other} to {DefaultConfig}, and name that file in a drop-in of containerd.service "
         + $"(on Flatcar: Environment=CONTAINERD_CONFIG={DefaultConfig})";

@@ -6,8 +6,8 @@ using Grpc.Net.Client;
 namespace Cpctl.NodeLocal.Cri;
 
 /// <summary>
-/// Reads manifests and layers from containerd's own services, which share the CRI socket and are the same from 1.6 to 2. They are needed
-/// only once per new kubelet, so each call opens its own connection.
+/// Reads image manifests and layers through containerd's native gRPC API, which shares the CRI socket and is the same in containerd 1.6 to
+/// 2. cpctl needs it only to extract a new kubelet from an image, so each call opens its own connection.
 /// </summary>
 public sealed class ContainerdContentClient(string socket, TimeProvider time) : IImageContent
 {

@@ -12,7 +12,7 @@ public sealed class CriClient : ICri, IDisposable
 
     private static readonly TimeSpan StartPause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>How long a call waits for containerd to start. Call timeouts are longer, so callers get containerd's error.</summary>
+    /// <summary>How long a call retries while containerd starts. Call timeouts are longer, so callers see containerd's error.</summary>
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>

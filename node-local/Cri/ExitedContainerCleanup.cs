@@ -1,10 +1,10 @@
 namespace Cpctl.NodeLocal.Cri;
 
 /// <summary>
-/// Removes the runtime's records of a static pod's earlier runs. The kubelet treats an unchanged manifest as the same pod and continues its
-/// back-off, which could delay a retried revision by five minutes
-/// (https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy). The earlier exits would also count as failures of
-/// the new run.
+/// Removes a static pod's exited containers from the runtime before the pod is started again. With an unchanged manifest, the kubelet would
+/// continue the crash back-off of those containers, which could delay a retry by five minutes
+/// (https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy). Their exits would also count as failures of the new
+/// run.
 /// </summary>
 public sealed class ExitedContainerCleanup(ICri cri, string nodeName)
 {

@@ -46,7 +46,6 @@ public interface ICri
     /// <param name="credentials">The registry credentials; if null, the runtime uses those in its own configuration.</param>
     Task<string> PullImageAsync(string image, RegistryCredentials? credentials, CancellationToken cancellationToken);
 
-    /// <summary>The configuration that the runtime reports.</summary>
     Task<ReportedRuntimeConfig> SettingsAsync(CancellationToken cancellationToken);
 }
 

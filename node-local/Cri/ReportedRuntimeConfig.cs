@@ -16,7 +16,6 @@ public sealed record ReportedRuntimeConfig
     /// </summary>
     public string? RuntimeWithoutType { get; init; }
 
-    /// <summary>True when containers are confined by SELinux.</summary>
     public bool UsesSELinux { get; init; }
 
     /// <summary>The directories of CNI plugin binaries; empty if not reported.</summary>
