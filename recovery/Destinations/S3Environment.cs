@@ -36,7 +36,7 @@ internal static partial class S3Environment
     [GeneratedRegex("(?:The profile|Error reading|Credential source).*", RegexOptions.NonBacktracking)]
     private static partial Regex ProfileProblem { get; }
 
-    /// <exception cref="CpctlException">Bad input (2): the settings are incomplete or refused. Unreachable (4).</exception>
+    /// <exception cref="CpctlException">Exit code 2: the settings are incomplete or refused. 4: a server is unreachable.</exception>
     public static Task<S3Destination> OpenAsync(string bucket, string prefix, TimeProvider time, CancellationToken cancellationToken) =>
         ExplainAsync(async () =>
         {
@@ -45,7 +45,7 @@ internal static partial class S3Environment
                 throw Unusable(AccessKeyId, $"{SecretAccessKey} is not set", $"Set {SecretAccessKey} too.");
             var (endpoint, authorities) = (ConfiguredEndpoint(), ReadAuthorities());
 
-            // Avoid querying the metadata service for a region: it times out outside AWS, and other stores do not need it.
+            // Ask EC2's metadata service for the region only on EC2 or for Amazon S3: elsewhere it times out, and no region is needed.
             var (credentials, region) = await new AwsCredentialChain(authorities).ResolveAsync(
                 isInstance => Region(askInstance: isInstance || endpoint is null),
                 cancellationToken
@@ -58,9 +58,9 @@ internal static partial class S3Environment
     /// Opens the S3 store that the spec describes. Broken AWS configuration files on this machine can make it fail even if credentials are
     /// given, because the SDK always reads those files.
     /// </summary>
-    /// <param name="credentials">Null for those of this machine.</param>
-    /// <param name="authorities">PEM that verifies the store; null for those of this system.</param>
-    /// <exception cref="CpctlException">Bad input (2): there are no credentials, or they are refused. Unreachable (4).</exception>
+    /// <param name="credentials">The S3 credentials; null to use this machine's.</param>
+    /// <param name="authorities">The CAs, as PEM, that verify the store's certificate; null for the system's.</param>
+    /// <exception cref="CpctlException">Exit code 2: credentials are missing or refused. 4: their source is unreachable.</exception>
     public static Task<S3Destination> OpenAsync(
         S3Location location,
         S3Credentials? credentials,
@@ -113,8 +113,8 @@ internal static partial class S3Environment
     }
 
     /// <summary>
-    /// Runs work and reports its exceptions as a problem with this machine's AWS settings. The SDK's providers throw many kinds, and none
-    /// of them is an error of cpctl.
+    /// Runs <paramref name="work"/> and reports its exceptions as a problem with this machine's AWS settings. The SDK's credential
+    /// providers throw many exception types, and none of them means a bug in cpctl.
     /// </summary>
     private static async Task<T> ExplainAsync<T>(Func<Task<T>> work)
     {

@@ -23,15 +23,15 @@ public sealed class BackupDrillCommand(BackupOpenServices access, TextWriter res
 
     /// <param name="cancellationToken">Cancellation leaves nothing behind.</param>
     /// <exception cref="CpctlException">
-    /// Failed (1): the bundle does not restore the cluster. Bad input (2): not a bundle, no key, or not a control-plane node. Refused (3):
-    /// a drill can't run now.
+    /// Exit code 1: the bundle does not restore the cluster. Exit code 2: not a bundle, no key, or not a control-plane node. Exit code 3: a
+    /// drill can't run now.
     /// </exception>
     public async Task RunAsync(BackupSource source, CancellationToken cancellationToken)
     {
         var kubeadm = KubeadmNode.TryRead(_services.Paths, _services.Host);
         var node = kubeadm is null ? Node() : (kubeadm.Name, kubeadm.ApiUrl?.IdnHost ?? $"{HostAddresses.Primary}");
 
-        // Open the file, whose hash finds the EtcdBackup that gets the result. Results for a point in time are not recorded.
+        // Get the bundle as a file, whose hash identifies the EtcdBackup that records the result. A point in time has no such object.
         using var local = source.At is null ? await LocalBundle.OpenAsync(access, source.Location, cancellationToken) : null;
         using var bundle = local is null
             ? await PointInTimeReader.OpenAsync(access, source, cancellationToken)

@@ -38,14 +38,14 @@ internal sealed class Drill(
     /// <param name="bundle">A verified bundle.</param>
     /// <param name="report">Receives progress messages.</param>
     /// <exception cref="CpctlException">
-    /// Failed (1): the bundle does not restore the cluster. Refused (3): another drill is running, or space is short.
+    /// Exit code 1: the bundle does not restore the cluster. Exit code 3: another drill is running, or space is short.
     /// </exception>
     public Task<DrillReport> RunAsync(OpenedBundle bundle, Action<string> report, CancellationToken cancellationToken) =>
         WithinAsync(bundle.DataBytes, ports => RunAsync(bundle, ports, report, cancellationToken), cancellationToken);
 
     /// <summary>Fetches a backup bundle from its destination and test-restores it.</summary>
-    /// <param name="fileKey">The file key from the bundle's creation; this node has no recipient's private key.</param>
-    /// <param name="advance">May advance the open bundle to a later point in time.</param>
+    /// <param name="fileKey">The bundle's age file key, kept from its creation, because this node has no private key for it.</param>
+    /// <param name="advance">May apply later writes from the continuous backup to the open bundle.</param>
     /// <exception cref="CpctlException">As <see cref="RunAsync(OpenedBundle, Action{string}, CancellationToken)"/>.</exception>
     internal Task<DrillReport> RunAsync(
         BundleStore store,
@@ -66,7 +66,7 @@ internal sealed class Drill(
         );
 
     /// <summary>Serves a bundle through a read-only API server until <paramref name="work"/> ends.</summary>
-    /// <param name="servesFor">How long the work may take beyond the limit of a drill.</param>
+    /// <param name="servesFor">How long <paramref name="work"/> may take, in addition to the time limit of a test restore.</param>
     /// <param name="work">Receives a client of that server, and the path of its kubeconfig.</param>
     /// <param name="report">Receives progress messages.</param>
     /// <exception cref="CpctlException">As <see cref="RunAsync(OpenedBundle, Action{string}, CancellationToken)"/>.</exception>
@@ -85,7 +85,7 @@ internal sealed class Drill(
 
     /// <summary>Removes the pods and files that a killed test restore left behind. A running test restore is left alone.</summary>
     /// <returns>Whether anything was removed.</returns>
-    /// <exception cref="CpctlException">Failed (1): a container does not stop.</exception>
+    /// <exception cref="CpctlException">Exit code 1: a container does not stop.</exception>
     /// <exception cref="CriException">The container runtime does not answer.</exception>
     public async Task<bool> ClearAsync(CancellationToken cancellationToken)
     {
@@ -167,7 +167,7 @@ internal sealed class Drill(
         }
         catch (IOException)
         {
-            // Assume that the node has room for the pods, because a backup must be testable while the cluster's API is down.
+            // Assume that the node has room for the test restore's pods: a backup must be testable while the cluster's API is down.
             return false;
         }
     }

@@ -36,7 +36,7 @@ internal sealed class DrillApiServer(string token, DrillFiles files, DrillPorts 
     ];
 
     /// <summary>
-    /// The admission plugins to disable: they would call into the cluster, or not become ready until every Secret is readable.
+    /// The admission plugins to disable, because they would call the running cluster, or delay readiness until every Secret is readable.
     /// </summary>
     private static readonly string[] NotAdmitting = ["MutatingAdmissionWebhook", "ValidatingAdmissionWebhook", "ServiceAccount"];
 

@@ -14,7 +14,7 @@ namespace Cpctl.Recovery.Drills;
 internal sealed record DrillExpectedData(ControlPlane ControlPlane, ExpectedEtcdContent Content, IReadOnlyList<BackedUpSecret> Secrets)
 {
     /// <exception cref="InvalidDataException">The snapshot is damaged, or has no objects where a drill looks for them.</exception>
-    /// <exception cref="IOException">It can't be read.</exception>
+    /// <exception cref="IOException">The snapshot can't be read.</exception>
     public static DrillExpectedData Read(OpenedBundle bundle, CancellationToken cancellationToken)
     {
         var controlPlane = KubeadmBundle.TryRead(bundle, patch: null)?.ControlPlane

@@ -19,9 +19,7 @@ internal sealed class DrillFiles(NodePaths paths, DrillPurpose use = DrillPurpos
 
     public string ApiServerContainer => $"{Name}-kube-apiserver";
 
-    /// <summary>
-    /// The paths of the simulated node in a test restore, which holds the backup's keys and the certificates issued from them.
-    /// </summary>
+    /// <summary>A directory tree laid out like a node's, which holds the backup's keys and the certificates issued from them.</summary>
     public NodePaths Node => new(Path.Combine(Directory, "node"));
 
     /// <summary>The data directory of the test restore's etcd.</summary>
@@ -39,7 +37,7 @@ internal sealed class DrillFiles(NodePaths paths, DrillPurpose use = DrillPurpos
     public string OnNode(string path) => paths.OnNode(path);
 }
 
-/// <summary>The purpose of a test restore. Each has its own files, lock, containers and ports, so one of each can run at a time.</summary>
+/// <summary>Why a test restore runs. Each purpose has separate files, lock, containers and ports, so they can overlap.</summary>
 internal enum DrillPurpose
 {
     /// <summary>The backup is restored only to verify it.</summary>

@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Drills;
 /// <param name="Name">The pod name, unique to each drill so that the kubelet does not mistake it for a terminated pod.</param>
 /// <param name="Container">The container name, by which the leftovers of a killed drill are found.</param>
 /// <param name="Directories">Host directories and their mount paths in the container.</param>
-/// <param name="User">The user to whom the pod serves a backup, whose time is added to its deadline; null in a test.</param>
+/// <param name="User">The read-only user, whose access time extends the pod's deadline; null if the backup is only tested.</param>
 internal sealed record DrillPod(string Name, string Container, (string OnNode, string Seen)[] Directories, ReadOnlyApiUser? User)
 {
     public const string Label = "cpctl.dev/drill";

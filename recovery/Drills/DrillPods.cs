@@ -20,10 +20,10 @@ internal sealed class DrillPods(NodePaths paths, DrillFiles files, ICri cri, Tim
     public void Start(string podName, string manifest) => AtomicFile.Write(paths.Manifest(podName), manifest, FileModes.Secret);
 
     /// <param name="what">The component's name in messages, such as "etcd".</param>
-    /// <param name="podName">The pod that has to run meanwhile.</param>
+    /// <param name="podName">The pod that is waited for. The wait fails as soon as its container exits.</param>
     /// <param name="limit">When to give up.</param>
     /// <param name="check">Returns null when the condition holds, otherwise what is missing.</param>
-    /// <exception cref="CpctlException">Failed (1): the container has ended, or it takes too long.</exception>
+    /// <exception cref="CpctlException">Exit code 1: the container has exited, or the wait timed out.</exception>
     public async Task UntilAsync(
         string what,
         string podName,
@@ -45,7 +45,7 @@ internal sealed class DrillPods(NodePaths paths, DrillFiles files, ICri cri, Tim
     }
 
     /// <summary>Removes all manifests and containers of a test restore, the API server's first because it depends on etcd.</summary>
-    /// <exception cref="CpctlException">Failed (1): a container does not stop.</exception>
+    /// <exception cref="CpctlException">Exit code 1: a container does not stop.</exception>
     public async Task ClearAsync(CancellationToken cancellationToken)
     {
         foreach (var container in _containers)
@@ -79,7 +79,7 @@ internal sealed class DrillPods(NodePaths paths, DrillFiles files, ICri cri, Tim
             "Correct the problem that its log shows, then run the drill again. `crictl ps -a` and the kubelet's log show more."
         );
 
-    /// <returns>The containers that were still running; null if there were none.</returns>
+    /// <returns>The names and ids of the containers that this call had to stop; null if none was running.</returns>
     private async Task<string?> StopAsync(CancellationToken cancellationToken)
     {
         var running = await RunningAsync(cancellationToken);

@@ -9,7 +9,8 @@ namespace Cpctl.Recovery.Drills;
 internal sealed record DrillPorts(int EtcdClient, int EtcdPeer, int ApiServer)
 {
     /// <summary>
-    /// The offset between the port ranges of the kinds of test restore. Two that start at once would otherwise pick the same free ports.
+    /// The offset between the port ranges of two <see cref="DrillPurpose"/> values. Without it, two test restores that start at once would
+    /// pick the same free ports.
     /// </summary>
     private const int UseDistance = 30;
 

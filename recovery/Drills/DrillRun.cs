@@ -47,7 +47,7 @@ internal sealed class DrillRun(
     private readonly DrillApiServer _server = new(token, files, ports, address, bundle.Signers.Encryption.KmsEndpoints);
 
     /// <exception cref="CpctlException">
-    /// Failed (1): the data differs from the bundle, or a pod does not start. Refused (3): a required KMS plugin does not respond on this
+    /// Exit code 1: the data differs from the bundle, or a pod does not start. Exit code 3: a required KMS plugin does not respond on this
     /// node.
     /// </exception>
     public async Task<DrillReport> RunAsync(Action<string> report, CancellationToken cancellationToken)

@@ -5,8 +5,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Recovery.Drills;
 
 /// <summary>
-/// The only user of an API server that serves a backup. The user has a random token, because a certificate from the backup's CA would be
-/// valid in the running cluster too. An ABAC policy lets that user read everything, so the backup's RBAC objects neither change nor count.
+/// The only user of an API server that serves a backup. It has a random token, because a certificate from the backup's CA would be valid in
+/// the running cluster too. An ABAC policy lets it read everything, so the backup's RBAC objects stay unedited and unused.
 /// </summary>
 /// <param name="Directory">Receives the token, the policy and the kubeconfig.</param>
 /// <param name="ServesFor">How long the user may read.</param>
@@ -38,7 +38,7 @@ public sealed record ReadOnlyApiUser(string Directory, TimeSpan ServesFor)
         NodeDirectory.Ensure(Directory, FileModes.SecretDirectory);
         AtomicFile.Write(Path.Combine(Directory, "tokens.csv"), $"{token},{User},{User}\n", FileModes.Secret);
 
-        // Write the ABAC policy. It allows access reviews, with which tools such as k9s check permissions: POSTs that store nothing.
+        // Write the ABAC policy. It also allows POSTs of access reviews, which store nothing, because tools such as k9s send them.
         AtomicFile.Write(
             Path.Combine(Directory, "policy.jsonl"),
             Policy(""" "readonly":true,"apiGroup":"*","resource":"*","namespace":"*","nonResourcePath":"*" """)

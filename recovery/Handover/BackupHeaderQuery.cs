@@ -3,7 +3,7 @@ using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Recovery.Handover;
 
-/// <summary>A request from the workstation for the data that it needs to unwrap a backup's file keys. Answering it needs no key.</summary>
+/// <summary>The workstation's request for the encryption headers of a backup's files. Answering it needs no key.</summary>
 /// <param name="Location">The backup as the user named it.</param>
 internal sealed record BackupHeaderQuery(HeaderQueryKind Kind, string Location)
 {
@@ -30,9 +30,7 @@ internal enum HeaderQueryKind
     /// <summary>Requests the file's first bytes if the location is a bundle, and otherwise a listing of the location.</summary>
     BundleOrListing,
 
-    /// <summary>
-    /// Requests a listing of the location. For a single bundle, the listing has that bundle and the segments of its etcd history.
-    /// </summary>
+    /// <summary>Requests a listing of the location. If that is one bundle, lists it and the continuous backup's segments for it.</summary>
     Listing,
 
     /// <summary>Requests the first bytes of the files that the query names.</summary>
@@ -42,7 +40,7 @@ internal enum HeaderQueryKind
 /// <summary>The answer to a <see cref="BackupHeaderQuery"/>. The start of a file is its age header and its first chunk.</summary>
 internal sealed record BackupHeaderReply
 {
-    /// <summary>The <see cref="OpenedBundle.Display"/> of the backup; null if no restore is unfinished.</summary>
+    /// <summary>Describes the backup that the node has begun to restore (<see cref="OpenedBundle.Display"/>); null if none.</summary>
     public string? UnfinishedRestore { get; init; }
 
     public BackupListing? Listing { get; init; }
@@ -68,6 +66,6 @@ internal sealed record BackupHeaderReply
         };
 }
 
-/// <param name="Bundles">The bundles that have a record, newest first.</param>
-/// <param name="Folders">The files of each folder of segments.</param>
+/// <param name="Bundles">The bundles that have a metadata file, newest first.</param>
+/// <param name="Folders">The continuous backup's segment files, by folder.</param>
 internal sealed record BackupListing(IReadOnlyList<StoredBundle> Bundles, Dictionary<string, IReadOnlyList<StoredFile>> Folders);

@@ -5,8 +5,8 @@ using ZstdSharp;
 namespace Cpctl.Recovery.Handover;
 
 /// <summary>
-/// The decrypted first bytes of a bundle or a segment. They prove which file an age file key belongs to, because only a holder of that key
-/// can put other content behind the file's header.
+/// The decrypted first bytes of a bundle or segment. They show which file an age file key really opens: a file can be renamed, but only a
+/// holder of the key can put other content behind its header.
 /// </summary>
 /// <param name="Key">The file key, and the <see cref="AgeStanza.Id"/> of its stanza; null if the file is not encrypted.</param>
 internal sealed record DecryptedFilePrefix((string Stanza, byte[] Bytes)? Key, byte[] Plain)
@@ -45,7 +45,7 @@ internal sealed record DecryptedFilePrefix((string Stanza, byte[] Bytes)? Key, b
         }
     }
 
-    /// <summary>Returns the start of the content. It is empty if the first block of compressed data is longer than the chunk.</summary>
+    /// <summary>Decompresses the file's start. The result is empty if the decrypted bytes hold no complete compressed block.</summary>
     /// <exception cref="InvalidDataException">The compressed data is damaged.</exception>
     public byte[] Uncompressed()
     {

@@ -10,7 +10,7 @@ namespace Cpctl.Recovery.Handover;
 
 /// <summary>
 /// Chooses the files of a backup in the order in which <see cref="PointInTimeReader"/> and <see cref="ChangeLog"/> try them, and collects
-/// their file keys. A key is added only after the file's decrypted start has shown what the file is.
+/// their file keys. A key is added only after the file's decrypted start has shown that it is the expected file.
 /// </summary>
 /// <param name="identities">The user's keys.</param>
 /// <param name="ask">Reads the backup, on this machine or through the node.</param>
@@ -26,7 +26,7 @@ internal sealed class FileKeyCollector(
     public FileKeyIdentity Identity { get; } = FileKeyIdentity.CreateEmpty();
 
     /// <summary>Parses a point in time, such as "10m ago", and records the result, so that the node uses the same value.</summary>
-    /// <exception cref="CpctlException">Bad input (2).</exception>
+    /// <exception cref="CpctlException">Exit code 2: the text is not a point in time.</exception>
     public PointInTime Pin(string text)
     {
         Identity.Moments.TryAdd(text, NewestBackupFinder.Pin(text, time));
@@ -34,12 +34,13 @@ internal sealed class FileKeyCollector(
     }
 
     /// <summary>Collects the decryption key of a backup bundle that is restored without segments.</summary>
-    /// <exception cref="CpctlException">Failed (1): it is encrypted for other keys, or its start is damaged.</exception>
+    /// <exception cref="CpctlException">Exit code 1: the bundle is encrypted for other keys, or its start is damaged.</exception>
     public async Task AddBundleAsync(string location, byte[] start) =>
         Add(await BackupErrors.ExplainAsync(location, () => Task.FromResult(DecryptedFilePrefix.Open(start, identities))));
 
     /// <summary>
-    /// Records a listing and returns its backups; none if the user's key decrypts bundles of several clusters, which the node reports.
+    /// Records a listing and returns its backups. If the user's key decrypts bundles of several clusters, returns no backup; the node then
+    /// reports the ambiguity to the user.
     /// </summary>
     public async Task<BackupCatalog> ReadAsync(string location, BackupListing listing, CancellationToken cancellationToken)
     {
@@ -79,7 +80,8 @@ internal sealed class FileKeyCollector(
     }
 
     /// <summary>
-    /// Adds the file keys of the segments between two points in time, and of one bundle for each range, whose CA verifies them.
+    /// Collects the file keys of the segments between two points in time. For each run of segments it also adds the key of one bundle,
+    /// because that bundle has the CA that verifies the segments.
     /// </summary>
     public async Task AddChangesAsync(
         string location,
@@ -122,7 +124,7 @@ internal sealed class FileKeyCollector(
     {
         var batches = Batches(baseBackup.AllBranchesTo(pointInTime));
 
-        // Request the hash if another bundle could be used instead: the node gets only one bundle's key, so it can't switch later.
+        // If other bundles could be chosen, request the hash to verify this one now: the node gets one key only, and can't switch.
         var query = new BackupHeaderQuery(HeaderQueryKind.Starts, location)
         {
             Folder = baseBackup.History?.Folder,
@@ -189,7 +191,7 @@ internal sealed class FileKeyCollector(
             Identity.Keys[key.Stanza] = key.Bytes;
     }
 
-    /// <returns>The names of the segments in at least one batch, which may be empty.</returns>
+    /// <returns>The names of the segments, split into batches. Without segments, the result is one empty batch.</returns>
     private static List<List<string>> Batches(IEnumerable<StoredSegment> segments)
     {
         List<List<string>> batches =

@@ -8,8 +8,8 @@ using Cpctl.Recovery.PointsInTime;
 namespace Cpctl.Recovery.Handover;
 
 /// <summary>
-/// Lets a node decrypt one backup while the recovery key stays on the workstation. The workstation chooses the files. The node can't
-/// request keys, and only reads the files that the workstation can't reach.
+/// Lets a node decrypt one backup while the recovery key stays on the workstation. The workstation chooses the files and sends only their
+/// file keys. The node can't ask for keys; it only reads file headers that the workstation can't reach itself.
 /// </summary>
 public sealed class FileKeyExport
 {
@@ -30,10 +30,11 @@ public sealed class FileKeyExport
 
     /// <summary>Unwraps the file keys that one command needs on a node.</summary>
     /// <returns>
-    /// The content of the only file to pass as <c>--identity</c>, with the same locations and points in time. Null if the user gave no key.
+    /// The content of a key file, or null if the user gave no key. The node's command must get this file as its only <c>--identity</c>, and
+    /// must name the same locations and points in time as the request.
     /// </returns>
     /// <exception cref="CpctlException">
-    /// Bad input (2): a key file or a point in time can't be used. Failed (1): the named bundle does not open. Refused (3): the node sent
+    /// Exit code 2: a key file or a point in time can't be used. Exit code 1: the named bundle does not open. Exit code 3: the node sent
     /// other files than it was asked for. Or the backup can't be read.
     /// </exception>
     public static async Task<string?> IdentityAsync(

@@ -11,7 +11,7 @@ namespace Cpctl.Recovery.InPlace;
 /// </summary>
 internal sealed class InPlaceAbort(RecoveryContext recovery)
 {
-    /// <exception cref="CpctlException">Refused (3): the backup's data is already swapped in.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the backup's data is already swapped in.</exception>
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         if (recovery.Files.IsRebuilt || recovery.HasNewData)

@@ -7,8 +7,8 @@ using Cpctl.Recovery.Restore.Present;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>What an in-place restore must know about a backup's content before it starts.</summary>
-/// <param name="ControlPlane">ControlPlane/cluster as stored; null if it is missing.</param>
-/// <param name="Unreadable">The number of objects encrypted with a key other than the current write key.</param>
+/// <param name="ControlPlane">The ControlPlane object, as stored in the backup; null if it is missing.</param>
+/// <param name="Unreadable">The number of objects encrypted with a key other than the one that the running cluster encrypts with.</param>
 /// <param name="ForeignKey">The name of such a key; null when there is none.</param>
 internal sealed record InPlaceBackupFacts(byte[]? ControlPlane, long Unreadable, string? ForeignKey)
 {
@@ -17,8 +17,8 @@ internal sealed record InPlaceBackupFacts(byte[]? ControlPlane, long Unreadable,
     /// <summary>Hashes of the backup's security-related objects, which the restore plan compares with the running cluster's.</summary>
     public SecurityObjectHashes Compared { get; private init; } = new();
 
-    /// <exception cref="InvalidDataException">It is damaged.</exception>
-    /// <exception cref="IOException">It can't be read.</exception>
+    /// <exception cref="InvalidDataException">The snapshot is damaged.</exception>
+    /// <exception cref="IOException">The snapshot can't be read.</exception>
     public static InPlaceBackupFacts Read(IByteSource snapshot, EncryptionKeys keys, CancellationToken cancellationToken)
     {
         byte[]? controlPlane = null;

@@ -10,8 +10,8 @@ using Cpctl.StaticPods.Validation;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// Builds the ControlPlane of an in-place restore: the current object with the backup's settings, except the
-/// <see cref="SettingsKeptOnRestore"/>. Pure.
+/// Builds the ControlPlane object that an in-place restore writes. It is the current object with the backup's spec, except that the
+/// <see cref="SettingsKeptOnRestore"/> keep their current values. Pure.
 /// </summary>
 internal static class InPlaceControlPlaneMerger
 {
@@ -37,7 +37,7 @@ internal static class InPlaceControlPlaneMerger
     /// <summary>Returns the spec after the restore, built from the current ControlPlane and the one in the backup.</summary>
     public static JsonObject Spec(JsonObject now, JsonObject then)
     {
-        // If the endpoint differs from the backup's or is changing, keep the current virtualIP and certSANs for existing kubeconfigs.
+        // If the API endpoint is, or will be, another than the backup's, keep today's virtualIP and certSANs: kubeconfigs rely on them.
         var requested = (string?)now["spec"]!["controlPlaneEndpoint"] ?? EndpointOf(now);
         string[] ofEndpoint = EndpointOf(now) != EndpointOf(then) || requested != EndpointOf(then) ? ["virtualIP", "certSANs"] : [];
         return SettingsKeptOnRestore.Apply(

@@ -24,13 +24,13 @@ internal sealed class InPlaceFactsReader(NodeServices services, NodeEtcdAccess e
     /// </summary>
     private const long Reserve = 512L * 1024 * 1024;
 
-    /// <exception cref="CpctlException">Failed (1): this node lacks the cluster's CAs and keys.</exception>
+    /// <exception cref="CpctlException">Exit code 1: this node lacks the cluster's CAs and keys.</exception>
     public Task<InPlaceBackupFacts> ContentAsync(OpenedBackup backup, CancellationToken cancellationToken) =>
         BackupErrors.ExplainAsync(backup.Display, () =>
             Task.Run(() => InPlaceBackupFacts.Read(backup.Bundle.Snapshot, Signers().Encryption, cancellationToken), cancellationToken)
         );
 
-    /// <exception cref="CpctlException">Refused (3): etcd has no quorum. Failed (1): etcd has no ControlPlane object.</exception>
+    /// <exception cref="CpctlException">Exit code 3: etcd has no quorum. Exit code 1: etcd has no ControlPlane object.</exception>
     public async Task<(InPlaceFacts Situation, InPlacePlan Plan)> ReadAsync(
         OpenedBackup backup,
         InPlaceBackupFacts content,
@@ -129,7 +129,7 @@ internal sealed class InPlaceFactsReader(NodeServices services, NodeEtcdAccess e
         );
     }
 
-    /// <exception cref="CpctlException">Failed (1): this node has no file with the cluster's CAs and keys.</exception>
+    /// <exception cref="CpctlException">Exit code 1: this node has no file with the cluster's CAs and keys.</exception>
     public SignerSet Signers() =>
         SignerSet.TryLoad(services.Paths)
         ?? throw new CpctlException(
@@ -141,10 +141,10 @@ internal sealed class InPlaceFactsReader(NodeServices services, NodeEtcdAccess e
 }
 
 /// <summary>The expected outcome of an in-place restore.</summary>
-/// <param name="Epoch">The epoch of the new etcd.</param>
+/// <param name="Epoch">The epoch of the restored etcd, a number that grows with every restore and quorum recovery.</param>
 /// <param name="Workers">The names of the worker nodes.</param>
 /// <param name="OtherVersion">The backup's Kubernetes version, if it differs from the running one.</param>
-/// <param name="RevivedAccess">The text that names what was revoked or ended since the backup, and comes back.</param>
+/// <param name="RevivedAccess">A warning about what the restore brings back, such as revoked permissions and finished Jobs.</param>
 internal sealed record InPlacePlan(long Epoch, IReadOnlyList<string> Workers, string? OtherVersion, string RevivedAccess)
 {
     /// <summary>The highest etcd revision that the cluster is known to have reached.</summary>

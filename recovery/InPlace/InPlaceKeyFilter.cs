@@ -6,14 +6,12 @@ using Cpctl.Recovery.Quorum;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// Decides which etcd keys of a backup an in-place restore drops: leases, API server addresses, and the keys that are not rolled back. A
-/// later phase copies that last group from the running cluster. Pure.
+/// Decides which etcd keys of a backup an in-place restore drops: leader-election Leases, API server addresses, and the
+/// <see cref="RetainedEtcdKeys"/>, whose current values a later phase copies from the running cluster. Pure.
 /// </summary>
 internal static class InPlaceKeyFilter
 {
-    /// <summary>
-    /// The etcd key prefixes that a restore drops: leases and API server addresses, whose holders may be gone.
-    /// </summary>
+    /// <summary>The etcd key prefixes of API server addresses and leader-election Leases, whose holders may no longer exist.</summary>
     private static readonly string[] Scrubbed = [RegistryKeys.ApiServerAddresses, .. RecoveryEtcdKeyEditor.Leaderships];
 
     public static RestoreKeyAction Edit(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)

@@ -3,9 +3,7 @@ using Cpctl.Recovery.Restore;
 
 namespace Cpctl.Recovery.InPlace;
 
-/// <summary>
-/// The phases of <c>cpctl restore --in-place</c>, in order. Public: the journal, documentation and scripts use these names.
-/// </summary>
+/// <summary>The phases of <c>cpctl restore --in-place</c>, in order. Keep the names: journals, docs and scripts use them.</summary>
 internal static class InPlacePhaseNames
 {
     public const string Preflight = RecoverPhaseNames.Preflight;

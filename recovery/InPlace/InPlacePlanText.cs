@@ -42,7 +42,7 @@ internal static class InPlacePlanText
         );
     }
 
-    /// <param name="present">Null if the running cluster could not be read.</param>
+    /// <param name="present">The hashes of the running cluster's objects; null if they could not be read.</param>
     public static string RevivedAccess(SecurityObjectHashes backup, SecurityObjectHashes? present) =>
         (present?.ControlPlane, backup.ControlPlane) is ({ } now, { } then)
             ? RestoredAccessWarning.Of(backup, present!, InPlaceControlPlaneMerger.Spec(now, then), RetainedEtcdKeys.Has)

@@ -23,7 +23,7 @@ public sealed class InPlaceRestore(BackupOpenServices access, IUserDialog dialog
     private readonly NodeServices _services = access.Services;
 
     /// <returns>The message for the user.</returns>
-    /// <exception cref="CpctlException">Bad input (2), refused (3), the store does not answer (4), or a phase failed (1).</exception>
+    /// <exception cref="CpctlException">Exit code 1: a phase failed; 2: bad input; 3: refused; 4: the store does not answer.</exception>
     public async Task<string> RunAsync(InPlaceArguments arguments, CancellationToken cancellationToken)
     {
         using var etcd = NodeEtcdAccess.Open(_services);
@@ -112,8 +112,8 @@ public sealed class InPlaceRestore(BackupOpenServices access, IUserDialog dialog
     }
 
     /// <summary>
-    /// Reads the backup's content and checks which CA signed it. The check runs even when resuming, because the file may have been replaced
-    /// by a forgery with the same description.
+    /// Reads the backup's content and checks which CA signed it. The check is repeated when a restore resumes, because the file may since
+    /// have been replaced by a forgery that claims to be the same backup.
     /// </summary>
     private static Task<InPlaceBackupFacts> ContentAsync(
         InPlaceFactsReader reader,

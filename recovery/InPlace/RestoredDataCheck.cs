@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.InPlace;
 /// </summary>
 internal static class RestoredDataCheck
 {
-    /// <exception cref="CpctlException">Failed (1): the data is neither prepared nor already swapped in.</exception>
+    /// <exception cref="CpctlException">Exit code 1: the data is neither prepared nor already swapped in.</exception>
     public static void Require(RecoveryContext recovery)
     {
         if (recovery.Files.IsRebuilt || recovery.HasNewData || Directory.Exists(Path.Combine(recovery.Files.Building, "member")))

@@ -23,7 +23,7 @@ internal static class RetainedEtcdKeys
         // Keep the RBAC objects of the current nodes and of the running cpctl release.
         RegistryKeys.ClusterRoles + "cpctl:",
         RegistryKeys.ClusterRoleBindings + "cpctl:",
-        // Keep the static pod revisions, whose numbers must not repeat, and the cluster's keys, encrypted for the current nodes.
+        // Keep the static pod revisions, so that no number is reused. Keep the cluster's keys, which are encrypted for today's nodes.
         RegistryKeys.Revisions,
         RegistryKeys.Signers,
         .. ObjectsKeptOnRestore.Revocable,

@@ -13,7 +13,7 @@ public sealed record InspectedBackup(BundleVerifyResult? Bundle, SnapshotReport?
 {
     public bool IsGood => Bundle?.IsGood ?? Snapshot is { IsIntact: true };
 
-    /// <summary>The bundle's problems, followed by the damage in its snapshot.</summary>
+    /// <summary>The problems found in the bundle, followed by those found in its etcd snapshot.</summary>
     public IEnumerable<string> Problems => Bundle?.ProblemsAndDamage ?? Snapshot?.Damage.Select(damage => damage.What) ?? [];
 
     /// <param name="backup">A path, "-" (standard input), or s3://BUCKET/NAME.</param>
@@ -36,7 +36,7 @@ public sealed record InspectedBackup(BundleVerifyResult? Bundle, SnapshotReport?
         return new(bundle, bundle.Snapshot);
     }
 
-    /// <exception cref="CpctlException">Bad input (2): the file can't be read, or is not an etcd database.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the file can't be read, or is not an etcd database.</exception>
     internal static async Task<SnapshotReport> ReadSnapshotAsync(string path, CancellationToken cancellationToken)
     {
         try

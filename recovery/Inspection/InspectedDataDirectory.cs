@@ -5,13 +5,13 @@ using Cpctl.Etcd.Launch;
 namespace Cpctl.Recovery.Inspection;
 
 /// <summary>What the data directory of a stopped etcd member holds.</summary>
-/// <param name="Content">Its database.</param>
+/// <param name="Content">A report on the member's database.</param>
 /// <param name="Owner">The member and cluster ids; null if the WAL does not contain them.</param>
 /// <param name="Log">The end of the WAL, used to compare surviving members; null if it can't be read.</param>
 public sealed record InspectedDataDirectory(SnapshotReport Content, WalMetadata? Owner, WalTail? Log)
 {
     /// <param name="directory">etcd's --data-dir.</param>
-    /// <exception cref="CpctlException">Bad input (2): the path is not a data directory. Refused (3): etcd is running on it.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the path is not a data directory. Exit code 3: etcd is running on it.</exception>
     public static async Task<InspectedDataDirectory> ReadAsync(string directory, CancellationToken cancellationToken)
     {
         var data = new DataDirectory(directory);

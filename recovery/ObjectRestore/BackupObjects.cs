@@ -17,7 +17,7 @@ internal sealed record BackupObjects(
 
     /// <summary>Reads the selected objects and those that they need.</summary>
     /// <param name="into">The namespace to restore into; null for each object's own.</param>
-    /// <exception cref="CpctlException">Bad input (2): the selection is invalid or matches nothing.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the selection is invalid or matches nothing.</exception>
     public static async Task<BackupObjects> ReadAsync(
         ServedBackup pointInTime,
         ObjectSelection selection,

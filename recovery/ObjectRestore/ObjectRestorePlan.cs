@@ -53,7 +53,7 @@ internal static class ObjectRestorePlan
         if (candidate.Problem is { } problem)
             return Step(ObjectRestoreAction.Refuse, problem);
 
-        // Leave the live object alone if cpctl manages it. The backup may date from when another tool, such as kubeadm, did.
+        // Never overwrite a live object that cpctl manages, even if the backup dates from when another tool, such as kubeadm, managed it.
         if (live is not null && RestoreExclusions.IsOfCpctl(live))
             return Step(candidate.IsSelected ? ObjectRestoreAction.Leave : ObjectRestoreAction.None, RestoreExclusions.OfCpctl);
 
@@ -113,7 +113,7 @@ internal sealed record RestoreCandidate(ApiObject Past, bool IsSelected, string?
 /// <param name="Note">The reason for the action, or a consequence that the user should know.</param>
 internal sealed record ObjectRestoreStep(ObjectRestoreAction Action, ApiObject Past, ApiObject? Live, string? Note)
 {
-    /// <summary>The missing Secrets, ConfigMaps and PVCs that the object owns, which its controller would otherwise create anew.</summary>
+    /// <summary>The missing Secrets, ConfigMaps and PVCs that this object owns. Its controller would replace any not restored.</summary>
     public IReadOnlyList<ObjectName> Owns { get; init; } = [];
 
     public bool Writes =>
@@ -123,7 +123,7 @@ internal sealed record ObjectRestoreStep(ObjectRestoreAction Action, ApiObject P
 
     public ObjectRestoreStep Refused(string why) => this with { Action = ObjectRestoreAction.Refuse, Note = why };
 
-    /// <summary>Returns this step, or a refusal if its object depends on one of the refused objects.</summary>
+    /// <summary>Returns this step, or a Refuse step if its object depends on one of the objects that could not be restored.</summary>
     public ObjectRestoreStep Unless(IReadOnlySet<ObjectName> refused) =>
         Action == ObjectRestoreAction.Create && RestoreOrder.Blocker(Past, Owns, refused) is { } blocker
             ? Refused($"it needs {blocker}")

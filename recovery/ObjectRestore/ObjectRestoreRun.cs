@@ -20,7 +20,7 @@ public sealed class ObjectRestoreRun(
 )
 {
     /// <exception cref="CpctlException">
-    /// As <see cref="BackupApiServer.OpenAsync"/>; also failed (1): objects were refused, and unreachable (4): the cluster does not answer.
+    /// As <see cref="BackupApiServer.OpenAsync"/>. Also exit code 1 if objects were not restored, and 4 if the cluster does not answer.
     /// </exception>
     public async Task RunAsync(ObjectRestoreArguments arguments, CancellationToken cancellationToken)
     {
@@ -73,9 +73,9 @@ public sealed class ObjectRestoreRun(
     }
 }
 
-/// <param name="Into">The namespace that receives the objects of the selection's only namespace; null for their own.</param>
+/// <param name="Into">The namespace that receives the objects of the one selected namespace; null to keep their namespaces.</param>
 /// <param name="Overwrite">Whether existing objects that differ are replaced.</param>
-/// <param name="Yes">Skips the confirmation.</param>
+/// <param name="Yes">Skips the confirmation prompt.</param>
 public sealed record ObjectRestoreArguments(
     BackupSource Source,
     ObjectSelection Selection,

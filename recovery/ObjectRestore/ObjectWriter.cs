@@ -9,7 +9,7 @@ using Cpctl.Recovery.Objects;
 namespace Cpctl.Recovery.ObjectRestore;
 
 /// <summary>Writes restored objects to the running cluster. A rejected object blocks only the objects that depend on it.</summary>
-/// <param name="kinds">The backup's kinds, by which owners are found.</param>
+/// <param name="kinds">The kinds in the backup, used to resolve ownerReferences.</param>
 internal sealed class ObjectWriter(KubernetesClient client, IReadOnlyList<ObjectKind> kinds, TimeProvider time)
 {
     /// <summary>The maximum number of concurrent requests.</summary>
@@ -38,7 +38,7 @@ internal sealed class ObjectWriter(KubernetesClient client, IReadOnlyList<Object
             cancellationToken
         );
 
-    /// <returns>The steps as they turned out.</returns>
+    /// <returns>The plan's steps, each with its actual outcome.</returns>
     /// <exception cref="KubernetesTransportException">The cluster does not answer.</exception>
     public async Task<IReadOnlyList<ObjectRestoreStep>> RunAsync(IReadOnlyList<ObjectRestoreStep> plan, CancellationToken cancellationToken)
     {

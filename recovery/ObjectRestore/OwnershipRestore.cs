@@ -4,14 +4,15 @@ using Cpctl.Recovery.Objects;
 namespace Cpctl.Recovery.ObjectRestore;
 
 /// <summary>
-/// The second request for a restored object, which sets its owners and field managers. Owners come later because the garbage collector
-/// deletes an object whose owner's uid does not exist, and a Secret must exist before the operator's resource that owns it. Field managers
-/// come later because a creation gives every field to the creator, and server-side apply (Helm 4, Flux) would then report conflicts.
+/// Builds the patch that gives a restored object its ownerReferences and managedFields after its creation. Owners can't be set earlier: a
+/// Secret must exist before the custom resource that owns it, and the garbage collector deletes an object whose owner does not exist. Nor
+/// can managedFields: a create gives every field to the creator, so server-side apply (Helm 4, Flux) would report conflicts.
 /// </summary>
 internal static class OwnershipRestore
 {
     /// <summary>
-    /// The field manager with which a restore creates objects. An object that still has it lacks its restored ownerReferences.
+    /// The field manager with which a restore creates objects. If an object still lists this manager, its ownerReferences have not been
+    /// restored yet.
     /// </summary>
     public const string Unlinked = "cpctl-restore";
 

@@ -39,8 +39,8 @@ internal static class RestoreExclusions
         };
 
     /// <summary>
-    /// Whether the object is a Namespace, CRD or PersistentVolume, which is restored even if it has an owner, because others depend on it.
-    /// No operator recreates a tenant's namespaces, and a Node owns its local volumes.
+    /// Whether the object is a Namespace, CRD or PersistentVolume. Other objects depend on these, so they are restored even if they have an
+    /// owner, which may never recreate them: a tenant resource owns its namespaces, for example, and a Node its local volumes.
     /// </summary>
     private static bool IsFoundation(ApiObject obj) => obj.Kind.Id is ObjectKind.Namespaces or ObjectKind.Definitions or ObjectKind.Volumes;
 

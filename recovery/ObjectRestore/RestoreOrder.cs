@@ -11,7 +11,7 @@ internal static class RestoreOrder
         {
             { Id: ObjectKind.Definitions or ObjectKind.Namespaces } => 0,
 
-            // Restore admission configuration and quotas last, or they would reject objects until their servers and controllers are ready.
+            // Restore admission configuration and quotas last: they reject other objects until their webhooks and controllers are ready.
             { Group: "admissionregistration.k8s.io" } or { Id: "resourcequotas" } => 6,
 
             // Restore APIServices after workloads: discovery fails, and no namespace can be deleted, while an aggregated API has no server.
@@ -65,8 +65,8 @@ internal static class RestoreOrder
             );
 
     /// <summary>
-    /// Returns the object whose failed restore blocks this one; null if there is none. A StatefulSet waits for its PVCs, and an owner for
-    /// its dependents, because a controller would replace a missing PVC with an empty one, and a missing password with a new one.
+    /// Returns the object whose failed restore blocks this one, or null. A StatefulSet is blocked by its PVCs, and an owner by the objects
+    /// that it owns: their controller would replace a missing PVC with an empty one, and a missing password with a new one.
     /// </summary>
     public static ObjectName? Blocker(ApiObject obj, IEnumerable<ObjectName> owned, IReadOnlySet<ObjectName> refused) =>
         Needs(obj).Concat(owned).Where(refused.Contains).Concat(ClaimsOf(obj, refused)).Cast<ObjectName?>().FirstOrDefault();

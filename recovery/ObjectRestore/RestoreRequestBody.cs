@@ -115,7 +115,7 @@ internal static class RestoreRequestBody
                 .. Below(["spec", "template", "metadata", "labels"], JobLabels),
             ],
 
-            // Drop the old uid and token: the token controller deletes a Secret with another ServiceAccount uid, and fills an empty one.
+            // Drop the ServiceAccount's old uid, or the token controller deletes the Secret. Drop the token, so that it issues a new one.
             ObjectKind.Secrets when IsToken(obj) =>
             [
                 .. Below(["data"], "token", "ca.crt", "namespace"),

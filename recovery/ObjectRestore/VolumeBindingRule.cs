@@ -9,7 +9,7 @@ internal static class VolumeBindingRule
 {
     public static bool IsRetained(ApiObject volume) => volume.Text("spec", "persistentVolumeReclaimPolicy") == "Retain";
 
-    /// <param name="otherwise">The volume's step if the claim does not change it.</param>
+    /// <param name="otherwise">The step planned for the volume, which stands unless restoring the PVC requires another.</param>
     public static (ObjectRestoreStep Claim, ObjectRestoreStep Volume) Decide(
         ObjectRestoreStep claim,
         RestoreCandidate volume,

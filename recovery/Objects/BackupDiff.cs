@@ -19,7 +19,7 @@ public sealed record BackupDiff(string From, string To, IReadOnlyList<ObjectChan
 
     /// <param name="sources">One point in time to compare with the running cluster, or two.</param>
     /// <param name="connect">Connects to the running cluster.</param>
-    /// <exception cref="CpctlException">As <see cref="BackupApiServer.OpenAsync"/>, or the cluster is unreachable (4).</exception>
+    /// <exception cref="CpctlException">As <see cref="BackupApiServer.OpenAsync"/>, or exit code 4: no cluster answers.</exception>
     public static async Task<BackupDiff> ReadAsync(
         BackupApiServer past,
         IReadOnlyList<BackupSource> sources,

@@ -43,7 +43,7 @@ internal sealed class ObjectDiffSide(ObjectReader reader)
         return inventory;
     }
 
-    /// <summary>The objects that differ between two states, ordered by name. Kinds that can't be listed in either are left out.</summary>
+    /// <summary>The objects that differ between this state and a later one, by name. Skips kinds that one side can't list.</summary>
     public IEnumerable<ObjectChange> ChangesTo(ObjectDiffSide later, bool showsSecrets) =>
         from name in _selected.Union(later._selected).OrderBy(name => name.ToString(), StringComparer.Ordinal)
         where !reader.Unreadable.ContainsKey(name.Kind) && !later.Reader.Unreadable.ContainsKey(name.Kind)

@@ -54,8 +54,8 @@ internal sealed record ObjectKind(string Group, string Version, string Kind, str
     }
 
     /// <summary>
-    /// The kind of a CustomResourceDefinition, in its storage version if that is served: no conversion webhook is called for an object
-    /// that is read and written in the version in which it is stored.
+    /// Returns the kind that a CustomResourceDefinition defines. Prefers the storage version if it is served, because reading and writing
+    /// that version calls no conversion webhook.
     /// </summary>
     /// <returns>Null if no version is served.</returns>
     public static ObjectKind? OfDefinition(JsonObject definition)

@@ -73,7 +73,7 @@ internal sealed class ObjectReader
     }
 
     /// <summary>Calls the visitor for each selected object. A kind that can't be listed is recorded in <see cref="Unreadable"/>.</summary>
-    /// <exception cref="CpctlException">Bad input (2): the selector is invalid.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the selector is invalid.</exception>
     public async Task VisitAsync(ObjectSelection selection, Action<ApiObject> visit, CancellationToken cancellationToken)
     {
         foreach (var (kind, scope) in Kinds.SelectMany(kind => selection.Scopes(kind).Select(scope => (kind, scope))))

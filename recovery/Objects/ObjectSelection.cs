@@ -15,8 +15,8 @@ public sealed record ObjectSelection(
     public bool IsEverything => Namespaces.Count + Kinds.Count + Names.Count == 0 && string.IsNullOrEmpty(Selector);
 
     /// <summary>
-    /// The namespaces in which to list a kind; null means all. Selecting namespaces excludes cluster-scoped kinds, except the Namespace and
-    /// kinds that the user names. A label selector excludes APIServices: no API server evaluates it for those of a backup.
+    /// The namespaces in which to list a kind; a null entry means all. If the user selects namespaces, cluster-scoped kinds are skipped,
+    /// except Namespace and the kinds named. With a label selector, APIServices are skipped: a backup's are read without an API server.
     /// </summary>
     internal IReadOnlyList<string?> Scopes(ObjectKind kind) =>
         Kinds.Count > 0 && !Kinds.Any(kind.IsCalled) ? []
@@ -43,7 +43,7 @@ public sealed record ObjectSelection(
         return options.Count == 0 ? null : EscapedText.OfLine($"no chosen object matches {string.Join(", ", options)}");
     }
 
-    /// <exception cref="CpctlException">Bad input (2): a kind that the user names is not among these.</exception>
+    /// <exception cref="CpctlException">Exit code 2: a kind that the user names is not a known kind.</exception>
     internal void RequireKnown(IReadOnlyList<ObjectKind> known)
     {
         if (Kinds.FirstOrDefault(text => !known.Any(kind => kind.IsCalled(text))) is { } unknown)

@@ -10,11 +10,11 @@ using Cpctl.Recovery.PointsInTime;
 namespace Cpctl.Recovery.Planning;
 
 /// <summary>
-/// Finds the newest backup at a location from its listing, without a key. Anybody with write access can forge a listing, so
-/// <c>recover -f</c> opens a bucket's backup before it ranks it, and any backup before it discards anything in its favour.
+/// Finds the newest backup at a location from its listing, without a key. Anybody with write access can forge a listing, so <c>cpctl
+/// recover -f</c> also opens the backup: before ranking it if it is in a bucket, and always before discarding other data.
 /// </summary>
 /// <param name="at">The point in time as the user wrote it; null for the newest.</param>
-/// <param name="cluster">The cluster whose backups count; null for that of the newest bundle.</param>
+/// <param name="cluster">The id of the cluster whose backups are wanted; null for the cluster of the newest bundle.</param>
 public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider time)
 {
     public const string Latest = "latest";
@@ -25,7 +25,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
     public static bool HasAccessKey => S3Environment.HasAccessKey;
 
     /// <summary>Formats a point in time as an absolute value, which means the same later and in another time zone.</summary>
-    /// <exception cref="CpctlException">Bad input (2).</exception>
+    /// <exception cref="CpctlException">Exit code 2: the text is not a point in time.</exception>
     public static string Pin(string at, TimeProvider time) =>
         PointInTime.Parse(at, time).Time is { } exact ? Rfc3339.Milliseconds(exact) : at;
 
@@ -37,7 +37,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
         name.Split('-', '.') is ["cpctl", var text, ..] && CompactTime.TryParseSeconds(text, out var made) ? made : null;
 
     /// <param name="location">The store's directory or URL, or one bundle in it.</param>
-    /// <param name="modifiedAt">The time of a file, for a bundle that has neither a record nor a time in its name.</param>
+    /// <param name="modifiedAt">Returns a file's modification time, for a bundle that neither a metadata file nor its name dates.</param>
     /// <exception cref="CpctlException">The store can't be read.</exception>
     public Task<IReadOnlyList<InventoryBackup>> OfAsync(
         BundleStore store,
@@ -53,7 +53,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
             var own = cluster ?? listed.Find(bundle => bundle.IsVerified)?.Record!.Cluster;
             var past = await BackupCatalog.ReadAsync(store, listed.Where(bundle => bundle.Record?.Cluster == own), cancellationToken);
 
-            // Accept local bundles without a metadata file, as `backup create` writes them. In a bucket, they are unverified uploads.
+            // Accept a bundle without a metadata file on disk, where `backup create` writes none. In a bucket, it is an unverified upload.
             var loose = listed.Where(bundle => bundle.Record is null && at is null or Latest && !BundleStoreOpener.IsBucket(place));
             return
             [
@@ -70,7 +70,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
         });
 
     /// <summary>Finds the newest backup in a bucket, with this machine's credentials.</summary>
-    /// <param name="settings">The bucket's settings in the spec; null for those of this machine.</param>
+    /// <param name="settings">The bucket's settings in the spec; null to use this machine's AWS settings.</param>
     /// <exception cref="CpctlException">The bucket can't be read.</exception>
     public Task<IReadOnlyList<InventoryBackup>> OfBucketAsync(string location, S3Settings? settings, CancellationToken cancellationToken) =>
         OfBucketAsync(location, settings, credentials: null, cancellationToken);
@@ -95,7 +95,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
     }
 
     /// <summary>Opens a bucket with the credentials of this machine.</summary>
-    /// <param name="settings">The bucket's settings in the spec; null for those of this machine.</param>
+    /// <param name="settings">The bucket's settings in the spec; null to use this machine's AWS settings.</param>
     /// <exception cref="CpctlException">There are no credentials.</exception>
     public static Task<BundleStore> OpenBucketAsync(
         string location,

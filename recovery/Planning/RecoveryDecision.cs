@@ -7,9 +7,7 @@ namespace Cpctl.Recovery.Planning;
 /// <param name="Rejected">All other options, newest data first.</param>
 public sealed record RecoveryDecision(RecoveryOption? Chosen, IReadOnlyList<RejectedRecoveryOption> Rejected)
 {
-    /// <summary>
-    /// The hosts to reset first, because their etcd could form a second cluster, or because the restore needs them empty.
-    /// </summary>
+    /// <summary>The hosts to reset before the recovery: their etcd could form a second cluster, or the restore needs them empty.</summary>
     public IReadOnlyList<string> Stopped { get; init; } = [];
 
     /// <summary>Why no recovery may run now; null if the chosen option may run.</summary>
@@ -17,8 +15,8 @@ public sealed record RecoveryDecision(RecoveryOption? Chosen, IReadOnlyList<Reje
 }
 
 /// <summary>
-/// One option for recovering a cluster: a quorum recovery from a disk, a restore of a backup or, with neither, keeping the cluster as it
-/// runs.
+/// One way to recover a cluster. With <c>Disk</c>, it recovers the quorum from a surviving member's etcd data; with <c>Backup</c>, it
+/// restores that backup. With neither, the cluster is left running as it is.
 /// </summary>
 /// <param name="Host">The host that recovers or restores; null if none can.</param>
 /// <param name="Time">The time of the last write that this option keeps; null if it is unknown.</param>

@@ -18,7 +18,7 @@ public sealed record RecoveryInventory(IReadOnlyList<InventoryHost> Hosts, IRead
 /// <param name="Name">The name that the host has as a node, and so as a member of etcd.</param>
 public sealed record InventoryHost(string Name)
 {
-    /// <summary>Whether an etcd of the cluster runs on the host, or could start there.</summary>
+    /// <summary>Whether one of the cluster's etcd members runs on the host, or could start there.</summary>
     public bool MayRunEtcd { get; init; }
 
     /// <summary>Whether the host may receive a backup and its decryption keys, in order to restore it.</summary>
@@ -40,12 +40,12 @@ public sealed record InventoryHost(string Name)
 
 /// <summary>The state of a surviving control-plane node's etcd data, from which the quorum could be recovered.</summary>
 /// <param name="Term">The Raft term of the last entry in the node's log.</param>
-/// <param name="Absent">The voters that do not answer the node.</param>
+/// <param name="Absent">The voting etcd members that this node can't reach.</param>
 /// <param name="Objection">Why the node would refuse the recovery; null if it would not.</param>
 /// <param name="IsResumed">Whether the node has an unfinished recovery.</param>
 public sealed record SurvivingMember(ulong Term, ulong Index, IReadOnlyList<string> Absent, string? Objection, bool IsResumed)
 {
-    /// <summary>The epoch of the node's data. Every restore and recovery starts a new epoch, in which Raft terms start again.</summary>
+    /// <summary>The epoch of the node's etcd data: a number that grows with every restore and recovery, where Raft terms restart.</summary>
     public long Epoch { get; init; } = 1;
 
     /// <summary>Why the node's data can't be read; null if it can.</summary>
@@ -63,7 +63,7 @@ public sealed record SurvivingMember(ulong Term, ulong Index, IReadOnlyList<stri
 
 /// <summary>A backup that could be restored: a bundle, or a point in time that a bundle and its segments reach.</summary>
 /// <param name="Location">The argument for <c>cpctl restore</c>.</param>
-/// <param name="At">The value for its option --at; null for a bundle as it is.</param>
+/// <param name="At">The value for <c>--at</c>; null to restore only the bundle.</param>
 public sealed record InventoryBackup(string Location, string? At, LastWrite? LastWrite)
 {
     /// <summary>The host whose directory has the backup; null if any host can get it.</summary>
@@ -72,7 +72,7 @@ public sealed record InventoryBackup(string Location, string? At, LastWrite? Las
     /// <summary>The Kubernetes version that a restore starts; null if the backup was not opened, or is of a kubeadm cluster.</summary>
     public string? Version { get; init; }
 
-    /// <summary>The names and addresses of the backup's nodes; null if <see cref="Version"/> is.</summary>
+    /// <summary>The names and addresses of the backup's nodes; null whenever <see cref="Version"/> is null.</summary>
     public IReadOnlyList<NodeNaming>? Nodes { get; init; }
 
     /// <summary>Whether the user asked for this backup by name.</summary>
@@ -82,11 +82,12 @@ public sealed record InventoryBackup(string Location, string? At, LastWrite? Las
     public string? Damage { get; init; }
 
     /// <summary>
-    /// A problem that the user must resolve before this backup is restored. The recovery does not fall back to older data meanwhile.
+    /// A problem that the user must resolve before this backup is restored. If this backup is the newest, the recovery is refused rather
+    /// than run from older data.
     /// </summary>
     public string? Objection { get; init; }
 }
 
-/// <summary>The last write that a disk or a backup has. Each value is null if it is unknown.</summary>
-/// <param name="History">etcd's cluster id. Revisions compare only within one history; every restore and recovery begins another.</param>
+/// <summary>The last write in a member's etcd data or in a backup. Each value is null if it is unknown.</summary>
+/// <param name="History">etcd's cluster id, which every restore and recovery changes. Only revisions with one id are comparable.</param>
 public sealed record LastWrite(DateTimeOffset? Time, string? History = null, long? Revision = null);

@@ -1,8 +1,8 @@
 namespace Cpctl.Recovery.Planning;
 
 /// <summary>
-/// Orders recovery options (surviving etcd data and backups) by their last write. Clocks differ, and a disk's time is exact only to
-/// seconds, so within one etcd history an option ranks at least as high as every option whose writes it contains. Pure.
+/// Orders recovery options (surviving etcd data and backups) by their last write. Timestamps alone can mislead: clocks differ, and etcd
+/// data is dated only to the second. So, for one etcd cluster id, no option ranks below another whose writes it contains. Pure.
 /// </summary>
 internal sealed class RecoveryOptionRanking
 {
@@ -45,7 +45,8 @@ internal sealed class RecoveryOptionRanking
         (one.Term, one.Index).CompareTo((other.Term, other.Index)) >= 0;
 
     /// <summary>
-    /// Whether etcd data of unknown age may be the newest and ranks first: no data of known age has a later epoch or its whole Raft log.
+    /// Whether a member's undated etcd data may be the newest, and so ranks first. It may, unless a member with dated data has a later
+    /// epoch, or a Raft log that is at least as up to date.
     /// </summary>
     private bool MayBeNewest(RecoveryOption option) =>
         option.Disk is { Damage: null } disk
@@ -58,7 +59,8 @@ internal sealed class RecoveryOptionRanking
         (option.Disk, other.Disk) is ({ } one, { } second) ? HasLogOf(one, second) : Revision(option) >= Revision(other);
 
     /// <summary>
-    /// Estimates a surviving node's etcd revision. Its database lags its log, so nodes with shorter logs give lower bounds.
+    /// Estimates the etcd revision that an option reaches. A member's database may lag behind its Raft log, so this takes the highest
+    /// revision among the members whose logs are contained in this member's log.
     /// </summary>
     private long? Revision(RecoveryOption option) =>
         _readable

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Recovery.Planning;
 
-/// <summary>Describes for the user what each recovery option keeps and loses. Each text is one line, and is not escaped yet.</summary>
+/// <summary>Describes what each recovery option keeps and loses. Each text is one line, not yet escaped for the terminal.</summary>
 public static class RecoveryOptionText
 {
     /// <summary>Describes up to what time a recovery option keeps the cluster's writes.</summary>

@@ -3,8 +3,8 @@ using Cpctl.Api.Contract;
 namespace Cpctl.Recovery.Planning;
 
 /// <summary>
-/// Decides how a cluster is recovered: it chooses the usable option with the newest data, and explains why it rejects the others. An old
-/// etcd that could serve never stays beside the new one: its host is stopped first, or the recovery is refused. Pure.
+/// Chooses the usable recovery option with the newest data, and explains why it rejects the others. It never leaves an old etcd member able
+/// to serve beside the recovered cluster: that member's host is stopped first, or the recovery is refused. Pure.
 /// </summary>
 public static class RecoveryPlanner
 {
@@ -23,7 +23,7 @@ public static class RecoveryPlanner
         var disks = ranking.Ranked.Where(option => option.Disk is { Damage: null }).ToList();
         var open = ranking.Ranked.Where(option => Obstacle(option, inventory) is null).ToList();
 
-        // If no node has usable etcd data, prefer a destination that could not be listed: it gets every backup, so no copy is newer.
+        // Without usable etcd data, prefer the backup destination even if it could not be listed: no copy elsewhere can be newer.
         var bound = disks.Find(option => HostOf(option, inventory).IsAsked || (option.Disk!.IsResumed && IsOfLastEpoch(option, disks)));
         var chosen = bound ?? (disks.Count == 0 ? open.Find(option => option.Time is null) : null) ?? open.FirstOrDefault();
         var instead =
@@ -96,7 +96,7 @@ public static class RecoveryPlanner
         disks.TrueForAll(other => other.Disk!.Epoch <= option.Disk!.Epoch);
 
     /// <summary>
-    /// Whether a host's etcd must be stopped before the recovery. One that the recovering node can reach stops by itself.
+    /// Whether a host's etcd must be stopped before the recovery. A member that the recovering node can reach stops by itself.
     /// </summary>
     private static bool MustStop(InventoryHost host, RecoveryOption chosen) =>
         host.Name == chosen.Host
@@ -119,9 +119,7 @@ public static class RecoveryPlanner
             )
             : null;
 
-    /// <summary>
-    /// Refuses a recovery during a network partition: a running majority with its data loses nothing once its members reconnect.
-    /// </summary>
+    /// <summary>Refuses a recovery if most etcd members run but can't reach each other: once reconnected, they lose nothing.</summary>
     private static CpctlException? Partition(RecoveryInventory inventory, RecoveryOption? newest)
     {
         if (newest?.Disk is not { } disk)
@@ -145,7 +143,7 @@ public static class RecoveryPlanner
             );
     }
 
-    /// <summary>Refuses a recovery if an etcd member answers a surviving node, but its host can't be reached to stop it.</summary>
+    /// <summary>Refuses a recovery if a surviving node reports a running etcd member whose host this command can't reach to stop.</summary>
     private static CpctlException? OutOfReach(RecoveryInventory inventory, List<RecoveryOption> disks, RecoveryOption? chosen) =>
         string.Join(
             ", ",
@@ -162,9 +160,7 @@ public static class RecoveryPlanner
             )
             : null;
 
-    /// <summary>
-    /// Refuses a recovery while an option with newer data has an unresolved problem, because older data would lose its writes.
-    /// </summary>
+    /// <summary>Refuses a recovery if the chosen option has an unresolved problem: falling back to older data would lose writes.</summary>
     private static CpctlException? Objection(RecoveryOption? chosen) =>
         chosen switch
         {

@@ -102,8 +102,8 @@ internal sealed class S3Errors(S3Location location, S3Credentials credentials)
         };
 
     /// <summary>
-    /// The S3 error code of a response, derived from the HTTP status if the store sent none. If the response has no error document, the SDK
-    /// uses the name of the HTTP status as the error code.
+    /// Returns the S3 error code of a response. If the store sent none, the SDK puts the name of the HTTP status in its place; this method
+    /// then derives a code from the status.
     /// </summary>
     private static string CodeOf(AmazonServiceException answer) =>
         answer switch

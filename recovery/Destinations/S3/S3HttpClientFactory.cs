@@ -7,7 +7,7 @@ namespace Cpctl.Recovery.Destinations.S3;
 /// <summary>Gives the SDK one HTTP client for all calls to a store. The creator disposes of it.</summary>
 internal sealed class S3HttpClientFactory(HttpMessageHandler handler) : HttpClientFactory, IDisposable
 {
-    /// <summary>Timeout until the response starts: enough to upload an 8 MiB part at 70 kB/s.</summary>
+    /// <summary>How long a request may wait for its response to start: enough to upload an 8 MiB part at 70 kB/s.</summary>
     private static readonly TimeSpan AnswerWithin = TimeSpan.FromMinutes(2);
 
     private readonly HttpClient _http = new(handler) { Timeout = AnswerWithin };

@@ -2,9 +2,9 @@ namespace Cpctl.Recovery.Destinations.S3;
 
 /// <summary>A folder of a bucket.</summary>
 /// <param name="Endpoint">Scheme, host and port of the store.</param>
-/// <param name="Prefix">Without leading or trailing slashes; empty for the root of the bucket.</param>
-/// <param name="Region">Part of every signature.</param>
-/// <param name="PathStyle">False puts the bucket into the host's name.</param>
+/// <param name="Prefix">The folder's path, without leading or trailing slashes; empty for the root of the bucket.</param>
+/// <param name="Region">The AWS region, which is part of every request's signature.</param>
+/// <param name="PathStyle">True puts the bucket's name into the URL's path, false into its host name.</param>
 internal sealed record S3Location(Uri Endpoint, string Bucket, string Prefix, string Region, bool PathStyle)
 {
     /// <summary>The common prefix of all object keys in this folder.</summary>

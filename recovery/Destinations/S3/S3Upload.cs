@@ -12,7 +12,7 @@ namespace Cpctl.Recovery.Destinations.S3;
 /// </summary>
 internal sealed class S3Upload(S3Connection connection, TimeProvider time)
 {
-    /// <summary>The smallest part size of an upload. S3 requires parts of at least 5 MiB, and at most 10,000 of them.</summary>
+    /// <summary>The smallest part size that cpctl uses: 8 MiB. S3 requires at least 5 MiB, and allows at most 10,000 parts.</summary>
     public const int SmallestPart = 8 << 20;
 
     private const int MostParts = 10_000;
@@ -126,7 +126,7 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
         }
         catch (S3Exception e) when (e.Code == "NoSuchUpload")
         {
-            // Check that the object exists: an earlier attempt may have succeeded with a lost response. The caller verifies it.
+            // An earlier attempt may have succeeded although its response was lost, so look for the object. The caller verifies it.
             var request = new GetObjectMetadataRequest { BucketName = Place.Bucket, Key = Place.KeyOf(name) };
             var there = await connection.CallAsync(
                 $"find {name}",

@@ -16,7 +16,7 @@ internal sealed class BuildEtcdDataPhase(RecoveryContext recovery, InPlaceReques
 
     public string Name => InPlacePhaseNames.Data;
 
-    /// <param name="highest">The highest revision that the cluster has reached, up to which clients have seen changes.</param>
+    /// <param name="highest">The highest etcd revision that clients may have seen. The restored etcd must start above it.</param>
     public static RevisionBump BumpAbove(long highest) => new(RestoredDirBuilder.Bump, RenewsKeys: true, Above: highest);
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)

@@ -95,7 +95,7 @@ internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool 
             cancellationToken
         );
 
-    /// <returns>Null once this node's member is the only one, otherwise the current step.</returns>
+    /// <returns>Null once this node has the only etcd member; until then, a progress message.</returns>
     private async Task<string?> AdvanceAsync(CancellationToken cancellationToken)
     {
         switch (await _fence.TakeAsync(cancellationToken))
