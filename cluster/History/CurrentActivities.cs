@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Status;
 
 namespace Cpctl.Cluster.History;
 
-/// <summary>Derives the operations in progress from the cluster's objects. Failed activities are reported as finished. Pure.</summary>
+/// <summary>Derives the running operations from the cluster's objects. Failed ones are returned too, marked as failed. Pure.</summary>
 internal static class CurrentActivities
 {
     public static IEnumerable<Activity> Of(ControlPlane cluster)
@@ -37,7 +37,7 @@ internal static class CurrentActivities
             };
         }
 
-        // Add the operation that holds the permission to disrupt a node, unless its kind is already derived from ControlPlaneNodes.
+        // Add the operation that may disrupt a node now. Skip rollouts, reboots and removals, which are read from ControlPlaneNodes.
         if (status.Gate?.Holder is { Operation: not (DisruptionKinds.Rollout or DisruptionKinds.Reboot or DisruptionKinds.Removal) } holder)
             yield return new($"gate/{holder.Node}/{holder.Operation}", ActivityKinds.Maintenance, holder.Reason, holder.Node);
     }
@@ -54,7 +54,7 @@ internal static class CurrentActivities
             };
         }
 
-        // Record workers in a summary entry, so that a thousand of them do not push everything else out of the history.
+        // Workers share one entry per pool, so that a thousand of them do not push everything else out of the history.
         var whose =
             spec.Role == NodeRoles.ControlPlane ? name
             : spec.Pool is null ? "workers"

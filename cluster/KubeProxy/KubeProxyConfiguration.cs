@@ -46,9 +46,9 @@ internal static class KubeProxyConfiguration
     }
 
     /// <summary>
-    /// Renders a kubeconfig for the node's or the cluster's endpoint, because the Service "kubernetes" is unreachable until kube-proxy
-    /// runs. The CAs are embedded instead of taken from the service account's ca.crt: kube-proxy reads them only at startup, and embedding
-    /// makes a CA change alter the file, which restarts it.
+    /// Renders kube-proxy's kubeconfig. It names the node's or the cluster's API endpoint, as the Service "kubernetes" is unreachable until
+    /// kube-proxy runs. kube-proxy reads the CAs only at startup, so they are embedded instead of taken from the service account's ca.crt:
+    /// a CA change then alters the kubeconfig, which restarts kube-proxy.
     /// </summary>
     private static JsonObject Kubeconfig(KubeProxyRenderInputs facts) =>
         new()

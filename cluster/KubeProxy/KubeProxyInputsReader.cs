@@ -26,7 +26,7 @@ public sealed class KubeProxyInputsReader
 
     /// <param name="client">Fetches the running kube-proxy DaemonSet.</param>
     /// <param name="nodes">
-    /// With <paramref name="revisions"/>, supplies the API servers' versions and shows which nodes have a local endpoint.
+    /// Shows which nodes run the agent's loopback API proxy and, with <paramref name="revisions"/>, which versions the API servers have.
     /// </param>
     /// <param name="kubeNodes">Supplies the kubelets' versions.</param>
     /// <param name="cluster">Supplies the fallback endpoint, used if there is no revision and a node has no local endpoint.</param>
@@ -45,7 +45,8 @@ public sealed class KubeProxyInputsReader
     }
 
     /// <returns>
-    /// The result of <see cref="KubeProxyManifests.Render"/>; also null while the spec is invalid and a kube-proxy exists or is requested.
+    /// kube-proxy's manifests, as from <see cref="KubeProxyManifests.Render"/>. Null (change nothing) also results from an invalid spec,
+    /// if a kube-proxy exists or is requested.
     /// </returns>
     /// <exception cref="KubernetesApiException">The API server refuses the request for the running kube-proxy.</exception>
     public async Task<ManifestSet?> ReadAsync(ControlPlane controlPlane, CancellationToken cancellationToken)

@@ -22,12 +22,12 @@ internal static class KubeProxyManifests
     public const string ConfigAnnotation = "cpctl.dev/config";
 
     /// <summary>
-    /// The annotation with the API endpoint that kube-proxy uses. It duplicates a value in kube-proxy's ConfigMap, which the operator may
-    /// not read. It is set on the DaemonSet instead of the pod template, so it restarts no pod.
+    /// The annotation with the API endpoint that kube-proxy uses. It repeats a value in kube-proxy's ConfigMap, which the operator has no
+    /// permission to read. It is set on the DaemonSet instead of the pod template, so it restarts no pod.
     /// </summary>
     public const string EndpointAnnotation = "cpctl.dev/endpoint";
 
-    /// <summary>The name of kube-proxy's config volume. It differs from kubeadm's, as a volume can't change its type in place.</summary>
+    /// <summary>The config volume's name. It differs from kubeadm's, as an apply can't change the type of an existing volume.</summary>
     private const string FilesVolume = "configuration";
 
     private const int HealthPort = 10256;

@@ -4,8 +4,8 @@ using Cpctl.StaticPods.Validation;
 namespace Cpctl.Cluster.KubeProxy;
 
 /// <summary>
-/// Chooses kube-proxy's version: it is upgraded after the API servers, and never has a newer minor than any of them. Kubernetes' "Version
-/// Skew Policy" allows kube-proxy the same skew as a kubelet. Not overtaking the kubelets is cpctl's own, stricter rule.
+/// Chooses kube-proxy's version. kube-proxy is upgraded last, so that its minor version exceeds neither an API server's (Kubernetes'
+/// Version Skew Policy) nor a kubelet's (cpctl's stricter rule). It may lag behind the API servers as far as a kubelet may.
 /// </summary>
 internal static class KubeProxyVersion
 {

@@ -28,9 +28,7 @@ public sealed record RunningKubeProxy(string? Version, bool IsOwn)
         Of(await client.TryGetAsync(DaemonSet, cancellationToken), await ManifestInventory.ReadAsync(client, cancellationToken));
 
     /// <param name="daemonSet">The live DaemonSet; null if there is none.</param>
-    /// <param name="inventory">
-    /// Shows whether a missing DaemonSet is cpctl's: objects that cpctl no longer manages leave the inventory.
-    /// </param>
+    /// <param name="inventory">The list of objects that cpctl manages, which shows whether a missing DaemonSet is cpctl's.</param>
     internal static RunningKubeProxy Of(JsonObject? daemonSet, ManifestInventory inventory)
     {
         if (daemonSet is null)

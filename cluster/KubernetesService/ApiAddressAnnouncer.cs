@@ -7,8 +7,8 @@ using Cpctl.StaticPods.NodeObjects;
 namespace Cpctl.Cluster.KubernetesService;
 
 /// <summary>
-/// Announces an API server's address to silent workers, which may have been off while every control-plane node was replaced. The
-/// announcement is an empty datagram whose source address is the message. Runs in the leading operator.
+/// Tells silent workers where an API server is: they may have been off while every control-plane node was replaced. The leading operator
+/// sends each an empty UDP datagram, and the worker takes the sender's address as that of an API server.
 /// </summary>
 /// <param name="nodes">Lists all ControlPlaneNodes of the cluster.</param>
 /// <param name="port">The port on which <c>ApiServerDiscovery</c> listens.</param>
@@ -24,8 +24,8 @@ public sealed class ApiAddressAnnouncer(Func<IEnumerable<ControlPlaneNode>> node
         new PeriodicLoop(Name, time) { FirstPause = Interval }.RunAsync(AnnounceAsync, Interval, cancellationToken);
 
     /// <summary>
-    /// Whether a worker's agent is silent and should be sent an API server's address. It must have probed this cluster's endpoint before: a
-    /// worker restored from a backup may still belong to the original cluster.
+    /// Whether a worker's agent is silent and should be sent an API server's address. Only workers that have reported probing this
+    /// cluster's endpoint qualify: a worker whose object was restored from a backup may still belong to the cluster that was backed up.
     /// </summary>
     internal static bool IsLost(ControlPlaneNode node, DateTimeOffset now) =>
         node is { Spec.Role: NodeRoles.Worker, Status.Endpoints.Count: > 0 } && AgentLiveness.IsSilent(node, now);

@@ -31,8 +31,8 @@ public sealed partial class ServiceEndpointsController(
     private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// The wait for the probe that confirms a failure. A stopping API server accepts connections for its shutdown delay, 5 s by default:
-    /// both probes, the write and kube-proxy's update must fit into that.
+    /// The delay before a failed probe is repeated. It is short, because a stopping API server accepts connections only for its shutdown
+    /// delay (5 s by default), and both probes, the Endpoints write and kube-proxy's update must finish within that time.
     /// </summary>
     private static readonly TimeSpan ConfirmInterval = TimeSpan.FromMilliseconds(250);
 

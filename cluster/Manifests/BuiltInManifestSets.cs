@@ -22,8 +22,8 @@ internal static class BuiltInManifestSets
         controlPlane.Metadata.Annotations?.ContainsKey(WellKnownNames.EjectingAnnotation) == true;
 
     /// <summary>
-    /// The versions of the running API servers. Empty while the cluster's CA keys are missing or the spec is invalid, which keeps the
-    /// manifests of kube-proxy and DNS from changing.
+    /// The versions of the running API servers. Returns none while the cluster's CA keys are missing or the spec is invalid, because
+    /// callers leave the manifests of kube-proxy and DNS unchanged while the versions are unknown.
     /// </summary>
     public static IReadOnlyList<string> ApiServerVersions(
         ControlPlaneSpec spec,
@@ -36,9 +36,9 @@ internal static class BuiltInManifestSets
             : [.. revisions.Running(nodes).Select(revision => NodeSettings.Of(revision).Version)];
 
     /// <summary>
-    /// The CA certificates that an add-on trusts, as PEM. After a rotation of the service-account key, a comment names the oldest key that
-    /// API servers accept. Dropping that key changes the text and so replaces the pods, whose tokens would be refused until the kubelet
-    /// renews them.
+    /// The CA certificates that an add-on trusts, as PEM. After a rotation of the service-account key, a comment line in the PEM names the
+    /// oldest key that API servers accept. When that key is dropped, the changed text restarts the add-on's pods with new tokens. Otherwise
+    /// their old tokens would be refused until the kubelet renews them.
     /// </summary>
     public static string Authorities(SignerSet? signers, RevisionStore revisions) =>
         revisions.Latest() is { } latest && RevisionKeys.Of(latest)?.KeyRing(RotationName.ServiceAccount) is { } tokens
@@ -57,7 +57,7 @@ internal static class BuiltInManifestSets
             _ => [new(name, set, null)],
         };
 
-    /// <summary>Whether a node's change may alter the manifests of kube-proxy or DNS: the node has committed another revision.</summary>
+    /// <summary>Whether a node's change may alter the manifests of kube-proxy or DNS, which a new last good revision can.</summary>
     public static bool DependOn(InformerChange<ControlPlaneNode> change) =>
         change.Previous?.Status?.LastGoodRevision != change.Object.Status?.LastGoodRevision;
 

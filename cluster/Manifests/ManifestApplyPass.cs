@@ -97,8 +97,8 @@ internal sealed class ManifestApplyPass(IKubernetesClient client, IDynamicClient
     private bool IsHeld(string set) => HoldsChanges && !BuiltInManifestSets.Contains(set);
 
     /// <summary>
-    /// Returns the manifest set without the objects that were never applied, for use while changes are on hold. If they entered the
-    /// inventory of applied objects, the next run would take them for deleted objects and create them.
+    /// Returns the manifest set without its new objects, for use while changes are on hold. New objects must stay out of the inventory of
+    /// applied objects: the next run would assume that someone had deleted them, and create them despite the hold.
     /// </summary>
     private LoadedManifestSet WithoutNew(LoadedManifestSet loaded, ManifestInventory stored)
     {
@@ -152,7 +152,7 @@ internal sealed class ManifestApplyPass(IKubernetesClient client, IDynamicClient
         }
         catch (KubernetesTransportException e) when (!_isSilent)
         {
-            // Tolerate one unanswered apply, which a hung webhook can cause. If the next gets no answer either, blame the API server.
+            // Tolerate one unanswered apply, which a hung webhook can cause. A second in a row points to the API server and ends the run.
             _isSilent = true;
             Refused($"the API server did not answer in time: {e.Message}");
         }
@@ -179,7 +179,7 @@ internal sealed class ManifestApplyPass(IKubernetesClient client, IDynamicClient
             if (isOwn || ManifestForApply.TakesOver(stored, obj))
                 return await admin.ApplyAsync(path, obj, ManifestForApply.FieldManager, force: true, cancellationToken);
 
-            // Accept the conflict if a recovery made this webhook or binding fail open. The operator restores its fields later.
+            // Leave a webhook or policy binding alone that a recovery has made fail open. The operator undoes that change later.
             if (stored?["metadata"]?["labels"]?[AdmissionRelaxPatches.Key] is not null)
                 return stored;
             throw;

@@ -7,18 +7,19 @@ using Cpctl.KubeClient;
 namespace Cpctl.Cluster.Manifests;
 
 /// <summary>
-/// Reads and writes the ConfigMap of a manifest set. ConfigMaps are not encrypted, so a file that contains a Secret is stored in a Secret
-/// which the ConfigMap owns, and a placeholder takes its place. To an operator of an earlier release the placeholder is an empty file, for
-/// which it deletes nothing.
+/// Reads and writes the ConfigMap of a manifest set. ConfigMaps are not encrypted, so a manifest file that defines a Secret is stored in a
+/// companion Secret, which the ConfigMap owns; the ConfigMap holds only a placeholder for that file. An operator of an earlier release
+/// reads the placeholder as an empty file, and therefore prunes nothing.
 /// </summary>
 public static class ManifestStorage
 {
     /// <summary>
-    /// The start of a rendered file's first line. The rest of the line is a digest of everything that is not generated anew each time.
+    /// The start of the first line of a file that Helm rendered. The rest of the line is a digest that shows whether the file has changed.
+    /// The digest ignores values that the chart generates anew each time, such as passwords.
     /// </summary>
     public const string RenderedMark = "# Rendered by helm: ";
 
-    /// <summary>The value of a key whose file is in the Secret. It is a stored format: never change the text.</summary>
+    /// <summary>The text that stands in the ConfigMap for a file kept in the Secret. Clusters store it, so never change it.</summary>
     internal const string Placeholder = "# cpctl/1: this file is in the Secret whose name is this ConfigMap's with .secrets appended.\n";
 
     private const string FieldManager = "cpctl-apply";
@@ -81,8 +82,8 @@ public static class ManifestStorage
     }
 
     /// <summary>
-    /// Returns a copy of a ConfigMap in which each rendered file that has not changed is the stored one. Many charts generate keys and
-    /// passwords, which would otherwise change with every apply. Pure.
+    /// Returns a copy of the ConfigMap in which each Helm-rendered file keeps its stored text if its digest is unchanged. Many charts
+    /// generate keys and passwords, which would otherwise change with every apply. Pure.
     /// </summary>
     public static JsonObject KeepRendered(JsonObject map, ConfigMap? stored)
     {
@@ -101,7 +102,7 @@ public static class ManifestStorage
     private static List<(string Key, string Text)> Files(JsonObject map) =>
         [.. (map["data"] as JsonObject ?? []).Select(file => (file.Key, file.Value?.ToString() ?? ""))];
 
-    /// <summary>Whether a file contains a Secret. One that can't be parsed may.</summary>
+    /// <summary>Whether a manifest file defines a Secret. To be safe, a file that can't be parsed counts as defining one.</summary>
     private static bool HasSecret(string text)
     {
         try

@@ -96,7 +96,7 @@ public sealed partial class ManifestsController : ControlPlaneController
     /// <summary>The time limit of one reconciliation. It is long, because each one applies every object of every manifest set.</summary>
     protected override TimeSpan Limit => TimeSpan.FromMinutes(5);
 
-    /// <summary>Queues an apply of all manifests, because an object has disappeared or those of kube-proxy or DNS have changed.</summary>
+    /// <summary>Queues an apply of all manifests. Called when an object has disappeared, or kube-proxy or DNS must change.</summary>
     public void Resync() => Enqueue();
 
     /// <summary>Called after each reconciliation. Set it before the controller runs.</summary>
@@ -104,7 +104,7 @@ public sealed partial class ManifestsController : ControlPlaneController
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
-        // Publish progress before the slow first apply: status.rollouts stays empty until every controller has reported.
+        // Report before the slow first apply, because status.rollouts stays empty until every controller has reported its progress.
         if (_report is null)
             Publish(controlPlane);
         if (IsBeingInstalled())
@@ -149,7 +149,7 @@ public sealed partial class ManifestsController : ControlPlaneController
                 };
                 report = await run.RunAsync(sets, inventory, cancellationToken);
                 report = report with { Stopped = _stopped.Observe(run.Workloads) };
-                // Poll while workloads lack pods, or while disabled DNS awaits the deletion of its ConfigMap, which no watch reports.
+                // Poll while workloads lack pods, or while disabled DNS is kept until a user deletes its ConfigMap, which is not watched.
                 waits =
                     run.Workloads.Values.Any(pods => !pods.AreComplete)
                     || report.KeptSets.Any(set => BuiltInManifestSets.Contains(set.Name));
@@ -170,15 +170,15 @@ public sealed partial class ManifestsController : ControlPlaneController
     }
 
     /// <summary>
-    /// Whether the cluster's only node is still applying its first revision. Its API server is then creating the default roles that
-    /// manifests refer to, and no controller would act on the manifests yet.
+    /// Whether the cluster's only node is still being installed. Manifests must wait then: the API server is still creating the default
+    /// RBAC roles that they refer to, and no Kubernetes controller would act on them yet.
     /// </summary>
     private bool IsBeingInstalled() => _nodes.List() is [{ Spec.TargetRevision: 1, Status: null or { LastGoodRevision: null } }];
 
     private void Publish(ControlPlane controlPlane) =>
         _board.Publish(BatchRolloutSource.Manifests, ManifestsRollout.Lines(controlPlane, _report));
 
-    /// <summary>Resets the retry back-off if the argument is true, so that a user's fix is not delayed by earlier failures.</summary>
+    /// <summary>Returns its argument. If that is true, resets the retry back-off, so that earlier failures do not delay a fix.</summary>
     private bool ResetBackoffIf(bool isIt)
     {
         if (isIt)

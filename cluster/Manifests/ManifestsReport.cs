@@ -23,7 +23,7 @@ public sealed record ManifestsReport(int Sets, int Applied, IReadOnlyList<string
     /// </summary>
     public IReadOnlyList<string> Waiting { get; init; } = [];
 
-    /// <summary>Objects that are added, changed or deleted only when the spec is valid and the rollout is not paused.</summary>
+    /// <summary>Objects whose creation, change or deletion is on hold, because the spec is invalid or the rollout is paused.</summary>
     public IReadOnlyList<string> Held { get; init; } = [];
 
     /// <summary>The number of applied objects and the problems, for the user's manifest sets only, not kube-proxy and DNS.</summary>

@@ -4,9 +4,9 @@ using Cpctl.KubeClient;
 namespace Cpctl.Cluster.Manifests;
 
 /// <summary>
-/// Decides whether the user really meant to remove an object that is in no manifest set any more, so that it may be deleted. Absence alone
-/// may come from an outdated file, a failed download or a refused replacement. One of three things must hold: the object's set has no
-/// problems and lacks the object; the set and its ConfigMap were both removed; or spec.kubeProxy.enabled is false.
+/// Decides whether an object that is in no manifest set any more may be deleted. It may be missing only by accident: through an outdated
+/// file, a failed download or a replacement that the API server rejected. So the user's intent must be clear: the object's set lacks it and
+/// has no problems, or the set and its ConfigMap were both removed, or (for kube-proxy) spec.kubeProxy.enabled is false.
 /// </summary>
 internal sealed class PruneIntentCheck
 {
@@ -58,7 +58,7 @@ internal sealed class PruneIntentCheck
         if (_kept.Exists(kept => kept.Name == set))
             return RemovalIntent.SetKept;
 
-        // Keep the object while a set that may contain it can't be read in full. If its own set was removed, any set may contain it.
+        // Keep the object while any set is unreadable or the object's set has a problem. If that set was removed, all sets count.
         var isRemoved = IsRemoved(set);
         var troubled = _plan.Problems.Select(problem => problem.Set).Concat(refused.Select(one => one.Set));
         if (_sets.Any(one => one.Problem is not null) || troubled.Any(other => isRemoved || other == set))

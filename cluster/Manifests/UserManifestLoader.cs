@@ -39,7 +39,7 @@ internal static class UserManifestLoader
             return Unreadable(entry, $"Secret {ManifestStorage.SecretOf(entry.ConfigMap)} lacks a file of {where}; run `cpctl apply`");
         try
         {
-            // `kubectl create configmap --from-file` puts a file that is not UTF-8, such as one of PowerShell, into binaryData.
+            // `kubectl create configmap --from-file` puts a file that is not UTF-8, as PowerShell writes them, into binaryData.
             var files = (map.Data ?? new Dictionary<string, string>())
                 .Concat(map.BinaryData?.Select(file => KeyValuePair.Create(file.Key, Decode(file.Value))) ?? [])
                 .OrderBy(file => file.Key, StringComparer.Ordinal)

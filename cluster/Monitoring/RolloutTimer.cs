@@ -2,7 +2,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cluster.Monitoring;
 
-/// <summary>Times a rollout from the first decision that moves or holds back a node to the decision that ends it.</summary>
+/// <summary>Measures a rollout's duration, from its first step (even one that only waits) until it completes or stops.</summary>
 internal sealed class RolloutTimer(TimeProvider time)
 {
     private readonly Lock _gate = new();
@@ -18,7 +18,7 @@ internal sealed class RolloutTimer(TimeProvider time)
         }
     }
 
-    /// <summary>Records a rollout decision. Returns the rollout's duration and result if the decision ends it.</summary>
+    /// <summary>Records a step that the operator has decided on for the rollout.</summary>
     /// <returns>The duration and result of the rollout that this decision ended; null if it ended none.</returns>
     public (TimeSpan Took, string Result)? Decided(RolloutStep step)
     {

@@ -9,8 +9,8 @@ namespace Cpctl.Cluster.Nodes;
 internal sealed class ClonedMachineDetector(TimeProvider time)
 {
     /// <summary>
-    /// How often one boot id must replace another in a node's status before a cloned machine is assumed. A single machine can do that
-    /// twice: after a reboot, and again after a restore or a delayed request has brought its old status back.
+    /// How often a node's status must switch from boot id A to boot id B before a cloned machine is assumed. A single machine can cause two
+    /// such switches: one by a reboot, and another after a restore or a delayed request has brought its old status back.
     /// </summary>
     private const int TurnsOfAClone = 3;
 

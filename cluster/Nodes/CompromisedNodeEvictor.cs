@@ -7,8 +7,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Cluster.Nodes;
 
 /// <summary>
-/// Evicts a node whose machine may be compromised: records its identity and keys first, then revokes its access to the cluster's CA and
-/// signing keys and deletes the bootstrap tokens.
+/// Shuts a possibly compromised node out of the cluster. It first records the node's identity and the keys to rotate, then revokes the
+/// node's access to the cluster's CA and signing keys, and deletes the bootstrap tokens.
 /// </summary>
 internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<SignerSet> signers, TimeProvider time)
 {

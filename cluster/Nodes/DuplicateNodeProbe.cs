@@ -11,8 +11,9 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Cluster.Nodes;
 
 /// <summary>
-/// Finds out whether another machine works as a given node: its kubelet or its etcd presents a certificate of this cluster for the node's
-/// name. A machine that has merely inherited the address can't. The API server is not asked, because its certificate may name every node.
+/// Checks whether another machine acts as a given node, that is, whether its kubelet or etcd presents this cluster's certificate for the
+/// node's name. A machine that merely got the node's old IP address has no such certificate. The API server is not probed, because its
+/// certificate may name every node.
 /// </summary>
 /// <param name="servers">The ports to ask, each with the file of the CAs that sign its certificate.</param>
 public sealed class DuplicateNodeProbe(IReadOnlyList<(int Port, string AuthorityFile)> servers, TimeProvider time)
@@ -48,7 +49,7 @@ public sealed class DuplicateNodeProbe(IReadOnlyList<(int Port, string Authority
         {
             await socket.ConnectAsync(server, limit.Token);
 
-            // Ignore a connection to this machine itself, which happens because an interface without a carrier keeps its address.
+            // The connection may lead to this machine itself, because an unplugged interface keeps its address. That is no duplicate.
             if (socket.LocalEndPoint is IPEndPoint local && local.Address.Equals(server.Address))
                 return false;
 

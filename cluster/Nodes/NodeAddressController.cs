@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cluster.Nodes;
 
 /// <summary>
-/// Copies a control-plane node's changed address into its spec, so that clients and members find it there, unless the node still
-/// answers at the old one. Runs in the leading operator.
+/// Copies a control-plane node's new IP address into its spec, where clients and etcd members look it up. The change is refused while a
+/// machine still answers as that node at the old address. Runs in the leading operator.
 /// </summary>
 public sealed partial class NodeAddressController : KeyedController<string>
 {

@@ -70,7 +70,7 @@ public sealed partial class NodeLabelController : KeyedController<string>
         if (!hasChanged)
             return patch;
 
-        // A kubelet sets taints only when it registers its Node. If the spec lists other taints for registration, the role adds none.
+        // Update the taint here, as a kubelet sets taints only when it registers. Add none if the user has set registerWithTaints.
         var taints = (node.Spec?.Taints ?? []).Where(taint => taint.Key != NodeLabels.ControlPlane).ToList();
         if (isControlPlane && _controlPlanes.Get(null, ControlPlane.OnlyName)?.Spec.Kubelet?.Configuration?["registerWithTaints"] is null)
             taints.Add(new Taint { Key = NodeLabels.ControlPlane, Effect = "NoSchedule" });

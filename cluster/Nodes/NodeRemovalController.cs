@@ -13,9 +13,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cluster.Nodes;
 
 /// <summary>
-/// Removes control-plane nodes that a user removes or replaces, and dead ones whose Node was deleted. The membership controller removes the
-/// etcd member first; this controller then deletes the node's objects. Also removes workers that leave or whose Node was deleted. Runs in
-/// the leading operator.
+/// Removes nodes at a user's request (remove or replace), and dead nodes whose Node object was deleted. For a control-plane node, the
+/// membership controller removes the etcd member first; this controller then deletes the node's objects. Runs in the leading operator.
 /// </summary>
 public sealed partial class NodeRemovalController : KeyedController<string>
 {
@@ -163,7 +162,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
         if (WorkerRemovalPlan.UntilGone(worker, isRegistered, Time.GetUtcNow()) is not { } left)
             return ReconcileResult.Done;
 
-        // Requeue for the time at which the worker counts as gone. Cap the delay: a wrong clock's heartbeat may be years ahead.
+        // Requeue for when the worker counts as gone. Cap the delay, as a worker with a wrong clock may date its heartbeat years ahead.
         if (left > TimeSpan.Zero)
             return ReconcileResult.After(left < LongestWait ? left : LongestWait);
 

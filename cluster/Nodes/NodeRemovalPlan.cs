@@ -49,8 +49,8 @@ internal static class NodeRemovalPlan
     }
 
     /// <summary>
-    /// Decides the next step for a control-plane node whose Node object is missing. A machine whose Node was deleted by mistake looks dead
-    /// during a later reboot. So once its agent has answered after the deletion, only a user can remove the node.
+    /// Decides the next step for a control-plane node whose Node object is missing. If its agent has answered since the deletion, the node
+    /// is never removed automatically: the deletion may be a mistake, and the machine would look dead during its next reboot.
     /// </summary>
     private static NodeRemovalStep Unregistered(ControlPlaneNode node, ObservedMember? member, DateTimeOffset now) =>
         node.Spec.RegisterNode is { } asked && node.Status?.RegisteredNode == asked ? new NodeRemovalStep.Stays()

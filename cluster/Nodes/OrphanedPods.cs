@@ -5,9 +5,9 @@ namespace Cpctl.Cluster.Nodes;
 
 /// <summary>
 /// Deletes the pods whose Node cpctl has deleted. Kubernetes' pod garbage collector waits up to a minute, in which these pods count as
-/// ready replicas. The deletion is graceful, because a silent machine may still run: Services and ReplicaSets give a pod up at once, while
-/// its object and its tokens stay until a kubelet has stopped it or the collector removes it. So a StatefulSet replaces no pod sooner than
-/// it would without cpctl.
+/// ready replicas. The deletion is graceful, because an unreachable machine may still run the pods. Services and ReplicaSets stop counting
+/// a terminating pod at once, but its object and tokens stay until a kubelet has stopped it or the collector removes it. So a StatefulSet
+/// replaces no pod sooner than it would without cpctl.
 /// </summary>
 public sealed class OrphanedPods(IKubernetesClient api, TimeProvider time)
 {
@@ -26,13 +26,14 @@ public sealed class OrphanedPods(IKubernetesClient api, TimeProvider time)
         DeleteAsync(new ListOptions { FieldSelector = $"spec.nodeName={node}" }, name => name == node, cancellationToken);
 
     /// <summary>Deletes the pods that are bound to Nodes which do not exist in the restored data.</summary>
-    /// <param name="restoring">This machine's name. Its kubelet runs the pods of an earlier node of that name, as after a reboot.</param>
+    /// <param name="restoring">This machine's node name. Pods bound to it are kept: its kubelet runs them, as after a reboot.</param>
     /// <returns>A warning if pods may remain; otherwise null.</returns>
     public Task<string?> DeleteAfterRestoreAsync(string restoring, CancellationToken cancellationToken) =>
         DeleteAsync(new ListOptions(), name => name != restoring, cancellationToken);
 
     /// <summary>
-    /// Whether to delete a pod. One without a grace period is skipped: it would vanish at once, and a StatefulSet could run it twice.
+    /// Whether to delete a pod. A StatefulSet's pod without a grace period is skipped: its object would vanish at once, and its replacement
+    /// could start while it still runs.
     /// </summary>
     private static bool IsDue(Pod pod) =>
         pod.Metadata.DeletionTimestamp is null

@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Cluster.Nodes;
 
 /// <summary>
-/// Decides when a worker's object is deleted: its Node is gone and its agent is silent. Until then the worker still counts, for example in
-/// a rotation of the cluster's CA. A running worker whose Node was deleted by mistake is kept.
+/// Decides when a worker's ControlPlaneNode is deleted: once its Node is gone and its agent is silent. Until then, operations such as a
+/// rotation of the cluster's CA still include the worker. A running worker whose Node was deleted by mistake is kept.
 /// </summary>
 internal static class WorkerRemovalPlan
 {

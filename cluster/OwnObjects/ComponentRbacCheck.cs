@@ -8,8 +8,8 @@ namespace Cpctl.Cluster.OwnObjects;
 
 /// <summary>
 /// Checks Kubernetes' default ClusterRoles and ClusterRoleBindings of the scheduler, the controller manager and its controllers. Without
-/// them these components answer their probes and do nothing. An API server restores both kinds, but only when it starts. Each binding has
-/// its role's name (plugin/pkg/auth/authorizer/rbac/bootstrappolicy), so cpctl can rebuild it; a role's rules differ between releases.
+/// them these components look healthy but do nothing. An API server restores both kinds, but only when it starts. cpctl can rebuild a
+/// binding, which has its role's name (see Kubernetes' rbac/bootstrappolicy), but not a role, whose rules differ between releases.
 /// </summary>
 /// <param name="Bindings">The manifests of the bindings that are missing or lack their component.</param>
 internal sealed record ComponentRbacCheck(IReadOnlyList<JsonObject> Bindings, IReadOnlyList<string> MissingRoles)
@@ -54,7 +54,7 @@ internal sealed record ComponentRbacCheck(IReadOnlyList<JsonObject> Bindings, IR
         return new(repairs, missing);
     }
 
-    /// <summary>Reports the missing default ClusterRoles, or clears that report. It persists while this check is skipped.</summary>
+    /// <summary>Reports missing default ClusterRoles in the node's status, or clears that report. It stays until the next call.</summary>
     public void Report(string node)
     {
         if (MissingRoles.Count == 0)

@@ -10,9 +10,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cluster.OwnObjects;
 
 /// <summary>
-/// Upgrades the CRDs and roles to the leading operator's version, so that changing cpctl's image needs no manual step, and restores them
-/// when they are deleted or changed. Runs in every operator: the leader checks routinely, and an operator with a problem checks too,
-/// because the cause may be a deleted role or namespace.
+/// Upgrades cpctl's CRDs and RBAC roles to the leading operator's version, so that changing cpctl's image needs no manual step, and
+/// restores them when they are deleted or changed. The leading operator checks them periodically. Any operator also checks them while its
+/// own status shows a problem, because the cause may be a deleted role or namespace.
 /// </summary>
 /// <param name="client">A client with the operator's permissions, used for reads.</param>
 /// <param name="administrate">Runs work with a short-lived administrator client.</param>
@@ -29,7 +29,7 @@ public sealed partial class CpctlObjectsController(
     ILogger logger
 ) : IController
 {
-    /// <summary>How often an operator checks itself. Every second time, the leading one also restores cpctl's CRDs and roles.</summary>
+    /// <summary>How often an operator looks at its own status. The leading operator checks the CRDs and roles every second time.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(20);
 
     private static readonly TimeSpan RoundLimit = TimeSpan.FromMinutes(2);
@@ -99,7 +99,7 @@ public sealed partial class CpctlObjectsController(
         var now = status();
         await CheckNamespaceAsync(now, cancellationToken);
 
-        // The leader checks on every second pass. A problem must show twice in a row: a brief one is normal after a restart.
+        // Check the objects on every second pass if leading, or if a problem lasts two passes (a brief one is normal after a restart).
         var isTurn = now.Leads && !_wasTurn;
         if (isTurn || (now.Problem is not null && _hadProblem))
             await EnsureAsync(cancellationToken);
@@ -110,7 +110,7 @@ public sealed partial class CpctlObjectsController(
             await EnsureRightsAsync(cancellationToken);
     }
 
-    /// <summary>Reports what blocks deleting cpctl's namespace. A standby checks only on a problem, like losing the Lease in it.</summary>
+    /// <summary>Reports why cpctl's namespace is stuck. A standby operator checks only if it has a problem, like a lost Lease.</summary>
     private async Task CheckNamespaceAsync(OperatorStatus now, CancellationToken cancellationToken)
     {
         var stored = now is { Leads: false, Problem: null }
@@ -143,7 +143,7 @@ public sealed partial class CpctlObjectsController(
     }
 
     /// <summary>
-    /// Adds this node's encrypted copy of the cluster's keys to their recreated Secret; the leading operator lacks this node's key.
+    /// Adds this node's encrypted copy of the cluster's keys to their recreated Secret, as only this node has the key to encrypt it with.
     /// </summary>
     internal async Task EnsureOwnBoxAsync(CancellationToken cancellationToken)
     {
@@ -163,7 +163,7 @@ public sealed partial class CpctlObjectsController(
     {
         var server = await TryReadAsync<JsonObject>(async () => await client.GetObjectAsync("/version", cancellationToken));
 
-        // Get the server's version, which the CRDs' CEL rules depend on, as an admin: a just-started API server refuses the operator.
+        // The CRDs' CEL rules depend on the server's version. Ask again as admin, because a just-started API server refuses the operator.
         if (server is null)
             await administrate(async admin => server = await admin.GetObjectAsync("/version", cancellationToken));
         var release = ReleaseVersion.TryParse(server?["gitVersion"]?.ToString());
@@ -298,7 +298,7 @@ public sealed partial class CpctlObjectsController(
         LogFlowControl(logger, string.Join(", ", missing.Select(NameOf)), (string)missing[0]["apiVersion"]!);
     }
 
-    /// <summary>Strips a manifest to its identity for an existence check. Its content is managed elsewhere; rotations change it.</summary>
+    /// <summary>Strips a manifest to its kind and metadata, so that content which key rotations change is not checked for drift.</summary>
     private static JsonObject Existence(JsonObject manifest) =>
         new()
         {

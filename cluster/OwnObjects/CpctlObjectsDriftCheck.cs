@@ -9,8 +9,8 @@ namespace Cpctl.Cluster.OwnObjects;
 public static class CpctlObjectsDriftCheck
 {
     /// <summary>
-    /// Returns the manifests whose objects are missing or differ. An object that may not be read counts as missing, because the lost
-    /// permission means that cpctl's objects were deleted.
+    /// Returns the manifests whose objects are missing or differ. An object that the client is forbidden to read counts as missing, because
+    /// the lost permission means that cpctl's RBAC objects were deleted.
     /// </summary>
     public static async Task<IReadOnlyList<JsonObject>> MissingAsync(
         IKubernetesClient client,

@@ -31,8 +31,8 @@ public static class CrdRbacManifests
         ObjectManifest.Of(ResourceTypes.Definitions.ApiVersion, "CustomResourceDefinition", name);
 
     /// <summary>
-    /// The ConfigMap that tells the operator which CRDs and roles bootstrap has applied. Its version precedes every release, so that an
-    /// operator whose image is older than bootstrap's program takes them over, too.
+    /// The ConfigMap that tells the operator which CRDs and roles the installer has applied. It records version 0.0.0, because an operator
+    /// leaves those of a newer cpctl alone, and the operator's image may be older than the installer.
     /// </summary>
     public static JsonObject BootstrapRecord(ReleaseVersion server) => VersionOf("0.0.0", For(server)).ToManifest();
 

@@ -4,12 +4,12 @@ using Cpctl.Etcd.Membership;
 namespace Cpctl.Cluster.OwnObjects;
 
 /// <summary>
-/// Finds ControlPlaneNodes that were deleted with their CRD and whose machines are off, so that their agents can't recreate them. Without
-/// its object, such a machine would count as removed and would leave the cluster when it boots.
+/// Rebuilds, from etcd's member list, ControlPlaneNodes that were deleted along with their CRD. An agent recreates its own object, but not
+/// while its machine is off. Without the object, that machine would count as removed and would leave the cluster when it boots.
 /// </summary>
 internal static class DeletedNodeObjectFinder
 {
-    /// <param name="status">Lists etcd's members. A voter was not removed on purpose, because a removal takes its vote first.</param>
+    /// <param name="status">Lists etcd's members. A node that still votes was not removed on purpose: removals start in etcd.</param>
     /// <param name="nodes">The ControlPlaneNodes that exist.</param>
     internal static IReadOnlyList<ControlPlaneNode> Of(ControlPlaneStatus? status, IReadOnlyList<ControlPlaneNode> nodes)
     {
@@ -17,7 +17,7 @@ internal static class DeletedNodeObjectFinder
         if (known.Count == 0)
             return [];
 
-        // During a rollout nodes have two target revisions. Use the older one, which may be the last that the machine was assigned.
+        // During a rollout, target revisions differ. Use the oldest, as the missing node may not have been assigned the new one yet.
         var revision = known.Min(node => node.Spec.TargetRevision);
         return
         [

@@ -64,8 +64,8 @@ public static class FlowControlObjects
     }
 
     /// <summary>
-    /// Builds the PriorityLevelConfiguration. It gets 10 shares, next to about 240 of Kubernetes' own levels. Requests are queued per user,
-    /// so that one node's agent can't delay the others.
+    /// Builds the PriorityLevelConfiguration. It gets 10 concurrency shares; Kubernetes' built-in levels have about 240 in total. Requests
+    /// are queued per user, so that one node's agent can't delay the others.
     /// </summary>
     private static JsonObject Level(string version, string shares) =>
         Manifest(

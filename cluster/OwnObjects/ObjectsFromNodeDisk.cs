@@ -84,8 +84,8 @@ public sealed class ObjectsFromNodeDisk(NodePaths paths, NodeIdentity node)
         ClusterInfo.Of(controlPlane.Spec.ClusterName, controlPlane.Endpoint ?? node.Endpoint, signers.Cluster.Bundle, signers.ClusterId);
 
     /// <summary>
-    /// Encrypts the cluster's CA and signing keys to this node again if the Secret has no entry for it. Each node does this for itself,
-    /// because no other node has its key.
+    /// Stores a copy of the cluster's CA and signing keys, encrypted for this node, in their Secret if that copy is missing. Each node does
+    /// this for itself, because no other node has its encryption key.
     /// </summary>
     /// <returns>Whether the Secret was changed.</returns>
     public async Task<bool> EnsureSealedAsync(

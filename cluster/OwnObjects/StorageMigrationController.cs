@@ -23,8 +23,8 @@ public sealed partial class StorageMigrationController(
     private static readonly TimeSpan MigrationLimit = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// How long to wait until every API server has seen a changed CRD through its watch; until then a server still writes the earlier
-    /// version. API servers themselves wait half as long before they serve a new CRD.
+    /// How long to wait until every API server has seen a changed CRD through its watch; until then a server still stores objects in the
+    /// earlier version. This is twice the delay that API servers themselves allow for a new CRD to reach their peers.
     /// </summary>
     private static readonly TimeSpan PropagationDelay = TimeSpan.FromSeconds(10);
 

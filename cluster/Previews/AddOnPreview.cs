@@ -15,8 +15,8 @@ namespace Cpctl.Cluster.Previews;
 /// <param name="nodes">Every Node.</param>
 public sealed class AddOnPreview(IKubernetesClient api, IDynamicClient objects, IReadOnlyList<KubeNode> nodes)
 {
-    /// <param name="present">The effective spec before the user's file is applied.</param>
-    /// <param name="wanted">The effective spec after the user's file is applied.</param>
+    /// <param name="present">The cluster's current effective spec.</param>
+    /// <param name="wanted">The effective spec that would result from applying the user's file.</param>
     /// <param name="written">The manifest ConfigMaps that the user's file changes, with their new content.</param>
     /// <exception cref="KubernetesApiException">The API server refuses a read.</exception>
     public async Task<IReadOnlyList<PreviewedChange>> ReadAsync(

@@ -15,7 +15,7 @@ public sealed partial class TextRedactor(IReadOnlyCollection<string> secrets)
 
     private const RegexOptions Options = RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
 
-    /// <summary>The regex timeout for one text, in milliseconds, so that a pathological log can't stall the collection.</summary>
+    /// <summary>The regex timeout for one text, in milliseconds, so that a pathological log can't stall collecting diagnostics.</summary>
     private const int Limit = RegexTimeout.Milliseconds;
 
     /// <summary>Patterns that match a label followed by a secret. The label is kept.</summary>

@@ -27,8 +27,8 @@ public static class RegistryCredentialsSecret
             ["data"] = new JsonObject { [Key] = Convert.ToBase64String(Encoding.UTF8.GetBytes(credentials.Text)) },
         };
 
-    /// <exception cref="JsonException">It holds no JSON.</exception>
-    /// <exception cref="InvalidDataException">It holds no credentials.</exception>
+    /// <exception cref="JsonException">The Secret's .dockerconfigjson is not valid JSON.</exception>
+    /// <exception cref="InvalidDataException">The Secret holds no credentials.</exception>
     public static CredentialsFile Read(Secret secret) =>
         CredentialsFile.Parse(
             Encoding.UTF8.GetString(secret.Data?.GetValueOrDefault(Key) ?? throw new InvalidDataException($"it has no key {Key}"))

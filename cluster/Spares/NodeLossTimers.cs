@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Cluster.Spares;
 
 /// <summary>
-/// Measures how long nodes have been lost or in promotion. Time counts only while etcd has a quorum and most nodes report, so that the last
-/// machine to boot after a power cut does not look as if it had been lost for hours.
+/// Measures how long each control-plane node has been unreachable ("lost"), and how long each promotion of a worker has run. Time counts
+/// only while etcd has a quorum and most nodes report, so that the last machine to boot after a power cut does not look lost for hours.
 /// </summary>
 internal sealed class NodeLossTimers
 {

@@ -17,7 +17,7 @@ public sealed class RoleChangeRequest(IKubernetesClient api, TimeProvider time, 
 
     /// <param name="role">One of <see cref="NodeRoles"/>.</param>
     /// <returns>The result, as a sentence.</returns>
-    /// <exception cref="CpctlException">Bad input (2), refused (3), or the change fails or takes too long (1).</exception>
+    /// <exception cref="CpctlException">Exit code 2 for bad input, 3 for a refused role change, 1 for a failure or timeout.</exception>
     public async Task<string> RunAsync(string name, string role, bool dryRun, bool wait, CancellationToken cancellationToken)
     {
         var node = await new PoolAssignment(api).NodeAsync(name, cancellationToken);

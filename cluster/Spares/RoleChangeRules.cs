@@ -12,7 +12,7 @@ internal static class RoleChangeRules
     private const string TwoVoters = "etcd will have two voters, and the loss of either ends the quorum";
 
     /// <returns>A warning about promoting this node; null if there is none.</returns>
-    /// <exception cref="CpctlException">Refused (3).</exception>
+    /// <exception cref="CpctlException">Exit code 3: the role change is not allowed now.</exception>
     public static string? ToPromote(ControlPlaneNode node, SparePlanInputs state)
     {
         var what = $"{node.Metadata.Name} can't be promoted";
@@ -78,9 +78,7 @@ internal static class RoleChangeRules
             : null;
     }
 
-    /// <summary>
-    /// Describes what a requested role change is waiting for; null if a demoted node is offline, so the command stops waiting.
-    /// </summary>
+    /// <summary>Describes what a role change is waiting for. Returns null, which ends the wait, if the demoted node is offline.</summary>
     public static string? Progress(ControlPlaneNode node, ControlPlaneStatus? cluster, DateTimeOffset now) =>
         (node.Spec.DesiredRole, node.Spec.Role) switch
         {

@@ -39,8 +39,8 @@ public sealed partial class SpareController : ControlPlaneController
     private ControlPlaneNode? _written;
 
     /// <summary>
-    /// The last node that the operator abandoned, because it was lost or its promotion failed. It is kept in memory so that it is
-    /// remembered even while the status can't be written.
+    /// The last node that the operator gave up on, because it was unreachable or its promotion failed. This copy in memory covers the time
+    /// in which the status can't be written.
     /// </summary>
     private ReplacedNode? _givenUp;
 

@@ -12,9 +12,7 @@ namespace Cpctl.Cluster.Spares;
 /// </summary>
 internal static class SparePlan
 {
-    /// <summary>
-    /// The number of lost nodes, and of failed promotions, after which the operator stops replacing nodes for the rest of a day.
-    /// </summary>
+    /// <summary>Automatic replacements pause once this many nodes were lost, or this many promotions failed, within 24 hours.</summary>
     public const int DailyLimit = 3;
 
     /// <summary>How long a promotion may take, apart from the time in which its etcd member catches up.</summary>
@@ -31,7 +29,7 @@ internal static class SparePlan
         if (state.Members.FirstOrDefault(node => node.Spec is { Role: NodeRoles.ControlPlane, Leave: true }) is { } leaving)
             return new RoleChangeStep.Wait($"{leaving.Metadata.Name} is leaving etcd");
 
-        // Evaluate every possible step, so that a waiting one blocks no other: a promotion may need a lost etcd member removed first.
+        // Prefer any step that can act over one that waits: a promotion may be waiting for the removal of a lost etcd member.
         RoleChangeStep?[] steps = [Requested(state), Hold(state) ?? Failed(state) ?? Automatic(state), Promoting(state)];
         return Array.Find(steps, step => step is not (null or RoleChangeStep.Wait))
             ?? Array.Find(steps, step => step is not null)
@@ -60,7 +58,8 @@ internal static class SparePlan
         : null;
 
     /// <summary>
-    /// Waits while a demoted node's name or address is in spec.certSANs, because no worker may get a certificate for an API server's name.
+    /// Returns a Wait step that tells the user to remove a demoted node's name or address from spec.certSANs. The node can't renew its
+    /// certificates until then, because no worker may get a certificate for an API server's name.
     /// </summary>
     private static RoleChangeStep.Wait? Misnamed(SparePlanInputs state) =>
         (
@@ -102,7 +101,7 @@ internal static class SparePlan
         : state.Members.Count == wanted.Replicas ? null
         : Unsteady(state) ?? (state.Members.Count < wanted.Replicas ? Grow(state, wanted) : Shrink(state, wanted));
 
-    /// <summary>Removes a lost node, because etcd accepts no new member while one is down. A later step promotes its replacement.</summary>
+    /// <summary>Demotes an unreachable node before a spare is promoted, because etcd accepts no new member while one is down.</summary>
     private static RoleChangeStep? Lost(SparePlanInputs state, ControlPlaneSizeSpec wanted)
     {
         var lost = state
@@ -158,7 +157,7 @@ internal static class SparePlan
             );
         }
 
-        // Choose the spare to promote. Among equals, avoid those that were lost or failed in the last day, or have no known zone.
+        // Prefer a spare in the zone with the fewest control-plane nodes, then one with a known zone, then one without a recent failure.
         var best = spares.MinBy(node =>
             (state.MembersInZoneOf(node), state.ZoneOf(node) is null, state.Replaced.Any(one => one.Name == node.Metadata.Name))
         );

@@ -38,8 +38,8 @@ internal sealed record SparePlanInputs
         [.. Nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane || IsPromoting(node))];
 
     /// <summary>
-    /// The spares that could be promoted now. Only spec.pool, which a node can't write, makes a worker a spare. A node's own status can
-    /// disqualify it, but never qualify it.
+    /// The spares that could be promoted now. Only spec.pool, which a node can't write, makes a worker a spare. So a worker can rule itself
+    /// out through the status that it reports, but can't make itself a candidate.
     /// </summary>
     public IReadOnlyList<ControlPlaneNode> Spares =>
         [

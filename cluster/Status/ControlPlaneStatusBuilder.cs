@@ -68,8 +68,8 @@ internal static class ControlPlaneStatusBuilder
     }
 
     /// <summary>
-    /// Whether the spec has worked on the control plane, so that workers may apply it. Workers do not validate it themselves, so a spec
-    /// that is invalid, has no revision yet or failed on a node must not reach them.
+    /// Whether the spec has worked on the control plane, so that workers may apply it. Workers do not validate the spec, so it must not
+    /// reach them if it is invalid, is not yet rendered into a revision, or has failed on a node.
     /// </summary>
     private static bool IsProven(StatusInputs inputs) =>
         inputs is { RevisionMismatch: null, Problems.Count: 0, Latest: { } latest }

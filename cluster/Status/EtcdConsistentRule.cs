@@ -9,7 +9,8 @@ namespace Cpctl.Cluster.Status;
 internal static class EtcdConsistentRule
 {
     /// <summary>
-    /// The age at which the last comparison of the etcd members' data is stale. It allows for one failed comparison followed by a slow one.
+    /// The age at which the last comparison of the etcd members' data is stale. It is long enough that one failed comparison, followed by a
+    /// slow one, does not make the result stale.
     /// </summary>
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(25);
 

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Status;
 namespace Cpctl.Cluster.Status;
 
 /// <summary>
-/// A feature's contribution to the ControlPlane's conditions. The operator's controllers receive the rules of all features. Pure.
+/// Lets a feature, such as backups, add to the ControlPlane's conditions. The operator evaluates the rules of all features. Pure.
 /// </summary>
 public interface IConditionRule
 {

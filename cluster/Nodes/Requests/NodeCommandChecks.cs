@@ -16,7 +16,9 @@ internal static class NodeCommandChecks
     internal const string ContinuesAlone = "The operator continues without this command; `cpctl status` shows the progress.";
 
     /// <summary>Checks that the node may be removed, and returns it. A worker may always be removed.</summary>
-    /// <exception cref="CpctlException">Bad input (2): no such node. Refused (3): it would cost the quorum, or is the last one.</exception>
+    /// <exception cref="CpctlException">
+    /// Exit code 2: no such node. Exit code 3: etcd would lose its quorum, or this is the last control-plane node.
+    /// </exception>
     internal static ControlPlaneNode ToRemove(
         string name,
         IReadOnlyCollection<ControlPlaneNode> nodes,
@@ -46,7 +48,7 @@ internal static class NodeCommandChecks
     }
 
     /// <exception cref="CpctlException">
-    /// Bad input (2): no such nodes. Refused (3): the replacement is itself leaving, or the old node may not be removed.
+    /// Exit code 2: a node does not exist. Exit code 3: the replacement is itself leaving, or the old node may not be removed.
     /// </exception>
     internal static void ToReplace(
         string old,
@@ -72,7 +74,7 @@ internal static class NodeCommandChecks
         ToRemove(leaving.Metadata.Name!, nodes, members);
     }
 
-    /// <exception cref="CpctlException">Bad input (2): no such node or component.</exception>
+    /// <exception cref="CpctlException">Exit code 2: no such node or component.</exception>
     internal static ControlPlaneNode ToRestart(string name, string? component, IReadOnlyCollection<ControlPlaneNode> nodes) =>
         component is null || StaticPod.RestartOrder.Contains(component, StringComparer.Ordinal)
             ? Find(name, nodes)
@@ -84,9 +86,7 @@ internal static class NodeCommandChecks
             );
 
     /// <returns>A warning about rebooting this node; null if there is none.</returns>
-    /// <exception cref="CpctlException">
-    /// Refused (3): the machine can't be rebooted through the API, or it would cost the quorum.
-    /// </exception>
+    /// <exception cref="CpctlException">Exit code 3: the API can't reboot this machine, or etcd would lose its quorum.</exception>
     internal static string? ToReboot(ControlPlaneNode node, ControlPlane cluster)
     {
         var name = node.Metadata.Name;

@@ -13,15 +13,13 @@ namespace Cpctl.Cluster.Nodes.Requests;
 /// <param name="progress">Receives warnings and progress messages.</param>
 public sealed class NodeReboot(IKubernetesClient api, TimeProvider time, TextWriter progress)
 {
-    /// <summary>
-    /// How long to wait for each node's reboot: a drain's default timeout, plus as long again for a server's firmware to boot.
-    /// </summary>
+    /// <summary>How long to wait for each node's reboot: a drain's default timeout, and as long again for the machine to boot.</summary>
     private static readonly TimeSpan LimitForEach = TimeSpan.FromMinutes(30);
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     /// <returns>The message for the user.</returns>
-    /// <exception cref="CpctlException">Bad input (2), refused (3), or it takes too long (1).</exception>
+    /// <exception cref="CpctlException">Exit code 2 for bad input, 3 for a refused reboot, 1 for a timeout.</exception>
     public async Task<string> RunAsync(
         IReadOnlyList<string> names,
         bool skipDrain,

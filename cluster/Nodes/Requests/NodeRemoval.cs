@@ -15,9 +15,7 @@ namespace Cpctl.Cluster.Nodes.Requests;
 /// <param name="progress">Receives progress messages.</param>
 public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWriter output, TextWriter progress)
 {
-    /// <summary>
-    /// How long the command waits for the node's removal. This is long enough even for a dead machine whose Node object still exists.
-    /// </summary>
+    /// <summary>How long the command waits for the removal. It suffices even for a dead machine whose Node object still exists.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
     /// <summary>Whether the user has asked not to drain the node. The drain is also skipped if the command does not wait.</summary>
@@ -26,7 +24,7 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
     /// <param name="evict">The machine may be compromised, so its keys are rotated too.</param>
     /// <param name="dryRun">Only describes what would be done.</param>
     /// <param name="cancellationToken">Stops waiting; the operator still carries out the request.</param>
-    /// <exception cref="CpctlException">Bad input (2), refused (3), or it takes too long (1).</exception>
+    /// <exception cref="CpctlException">Exit code 2 for bad input, 3 for a refused removal, 1 for a timeout.</exception>
     public async Task<ExitCode> RemoveAsync(string name, bool evict, bool dryRun, bool wait, CancellationToken cancellationToken)
     {
         var (nodes, members, controlPlane) = await ReadAsync(cancellationToken);
@@ -79,7 +77,7 @@ public sealed class NodeRemoval(IKubernetesClient api, TimeProvider time, TextWr
 
     /// <param name="dryRun">Only describes what would be done.</param>
     /// <param name="cancellationToken">Stops waiting; the operator still carries out the request.</param>
-    /// <exception cref="CpctlException">Bad input (2), refused (3), or it takes too long (1).</exception>
+    /// <exception cref="CpctlException">Exit code 2 for bad input, 3 for a refused replacement, 1 for a timeout.</exception>
     public async Task<ExitCode> ReplaceAsync(string old, string next, bool dryRun, bool wait, CancellationToken cancellationToken)
     {
         var (nodes, members, _) = await ReadAsync(cancellationToken);

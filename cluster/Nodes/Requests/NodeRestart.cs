@@ -18,7 +18,7 @@ public sealed class NodeRestart(IKubernetesClient api, TimeProvider time, TextWr
     /// <param name="dryRun">Only describes what would be done.</param>
     /// <param name="cancellationToken">Stops waiting; the operator still carries out the request.</param>
     /// <returns>The message for the user.</returns>
-    /// <exception cref="CpctlException">Bad input (2), or it takes too long (1).</exception>
+    /// <exception cref="CpctlException">Exit code 2 for bad input, 1 for a timeout.</exception>
     public async Task<string> RunAsync(string name, string? component, bool dryRun, bool wait, CancellationToken cancellationToken)
     {
         var nodes = await ApiErrorTranslator.ExplainAsync(() =>
