@@ -132,7 +132,7 @@ internal static class SpecSideEffectsPreview
 }
 
 /// <summary>One change that applying a YAML file would cause in the cluster, as <c>cpctl diff</c> shows it.</summary>
-/// <param name="Text">The part of the cluster, a colon and a clause; for a deletion, what is deleted.</param>
+/// <param name="Text">A line of the form "PART OF THE CLUSTER: what changes"; for a deletion, what is deleted.</param>
 public sealed record PreviewedChange(string Text, bool IsDeletion = false)
 {
     public static PreviewedChange Deletion(string what) => new(what, IsDeletion: true);

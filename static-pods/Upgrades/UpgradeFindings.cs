@@ -8,11 +8,11 @@ using Cpctl.StaticPods.Versions;
 namespace Cpctl.StaticPods.Upgrades;
 
 /// <summary>
-/// Collects the findings for an upgrade. The operator refuses the same versions, because both use <see cref="SpecRules"/>.
+/// Collects the problems and warnings of an upgrade. It uses <see cref="SpecRules"/>, so it rejects the same versions as the operator.
 /// </summary>
 public static class UpgradeFindings
 {
-    /// <summary>The name of the check of whether nodes can run the next minor's kubelet. It blocks only automatic updates.</summary>
+    /// <summary>Names the check that nodes can run the next minor version's kubelet. A failure blocks only automatic updates.</summary>
     public const string NextKubelet = "next-kubelet";
 
     public static IEnumerable<Finding> Of(UpgradePlanInputs facts, IReadOnlyList<ImagePresence> images)

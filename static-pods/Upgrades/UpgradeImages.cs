@@ -36,7 +36,7 @@ internal static class UpgradeImages
     }
 
     /// <summary>
-    /// Whether a node has an image. The canonical name matches too, because a kubelet reports an image with a digest without its tag.
+    /// Whether a node has an image. The canonical name is compared too, because a kubelet reports NAME:TAG@DIGEST without the tag.
     /// </summary>
     private static bool Has(UpgradeNode node, string image) =>
         node.Images.Contains(ImageName.Canonical(image)) || Implied.Any(prefix => node.Images.Contains(prefix + image));

@@ -60,7 +60,7 @@ public sealed record UpgradeNode
 
     public IReadOnlyCollection<string> Images { get; init; } = [];
 
-    /// <summary>Whether the image list is complete. A kubelet reports at most 50 images, so a full list may omit some.</summary>
+    /// <summary>Whether the list of the node's images is complete. A kubelet reports at most 50, even if the node has more.</summary>
     public bool NamesAllImages { get; init; }
 }
 
@@ -73,8 +73,8 @@ public sealed record RemovedApiUsage(RemovedApi Api, int Objects, bool Requested
     public IReadOnlyList<string> Writers { get; init; } = [];
 
     /// <summary>
-    /// Whether the API group already serves this version's replacement. Kubernetes' own controllers watch each resource in its group's
-    /// preferred version, so any requests for the old version then come from other clients.
+    /// Whether the API group already serves this version's replacement. If so, Kubernetes' own controllers use the replacement, and any
+    /// requests for the old version come from other clients.
     /// </summary>
     public bool IsSuperseded { get; init; }
 

@@ -58,8 +58,8 @@ internal static class FeatureGateRule
         };
 
     /// <summary>
-    /// Checks a gate against kubelets of other minors. A kubelet that predates the gate would exit; one whose release has not locked the
-    /// gate yet accepts either value.
+    /// Checks a feature gate against the kubelets whose minor version differs from the spec's. A kubelet that is older than the gate would
+    /// exit. A kubelet whose release has not locked the gate yet accepts either value.
     /// </summary>
     private static ConfigProblem? OfKubelets(string name, bool value, int minor, IReadOnlyList<NodeKubeletInfo> kubelets)
     {

@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Validation;
 
 /// <summary>
-/// Which kubelets an API server works with. Source: Kubernetes' "Version Skew Policy"; three minor releases since 1.28, two before.
+/// The kubelet versions that Kubernetes' "Version Skew Policy" allows: up to three minors older than the API server (two before 1.28).
 /// </summary>
 public static class KubeletSkew
 {

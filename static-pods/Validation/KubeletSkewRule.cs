@@ -5,8 +5,8 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.StaticPods.Validation;
 
 /// <summary>
-/// Rejects an upgrade to a minor version for which any kubelet is too old: its pods would keep running, but its API requests could fail in
-/// untested ways. Only the upgrade is blocked; a cluster that already has such a kubelet can change everything else.
+/// Rejects an upgrade to a minor version for which any kubelet is too old: that kubelet's pods would keep running, but its API requests
+/// could fail in untested ways. Only the upgrade is blocked; a cluster that already has such a kubelet can change everything else.
 /// </summary>
 internal static class KubeletSkewRule
 {

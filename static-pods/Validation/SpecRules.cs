@@ -30,7 +30,7 @@ public static class SpecRules
             .. PlaceholderRule.Check(spec),
             .. FeatureGateRule.Check(spec, kubelets),
             .. before is null ? [] : ControlPlaneRules.CheckChange(before, spec),
-            // Check token settings against every running revision: during a rollout, pods hold tokens from all their API servers.
+            // Check the token settings against every running revision: during a rollout, pods hold tokens from old and new API servers.
             .. running.Skip(1).SelectMany(one => ControlPlaneRules.CheckTokens(one, spec)),
         ];
         problems = [.. problems.Distinct()];

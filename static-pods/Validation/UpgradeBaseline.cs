@@ -4,8 +4,8 @@ namespace Cpctl.StaticPods.Validation;
 
 /// <summary>
 /// Computes the baseline for validating a version change: the oldest release that any node runs. During an upgrade, this forbids a second
-/// upgrade on top of the first. It allows a rollback while some node still runs the old release, because until then no data is stored that
-/// the old release can't read.
+/// upgrade on top of the first. It allows a rollback while some node still runs the old release: only once all nodes are upgraded is data
+/// stored that the old release can't read.
 /// </summary>
 public static class UpgradeBaseline
 {
@@ -25,8 +25,8 @@ public static class UpgradeBaseline
             };
 
     /// <summary>
-    /// The etcd version from which a change is measured, normally the oldest running one. A downgrade is measured from the newest running
-    /// etcd, which forbids a second downgrade while the first is in progress.
+    /// The etcd version against which a change is validated, normally the oldest running one. A downgrade is validated against the newest
+    /// running one, which forbids a second downgrade while the first is in progress.
     /// </summary>
     private static string Etcd(IReadOnlyList<ControlPlaneSpec> running, ControlPlaneSpec wanted)
     {

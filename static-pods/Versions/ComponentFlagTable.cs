@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.StaticPods.Versions;
 
 /// <summary>
-/// Which flags each component has in which minor release. A component exits at once on an unknown flag. Sources: the binaries of the oldest
-/// and the newest release, and the source code of those between.
+/// Which flags each component has in which minor release. A component exits at once on an unknown flag. The table was compiled from the
+/// binaries of the oldest and the newest release, and from the source code of the releases between.
 /// </summary>
 internal static class ComponentFlagTable
 {

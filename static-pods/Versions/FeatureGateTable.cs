@@ -9,7 +9,7 @@ namespace Cpctl.StaticPods.Versions;
 /// </summary>
 internal static class FeatureGateTable
 {
-    /// <summary>The last minor release whose feature gates are all in the table. A later release may have gates that it lacks.</summary>
+    /// <summary>The last minor release whose feature gates are all in the table. A later release may have gates the table lacks.</summary>
     public const int LastCompleteMinor = 36;
 
     private const string Resource = "feature-gates.txt";

@@ -6,9 +6,9 @@ using static Cpctl.StaticPods.Versions.SettingKind;
 namespace Cpctl.StaticPods.Versions;
 
 /// <summary>
-/// Everything that differs between the <see cref="SupportedReleases"/> of Kubernetes in what cpctl writes or checks; flags that a person
-/// adds are in <see cref="ComponentFlagTable"/>. A release newer than the last row is treated like the last one known. Source: the
-/// changelogs of each minor release.
+/// The settings that cpctl writes or checks and that differ between the <see cref="SupportedReleases"/> of Kubernetes. Flags that users add
+/// are in <see cref="ComponentFlagTable"/>. A release newer than the table is treated like the last known one. Source: the changelogs of
+/// each minor release.
 /// </summary>
 public static class KubernetesVersionTable
 {

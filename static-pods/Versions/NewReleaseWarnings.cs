@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Versions;
 
 /// <summary>
-/// Warnings for a Kubernetes minor newer than this cpctl. Such a release runs with the settings of the newest known one, because only a
-/// known fault justifies refusing a release.
+/// Warnings for a Kubernetes minor version that this cpctl does not know yet. cpctl refuses a release only for a known fault, so it runs an
+/// unknown release with the settings of the newest known one.
 /// </summary>
 public static class NewReleaseWarnings
 {

@@ -75,7 +75,7 @@ internal sealed record KubeletUpdateState
         var what = $"kubelet v{version} failed on {node.Metadata.Name}";
         var isOfSystem = MachineConfiguration.Split(MachineConfigProgress.Given(node)).Update is not null;
 
-        // Assume that the kubelet package may be missing: a lagging repository or busy package manager looks like any other failure.
+        // Treat any failure as possibly a missing package: a lagging repository or busy package manager can't be told from other faults.
         if (ReleaseVersion.TryParse(package) == version)
             return !isOfSystem && MachineConfigProgress.Failure(node) is { } problem ? new($"{what}: {problem}", MayBeMissing: true) : null;
 

@@ -15,10 +15,10 @@ internal sealed record NodeUpdateProgress
     /// <summary>Whether every control-plane node has successfully applied the newest revision, which has the update's versions.</summary>
     public bool IsInstalled { get; init; }
 
-    /// <summary>Whether every serving node's last good revision has the update's versions, so that none can fall back to others.</summary>
+    /// <summary>Whether all joined nodes' last good revisions have the update's versions, so none can fall back to older ones.</summary>
     public bool IsEverywhere { get; init; }
 
-    /// <summary>Whether every serving node's target revision has the update's versions.</summary>
+    /// <summary>Whether every joined node's target revision has the update's versions.</summary>
     public bool HasReachedAll { get; init; }
 
     /// <summary>Whether a control-plane node is applying a revision right now.</summary>

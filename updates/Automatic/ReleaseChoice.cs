@@ -7,9 +7,9 @@ namespace Cpctl.Updates.Automatic;
 internal static class ReleaseChoice
 {
     /// <summary>
-    /// Chooses the release to update to. It prefers the newest installable release, then the newest that has not reached the minimum age,
-    /// then a release that already failed in this cluster. Patch releases come before the next minor version, which may need a user's
-    /// action.
+    /// Chooses the release to update to, preferably the newest installable one. If there is none, it returns one below the minimum age or,
+    /// last, one that already failed here, only so that the status can say why the update is blocked. Patch releases come before the next
+    /// minor version, which may need a user's action.
     /// </summary>
     /// <param name="controlPlane">Must carry the effective spec, whose versions are running or being rolled out.</param>
     /// <param name="failed">Releases that failed in this cluster.</param>
@@ -56,7 +56,7 @@ internal static class ReleaseChoice
         release.Published + GoDuration.Parse(updates.SoakDuration) <= now;
 
     /// <summary>
-    /// The vulnerabilities that later patch releases of any channel fix. Withdrawn releases are ignored: their fix may be faulty.
+    /// The vulnerabilities that a later patch release, in any channel, would fix. Withdrawn releases are ignored: their fix may be faulty.
     /// </summary>
     public static IReadOnlyList<string> MissingSecurityFixes(ReleaseIndex index, ControlPlane controlPlane) =>
         [

@@ -7,23 +7,20 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Updates.Automatic;
 
 /// <summary>
-/// Decides the next step of an update in progress. The cluster is verified before the update, after each control-plane node, and as
-/// kubelets follow. Invariants: only new problems count against a release, and nothing returns to a version that can't read the stored
-/// data. Pure.
+/// Decides the next step of an update in progress. The cluster is verified before the update, after each control-plane node, and while
+/// kubelets are upgraded. Invariants: a release is blamed only for problems that the cluster did not have before, and no rollback goes to a
+/// version that can't read the stored data. Pure.
 /// </summary>
 internal static class RunningUpdateDecision
 {
     private const int MostProblemsNamed = 3;
 
     /// <summary>
-    /// How long to wait before retrying a release that may only have lacked an image or package. Mirrors get new ones within a day.
+    /// Delay before retrying a release that may have failed on a missing image or package. Mirrors catch up within a day.
     /// </summary>
     private static readonly TimeSpan RetryAfter = TimeSpan.FromDays(1);
 
-    /// <summary>
-    /// Whether the cluster is due to be verified during an update: returns the number of changed nodes that the verification covers, or
-    /// null if none is due.
-    /// </summary>
+    /// <summary>If a verification of the cluster is due, returns how many nodes the update has changed so far; otherwise null.</summary>
     public static int? DueVerification(UpdateDecisionInput situation)
     {
         var (nodes, kubelets) = (situation.Outcome, situation.Kubelets);
@@ -87,8 +84,8 @@ internal static class RunningUpdateDecision
         );
 
     /// <summary>
-    /// Decides from the result of a cluster verification whether the update goes on. The cluster has spec.rollout.verifyTimeout, and at
-    /// least two attempts, to pass.
+    /// Decides from the result of a cluster verification whether the update goes on. A failed verification counts only after
+    /// spec.rollout.verifyTimeout and at least two attempts.
     /// </summary>
     private static UpdatesStatus Judge(UpdatesStatus status, int changed, VerificationResult result, UpdateDecisionInput situation)
     {
@@ -100,7 +97,7 @@ internal static class RunningUpdateDecision
             )
             .ToArray();
 
-        // Don't begin the update if a self-test check can't run, because that check could not detect a broken release either.
+        // Don't begin the update if a verification check can't run, because that check could not detect a broken release either.
         if (target.Verified is null && Array.Find(problems, problem => problem.Severity == Severity.Unchecked) is { } obstacle)
         {
             var cause = VerificationResult.Text(obstacle);

@@ -11,8 +11,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Updates.Automatic;
 
 /// <summary>
-/// Finds releases, chooses the one to install and verifies the cluster during the update, as <see cref="UpdateDecision"/> decides. It
-/// writes only status.updates; revisions, rollouts and pools do the rest, as after a spec change. Runs in the leading operator.
+/// Chooses the release to install and verifies the cluster during the update, as <see cref="UpdateDecision"/> decides. It only writes
+/// status.updates; other controllers roll the versions out, as after a spec change. Runs in the leading operator.
 /// </summary>
 public sealed partial class UpdateController : ControlPlaneController
 {
@@ -30,7 +30,7 @@ public sealed partial class UpdateController : ControlPlaneController
     private static readonly TimeSpan VerifyRetryDelay = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long the cluster's self-test may fail before it is retried less often. A test that can't run at all is retried forever.
+    /// How long the cluster's verification may fail before it is retried less often. If it can't run at all, the retries never end.
     /// </summary>
     private static readonly TimeSpan LongVerification = TimeSpan.FromMinutes(10);
 
@@ -113,7 +113,7 @@ public sealed partial class UpdateController : ControlPlaneController
         if (await _reporter.ReportAsync(controlPlane, next, cancellationToken) || step is null)
             return ReconcileResult.After(PollInterval);
 
-        // Run the cluster's self-test, then requeue, so that the next reconcile evaluates its result with fresh objects.
+        // Verify the cluster, then requeue, so that the next reconcile evaluates its result with fresh objects.
         await VerifyAsync(known.Target!, step, cancellationToken);
         Enqueue();
         return ReconcileResult.Done;
@@ -189,9 +189,7 @@ public sealed partial class UpdateController : ControlPlaneController
         LogVerified(Logger, target.Name, step.Changed, found);
     }
 
-    /// <summary>
-    /// Whether to ignore a node's problems. The update is not blamed for a node that is off or that joined after it began.
-    /// </summary>
+    /// <summary>Whether to ignore a node's problems: the node is offline or gone, or it joined after the update began.</summary>
     private bool IsExcused(string name, UpdateTarget target) =>
         (_caches.KubeNodes.Get(null, name), _caches.Nodes.Get(null, name)) switch
         {

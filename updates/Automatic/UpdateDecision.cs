@@ -10,7 +10,7 @@ namespace Cpctl.Updates.Automatic;
 /// </summary>
 internal static class UpdateDecision
 {
-    /// <returns>The status to write. A changed target makes nodes change their versions.</returns>
+    /// <returns>The status to write. If its Target changes, the nodes are moved to that target's versions.</returns>
     public static UpdatesStatus Next(UpdateDecisionInput situation)
     {
         var status = situation.Status with { Available = null, Blocked = null };
@@ -21,14 +21,14 @@ internal static class UpdateDecision
         if (status.Target is not { FinishedAt: null } target)
             return Choose(status, situation);
 
-        // Advance the running update. A later patch release may replace it, because its kubelet upgrade can be pending for days.
+        // Advance the running update. Once only its kubelets are left, which can take days, a later patch release may replace it.
         var next = RunningUpdateDecision.Next(status, situation);
         return next.Target == target && MayChoose(situation) && Choose(status, situation) is var chosen && chosen.Target != target
             ? chosen
             : next;
     }
 
-    /// <summary>Whether the controller may choose a new release: no update is running, and no self-test of the cluster is due.</summary>
+    /// <summary>Whether the controller may choose a new release: no update is running, and no cluster verification is due.</summary>
     public static bool MayChoose(UpdateDecisionInput situation) =>
         situation.Status.Target is null or { CompletedAt: not null } && RunningUpdateDecision.DueVerification(situation) is null;
 

@@ -31,7 +31,7 @@ internal sealed record UpdateDecisionInput
     /// <summary>Explains why some workers do not yet run the desired cpctl image and settings; null when all do.</summary>
     public string? WorkersBehind { get; init; }
 
-    /// <summary>The result of the cluster's self-test for the current update step; null if no test is due or it has not run yet.</summary>
+    /// <summary>The result of verifying the cluster at the current update step; null if that is not due or has not run yet.</summary>
     public VerificationResult? Verification { get; init; }
 
     /// <summary>How many control-plane nodes there are.</summary>

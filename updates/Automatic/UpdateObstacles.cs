@@ -13,9 +13,7 @@ internal static class UpdateObstacles
     /// <summary>The maximum age of the newest verified backup, so that a restore loses at most a day.</summary>
     private static readonly TimeSpan OldestBackup = TimeSpan.FromDays(1);
 
-    /// <summary>
-    /// The number of control-plane nodes at which an update needs the user's consent, because restarting any etcd member loses quorum.
-    /// </summary>
+    /// <summary>With two control-plane nodes, an update needs the user's consent: restarting either etcd member loses quorum.</summary>
     private const int NeedsConsent = 2;
 
     private const int MostNodesNamed = 5;

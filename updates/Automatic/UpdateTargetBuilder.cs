@@ -33,7 +33,7 @@ internal static class UpdateTargetBuilder
             : WithEtcdOf(running, target);
     }
 
-    /// <summary>Records the running versions for a rollback, because the spec may no longer name them by then.</summary>
+    /// <summary>Records the running versions for a later rollback, when the spec may no longer name them.</summary>
     /// <inheritdoc cref="Of"/>
     public static UpdateTarget Before(Release release, ControlPlane controlPlane, DateTimeOffset now)
     {
@@ -49,7 +49,7 @@ internal static class UpdateTargetBuilder
             Etcd = spec.EtcdVersion,
             Images = [.. present.Images.Where(image => IsOfEtcd(image) ? isEtcd : isKubernetes)],
             CpctlImage = CpctlImage(release, controlPlane) is null ? present.CpctlImage : RunningCpctl(controlPlane),
-            // In a rollback, leave outdated kubelets at their current version, because no self-test would follow their upgrade.
+            // In a rollback, leave outdated kubelets at their current version, because no verification would follow their upgrade.
             KubeletTag =
                 AutoUpdateThrottle.UnderWay(controlPlane) is not null && controlPlane.Status!.Updates!.Previous is { } earlier
                     ? KubeletsOf(earlier)

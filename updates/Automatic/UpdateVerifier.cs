@@ -50,7 +50,7 @@ internal sealed class UpdateVerifier(Func<CancellationToken, Task<IReadOnlyList<
     }
 }
 
-/// <summary>Identifies one of the cluster self-tests that run during an automatic update.</summary>
+/// <summary>Identifies one of the cluster verifications that run during an automatic update.</summary>
 internal sealed record VerificationStep(DateTimeOffset? SetAt, DateTimeOffset? CompletedAt, int Changed)
 {
     public static VerificationStep Of(UpdateTarget target, int changed) => new(target.SetAt, target.CompletedAt, changed);

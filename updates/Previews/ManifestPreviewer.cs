@@ -14,14 +14,14 @@ using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.Updates.Previews;
 
-/// <summary>Collects every effect that a file would have on the cluster, for <c>cpctl diff</c>. Only reads.</summary>
-/// <param name="objects">Reads the objects of manifest sets.</param>
+/// <summary>Collects every effect that a file would have on the cluster, for <c>cpctl diff</c>. It changes nothing.</summary>
+/// <param name="objects">Reads the objects of manifest sets: ConfigMaps with user manifests that the operator applies.</param>
 public sealed class ManifestPreviewer(IKubernetesClient api, IDynamicClient objects, KubectlManifestFile file)
 {
     /// <summary>
     /// Previews <c>kubectl apply</c> of the file. The result includes a preview of <c>kubectl replace</c> if that would differ.
     /// </summary>
-    /// <exception cref="CpctlException">Failed (1): not a cpctl cluster. Bad input (2): a ConfigMap is not a manifest set.</exception>
+    /// <exception cref="CpctlException">Not a cpctl cluster (exit code 1), or a ConfigMap is not a manifest set (2).</exception>
     public async Task<SpecPreview> ReadAsync(CancellationToken cancellationToken)
     {
         var applied = await ReadAsync(replaces: false, cancellationToken);
@@ -50,7 +50,7 @@ public sealed class ManifestPreviewer(IKubernetesClient api, IDynamicClient obje
         }
         catch (KubernetesApiException e) when (e.Status == HttpStatusCode.Forbidden && file.Pools.Count + maps.Count == 0)
         {
-            // Warn that the preview is incomplete: an account set up for an older `cpctl diff` can't read NodePools or add-on objects.
+            // Warn that the preview is incomplete: RBAC rules written for an older `cpctl diff` don't allow reading NodePools or add-ons.
             var unknown = $"effects on pools and add-ons, deletions too, may be missing: {e.Message}";
             preview = preview with
             {
@@ -73,7 +73,7 @@ public sealed class ManifestPreviewer(IKubernetesClient api, IDynamicClient obje
 
     private static JsonObject? LastSpec(ObjectMeta? metadata) => KubectlApplyPrediction.LastApplied(metadata)?["spec"] as JsonObject;
 
-    /// <returns>Returns the previewed file's ConfigMaps as they would be after it is applied.</returns>
+    /// <returns>The previewed file's ConfigMaps as they would be after it is applied.</returns>
     private async Task<List<ConfigMap>> ConfigMapsAsync(
         UpgradePlanInputs facts,
         bool replaces,
@@ -113,7 +113,7 @@ public sealed class ManifestPreviewer(IKubernetesClient api, IDynamicClient obje
         return maps;
     }
 
-    /// <returns>Previews every NodePool of the cluster or the file, and a pseudo-pool for the nodes without a pool.</returns>
+    /// <returns>A preview for every NodePool in the cluster or the file, and one for the nodes that have no pool.</returns>
     private async Task<List<PoolChangePreview>> PoolsAsync(
         UpgradePlanInputs facts,
         IReadOnlyList<KubeNode> nodes,

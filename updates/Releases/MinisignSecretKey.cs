@@ -8,7 +8,7 @@ namespace Cpctl.Updates.Releases;
 
 /// <summary>
 /// A secret key file of minisign. Its second line is base64 of "Ed", "Sc" if it has a password, "B2", a salt, two limits for scrypt, and
-/// then id, seed, public key and checksum, which the output of scrypt hides by XOR.
+/// then id, seed, public key and checksum. These four are encrypted by XOR with the output of scrypt.
 /// </summary>
 internal sealed class MinisignSecretKey
 {

@@ -7,7 +7,7 @@ namespace Cpctl.Updates.Releases;
 
 /// <summary>
 /// A signature file of minisign. Its second line signs the file itself (Ed) or the file's BLAKE2b-512 hash (ED), and its fourth line signs
-/// the signature with the trusted comment.
+/// that signature together with the trusted comment.
 /// </summary>
 /// <param name="KeyId">As <see cref="MinisignKey.Id"/>.</param>
 /// <param name="IsOfHash">The file's hash was signed.</param>

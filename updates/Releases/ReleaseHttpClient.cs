@@ -47,7 +47,7 @@ internal sealed class ReleaseHttpClient(TrustAnchors? trust, CredentialsFile? cr
 
     /// <param name="address">As spec.updates.source.</param>
     /// <param name="push">Whether the index is going to be written.</param>
-    /// <exception cref="CpctlException">BadInput (2): the address is invalid.</exception>
+    /// <exception cref="CpctlException">The address is invalid (exit code 2).</exception>
     public IIndexLocation IndexAt(string address, bool push = false)
     {
         if (Uri.TryCreate(address, UriKind.Absolute, out var url) && url.Scheme is "http" or "https")
@@ -64,7 +64,7 @@ internal sealed class ReleaseHttpClient(TrustAnchors? trust, CredentialsFile? cr
 
     /// <param name="prefix">As spec.imageRepository.</param>
     /// <param name="push">Whether images are going to be written.</param>
-    /// <exception cref="CpctlException">BadInput (2): the prefix is invalid.</exception>
+    /// <exception cref="CpctlException">The prefix is invalid (exit code 2).</exception>
     public RegistryClient Registry(string prefix, bool push = false)
     {
         var registry = new RegistryClient(this, _credentials, prefix, push);
@@ -129,9 +129,7 @@ internal sealed class ReleaseHttpClient(TrustAnchors? trust, CredentialsFile? cr
     /// <param name="call">
     /// The request, which may be retried. Its argument cancels after <see cref="RequestTimeout"/> unless the call extends that.
     /// </param>
-    /// <exception cref="CpctlException">
-    /// Unreachable (4): the server is down, slow or overloaded. Failed (1): it refuses the request.
-    /// </exception>
+    /// <exception cref="CpctlException">The server is down, slow or overloaded (exit code 4), or refuses the request (1).</exception>
     public Task<T> RunAsync<T>(string what, Func<CancellationTokenSource, Task<T>> call, CancellationToken cancellationToken) =>
         RetryPipeline.ReleaseTransfer.RunAsync(
             async token =>

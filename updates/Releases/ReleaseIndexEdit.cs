@@ -53,7 +53,7 @@ public sealed record ReleaseIndexEdit
 
     /// <summary>
     /// Merges a release into the index's existing entry of the same name. If the versions are unchanged, omitted fields keep their values.
-    /// New versions or digests reset the publication time, from which clusters measure a release's age, because nobody has run them yet.
+    /// New versions or digests are untested, so they reset the publication time, from which clusters measure a release's age.
     /// </summary>
     private static Release Again(Release before, Release release, DateTimeOffset now)
     {

@@ -73,8 +73,8 @@ internal static partial class ReleaseIndexParser
     private static IEnumerable<string> Pinned(Release release) => ReleaseImage.Pins(release).Select(image => image.Split('@')[0]);
 
     /// <summary>
-    /// Whether a pinned image has the form COMPONENT@DIGEST. A null list accepts any component, because a later cpctl may pin further
-    /// add-ons.
+    /// Whether a pinned image has the form COMPONENT@DIGEST. If <paramref name="components"/> is null, any component is accepted, because a
+    /// later cpctl may pin further add-ons.
     /// </summary>
     private static bool IsImage(string image, IReadOnlyList<string>? components) =>
         image.Split('@') is [var component, var digest]

@@ -43,7 +43,7 @@ public sealed record SignedIndex(byte[] Content, string Signature)
     }
 
     /// <summary>Parses and validates a release index that is about to be signed.</summary>
-    /// <exception cref="InvalidDataException">No signature would make operators accept it.</exception>
+    /// <exception cref="InvalidDataException">The index is invalid or expired, so clusters would reject it even if signed.</exception>
     public static ReleaseIndex Usable(byte[] content, DateTimeOffset now)
     {
         CheckSize(content);

@@ -3,13 +3,13 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Updates.Verification;
 
-/// <summary>The cpctl image that is present on each node because its agent runs from it. The images differ during a rollout.</summary>
+/// <summary>Finds, for each node, a cpctl image that needs no pull: its agent's image. Nodes differ during a rollout.</summary>
 internal sealed class AgentImages
 {
     private readonly Dictionary<string, string> _byNode;
 
     /// <param name="agents">The mirror pods of all agents.</param>
-    /// <exception cref="CpctlException">Failed (1): no agent runs.</exception>
+    /// <exception cref="CpctlException">No agent runs (exit code 1).</exception>
     public AgentImages(IEnumerable<Pod> agents)
     {
         // Use the oldest agent pod of each node. A node has two during a replacement, and only the older image is surely present.

@@ -31,7 +31,7 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
     /// <exception cref="KubernetesTransportException">The API does not answer the first requests.</exception>
     /// <exception cref="KubernetesApiException">The API server refuses the first requests.</exception>
     /// <exception cref="CpctlException">
-    /// Refused (3): permissions are missing. Failed (1): there is no image for test pods. Nothing was created.
+    /// Permissions are missing (exit code 3), or there is no image for test pods (1). Nothing was created.
     /// </exception>
     public async IAsyncEnumerable<CheckResult> RunAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
@@ -58,7 +58,7 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
         yield return cleaned;
     }
 
-    /// <summary>Checks the permissions and the image, and that the cluster accepts the namespace. The client must make dry runs.</summary>
+    /// <summary>Checks permissions, image, and that the cluster accepts the namespace. The API client must be in dry-run mode.</summary>
     /// <returns>An image that test pods would use.</returns>
     public async Task<string> DryRunAsync(CancellationToken cancellationToken)
     {

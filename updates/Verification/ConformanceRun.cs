@@ -26,7 +26,7 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
     /// <param name="focus">A regular expression for the names of tests; null for all conformance tests.</param>
     /// <param name="cancellationToken">Ends the wait, and not the suite.</param>
     /// <returns>Whether every test passed, and the suite's log.</returns>
-    /// <exception cref="CpctlException">Failed (1): the suite can't start. Its namespace is deleted.</exception>
+    /// <exception cref="CpctlException">The suite can't start (exit code 1). Its namespace is deleted.</exception>
     public async Task<(bool HasPassed, string Log)> RunAsync(string? image, string? focus, CancellationToken cancellationToken)
     {
         image = await ImageAsync(image, cancellationToken);
@@ -51,7 +51,7 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
             );
     }
 
-    /// <summary>Checks that the cluster accepts the suite's namespace and its role binding. The client must make dry runs.</summary>
+    /// <summary>Checks that the cluster accepts the suite's namespace and role binding. The API client must be in dry-run mode.</summary>
     /// <returns>The suite's image.</returns>
     public async Task<string> DryRunAsync(string? image, CancellationToken cancellationToken)
     {

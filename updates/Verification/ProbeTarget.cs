@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Cpctl.Updates.Verification;
 
-/// <summary>The target of a pod's probe, written on its command line as <c>answer=10.0.0.5:8080</c>.</summary>
+/// <summary>What a test pod probes, written on the probe's command line as in <c>answer=10.0.0.5:8080</c>.</summary>
 /// <param name="Kind">The probe's success criterion.</param>
 /// <param name="Name">HOST:PORT, or a host name for <see cref="ProbeKind.Resolve"/>.</param>
 internal sealed record ProbeTarget(ProbeKind Kind, string Name)

@@ -13,8 +13,8 @@ namespace Cpctl.Updates.Verification;
 internal sealed record RequiredRbacRule(string Group, string Resource, IReadOnlyList<string> Verbs, IReadOnlyList<string>? Names = null)
 {
     /// <summary>
-    /// All required permissions. Namespace names are random, so their rule can't be limited by name; reads of Secrets, ConfigMaps and
-    /// Services are. Exec over WebSocket needs "get", and from Kubernetes 1.35 on "create" as well.
+    /// All required permissions. Reads of Secrets, ConfigMaps and Services are limited by name; the rule for namespaces can't be, because
+    /// their names are random. Exec over WebSocket needs "get", and from Kubernetes 1.35 on "create" as well.
     /// </summary>
     public static IReadOnlyList<RequiredRbacRule> All { get; } =
     [
@@ -45,7 +45,7 @@ internal sealed record RequiredRbacRule(string Group, string Resource, IReadOnly
         };
 
     /// <summary>Checks with the API server that the user has all required permissions.</summary>
-    /// <exception cref="CpctlException">Refused (3): some are missing; the reason names them all.</exception>
+    /// <exception cref="CpctlException">Some permissions are missing (exit code 3); the message names them all.</exception>
     public static async Task RequireAllAsync(IKubernetesClient api, CancellationToken cancellationToken)
     {
         var answers = await Task.WhenAll(

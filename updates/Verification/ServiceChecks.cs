@@ -19,7 +19,7 @@ internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, Tes
     /// <summary>The time limit for probing a pod or Service that already exists, and so should answer at once.</summary>
     private static readonly TimeSpan ExistingLimit = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long a new Service may take to work on every node. On busy ones, kube-proxy needs more than ten seconds.</summary>
+    /// <summary>How long a new Service may take to work on every node. On busy nodes, kube-proxy needs over ten seconds.</summary>
     private static readonly TimeSpan NewLimit = TimeSpan.FromSeconds(30);
 
     /// <summary>Tests exec by running a probe in every pod against that pod's own address.</summary>
@@ -69,8 +69,8 @@ internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, Tes
     }
 
     /// <summary>
-    /// Whether Services are expected to work: kube-proxy or DNS is installed, or the API's Service answers, which reveals a replacement for
-    /// kube-proxy.
+    /// Whether Services are expected to work. They are if kube-proxy or DNS is installed, or if the "kubernetes" Service answers, which
+    /// means that something else does kube-proxy's job.
     /// </summary>
     private async Task<bool> HasServiceNetworkAsync(CancellationToken cancellationToken)
     {

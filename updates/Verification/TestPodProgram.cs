@@ -27,8 +27,8 @@ public static class TestPodProgram
     private static readonly TimeSpan Again = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
-    /// The timeout of one connection attempt. The kernel routes a connection at its first packet, so one that started before a new
-    /// Service's rules existed never gets an answer.
+    /// The timeout of one connection attempt. It is short because the kernel routes a connection at its first packet, so an attempt that
+    /// began before a new Service's rules existed never gets an answer.
     /// </summary>
     private static readonly TimeSpan OneTry = TimeSpan.FromSeconds(1);
 
@@ -57,7 +57,7 @@ public static class TestPodProgram
     }
 
     /// <summary>
-    /// Serves until SIGTERM or SIGINT. The kernel drops a signal for the first process of a container unless that process handles it.
+    /// Serves until SIGTERM or SIGINT. Handlers are needed because the kernel drops unhandled signals for a container's PID 1.
     /// </summary>
     private static async Task ServeUntilSignalAsync(string run, TextWriter log)
     {
@@ -196,7 +196,7 @@ public static class TestPodProgram
 }
 
 /// <summary>
-/// The result of probing one target. The cluster's cpctl writes it and any other version may read it: add fields, never change one.
+/// The result of probing one target. The cpctl in the test pod writes it, and any other version may read it, so only add fields.
 /// </summary>
 /// <param name="Target">The target as given on the command line.</param>
 /// <param name="Milliseconds">The time until the target answered or the probe gave up.</param>

@@ -14,25 +14,27 @@ namespace Cpctl.Workstation.Apply;
 /// <summary>The control-plane host through which a workstation command reaches the cluster's API.</summary>
 internal sealed class ApiHost(RemoteHost host, TimeProvider time)
 {
-    /// <summary>The script that succeeds if the API answers. The command's exit code would also tell of a failed rollout.</summary>
+    /// <summary>Succeeds if the API answers. It tests for output, because cpctl's exit code is also nonzero for a failed rollout.</summary>
     private const string ApiAnswers = "cpctl rollout status --output=json | grep -q .";
 
-    /// <summary>How long to retry a refused node removal: etcd's status may not yet show a recovery or an earlier removal.</summary>
+    /// <summary>
+    /// How long to retry a refused node removal: etcd's status may still show a recovered or removed member as unhealthy.
+    /// </summary>
     private static readonly TimeSpan RemovalLimit = TimeSpan.FromMinutes(1);
 
-    /// <summary>How long to retry an endpoint that does not answer: a new virtual address comes with the next revision.</summary>
+    /// <summary>How long to retry an API endpoint that does not answer: a new virtual IP works only after the next rollout.</summary>
     private static readonly TimeSpan EndpointLimit = TimeSpan.FromMinutes(3);
 
     private static readonly TimeSpan VerifyPause = TimeSpan.FromSeconds(5);
 
-    /// <summary>The host. Another one takes its place before it is demoted.</summary>
+    /// <summary>The host that runs the commands. Before it is demoted to a worker, the caller sets another control-plane host.</summary>
     public RemoteHost Host { get; set; } = host;
 
-    /// <summary>Reconnects the host, which a pool of the file may reboot; null if a dropped connection ends the command.</summary>
+    /// <summary>Reconnects to the host, which a NodePool change may reboot; null if a dropped connection ends the command.</summary>
     public Fleet? Fleet { get; set; }
 
     /// <summary>Returns the first of the nodes on which the API answers.</summary>
-    /// <exception cref="CpctlException">Unreachable (4): the API answers on none of them.</exception>
+    /// <exception cref="CpctlException">The API answers on none of them (exit code 4).</exception>
     public static async Task<(ApiHost ApiHost, ClusterResponse Answer)> FindAsync(
         IEnumerable<RemoteHost> nodes,
         ClusterRequest request,
@@ -100,7 +102,7 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
         var (endpoint, pin) = (line[2].Trim('\''), line[Array.IndexOf(line, "--ca-cert-hash") + 1]);
         string[] arguments = ["--token-file=-", $"--ca-cert-hash={pin}", .. role, .. joiner.Naming, .. options];
 
-        // Prefer this node's own address: a cloud's load balancer may lead a new backend to itself, or to another that is not ready.
+        // Join through this host, not the endpoint: a cloud load balancer may route the joiner to itself or to an unready backend.
         var direct = new NodeNaming("", Host.Ip!).Endpoint(ComponentPorts.ApiServer);
         try
         {
@@ -151,7 +153,7 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
         (await RunAsync(RemoteScript.Cpctl("node", verb, node.Name!), cancellationToken)).OrThrow($"cpctl node {verb}");
     }
 
-    /// <summary>Returns the report of <c>cpctl rollout status</c>. It is pending while the API does not answer.</summary>
+    /// <summary>Returns the report of <c>cpctl rollout status</c>. Its phase is Pending while the API does not answer.</summary>
     public async Task<RolloutReport> RolloutAsync(CancellationToken cancellationToken)
     {
         var result = await RunAsync(RemoteScript.Cpctl("rollout", "status", "--output=json"), cancellationToken);
@@ -164,7 +166,7 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
         FollowAsync("waiting for nodes", RemoteScript.Cpctl("for-workstation", "ready").With(string.Join(' ', nodes)), cancellationToken);
 
     /// <param name="retryFor">How long a failed verification is repeated.</param>
-    /// <exception cref="CpctlException">Failed (1): a check failed.</exception>
+    /// <exception cref="CpctlException">A check failed (exit code 1).</exception>
     public async Task VerifyAsync(TimeSpan retryFor, CancellationToken cancellationToken)
     {
         Host.Report("verifying the cluster");
@@ -218,7 +220,7 @@ internal sealed class ApiHost(RemoteHost host, TimeProvider time)
             throw result.Failure(work);
     }
 
-    /// <summary>Repeats a command of cpctl for as long as it is refused.</summary>
+    /// <summary>Repeats a cpctl command for as long as it exits with code 3 (refused), up to the time limit.</summary>
     private Task RetryRefusedAsync(string work, RemoteScript script, TimeSpan limit, string remedy, CancellationToken cancellationToken) =>
         new Polling(time, TimeSpan.FromSeconds(1)).UntilAsync(
             $"the permission for {work}",

@@ -14,7 +14,7 @@ internal sealed partial class AuthChallenge(string scheme)
 
     public string? this[string parameter] => _parameters.GetValueOrDefault(parameter);
 
-    /// <summary>Reads the raw headers, because .NET drops one whose values lack the quotes that the RFC asks for.</summary>
+    /// <summary>Parses the challenges from the raw headers, because .NET drops a header whose values lack the required quotes.</summary>
     public static IReadOnlyList<AuthChallenge> Of(HttpResponseMessage response)
     {
         var challenges = new List<AuthChallenge>();

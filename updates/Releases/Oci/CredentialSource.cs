@@ -12,8 +12,8 @@ using Cpctl.NodeLocal.Registries;
 namespace Cpctl.Updates.Releases.Oci;
 
 /// <summary>
-/// Finds credentials as Docker does: from the registry's credential helper, else in the file. A helper's failure is returned and not
-/// thrown, because a public registry needs no credentials.
+/// Finds registry credentials as Docker does: from the registry's credential helper, or else in the file. If the helper fails, the error is
+/// returned and not thrown, because the registry may be public and need no credentials.
 /// </summary>
 /// <param name="file">The credentials file; null for none.</param>
 internal sealed class CredentialSource(CredentialsFile? file, TimeProvider time)

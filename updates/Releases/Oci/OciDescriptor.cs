@@ -49,7 +49,7 @@ internal sealed record OciDescriptor(string MediaType, string Digest, long Size,
     }
 
     /// <summary>Compares all of a stream with the digest, and rewinds it.</summary>
-    /// <exception cref="CpctlException">Refused (3): the digest does not match.</exception>
+    /// <exception cref="CpctlException">The digest does not match (exit code 3).</exception>
     public async Task VerifyAsync(string name, Stream content, CancellationToken cancellationToken)
     {
         content.Position = 0;

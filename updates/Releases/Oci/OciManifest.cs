@@ -36,7 +36,7 @@ internal sealed record OciManifest(
     /// <param name="name">The image's name, for messages.</param>
     /// <param name="reference">The tag or digest that was asked for. A digest is verified.</param>
     /// <param name="content">What was received.</param>
-    /// <exception cref="CpctlException">Refused (3): the content is not a manifest, or has another digest.</exception>
+    /// <exception cref="CpctlException">The content is not a manifest, or has another digest (exit code 3).</exception>
     public static OciManifest Read(string name, string reference, byte[] content)
     {
         var self = OciDescriptor.Of("", content);

@@ -9,8 +9,8 @@ namespace Cpctl.Updates.Releases.Oci;
 /// <param name="credentials">Finds the credentials of a repository.</param>
 /// <param name="prefix">A registry with an optional path, which is prepended to every image name.</param>
 /// <param name="push">
-/// Asks for the right to push from the first request on. Some registries hide a repository that does not exist yet from a token that can
-/// only pull, and some never name push in a challenge.
+/// Whether to request the push scope from the first request on. Some registries deny a pull-only token access to a repository that does not
+/// exist yet, and some never list the push scope in their challenge.
 /// </param>
 internal sealed class RegistryClient(ReleaseHttpClient remote, CredentialSource credentials, string prefix, bool push)
     : IImageSource,
@@ -241,7 +241,7 @@ internal sealed class RegistryClient(ReleaseHttpClient remote, CredentialSource 
             }
             catch (HttpRequestException e) when (push && IsDenial(e.StatusCode) && isRead)
             {
-                // Retry without the push scope, which a dry run doesn't need: some token services deny all if they can't grant every scope.
+                // Retry without the push scope, which a dry run doesn't need: some token services deny a request if one scope is forbidden.
                 return await login.AnswerAsync(challenges, push: false, cancellationToken);
             }
         }

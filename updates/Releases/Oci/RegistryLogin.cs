@@ -8,7 +8,7 @@ using Cpctl.NodeLocal.Cri;
 
 namespace Cpctl.Updates.Releases.Oci;
 
-/// <summary>The login to one repository. It answers challenges with the password, or with a token from the service they name.</summary>
+/// <summary>Logs in to one repository, with the password or with a token from the service that the registry names.</summary>
 /// <param name="repository">Its path in the registry.</param>
 /// <param name="credentials">Null for none: public registries give tokens to everybody.</param>
 internal sealed class RegistryLogin(ReleaseHttpClient remote, string repository, RegistryCredentials? credentials)
@@ -31,7 +31,7 @@ internal sealed class RegistryLogin(ReleaseHttpClient remote, string repository,
             _ => null,
         };
 
-    /// <param name="push">Asks for the right to push, whatever the challenge names.</param>
+    /// <param name="push">Whether to request the push scope even if the challenge does not list it.</param>
     /// <returns>False if there are no credentials with which to answer.</returns>
     public async Task<bool> AnswerAsync(IReadOnlyList<AuthChallenge> challenges, bool push, CancellationToken cancellationToken)
     {

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Cpctl.Updates.Releases.Oci;
 
-/// <summary>A request body with a stream's whole content. Unlike <see cref="StreamContent"/>, it keeps it open for a retry.</summary>
+/// <summary>A request body with a whole stream. Unlike <see cref="StreamContent"/>, it keeps the stream open for a retry.</summary>
 internal sealed class StreamBody(Stream content) : HttpContent
 {
     protected override Task SerializeToStreamAsync(Stream stream, TransportContext? context) =>

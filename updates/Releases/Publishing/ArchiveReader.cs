@@ -25,7 +25,7 @@ internal sealed class ArchiveReader(string path) : IIndexLocation, IImageSource
 
     public string Describe(string name) => $"{name} in {path}";
 
-    /// <summary>Reads the index and locates the archive's files. Call it before any other member.</summary>
+    /// <summary>Reads the index and locates the archive's files. Call it before any other method or property.</summary>
     public async Task<SignedIndex?> ReadAsync(CancellationToken cancellationToken)
     {
         if (!File.Exists(path))
@@ -89,7 +89,7 @@ internal sealed class ArchiveReader(string path) : IIndexLocation, IImageSource
         await blob.VerifyAsync(Describe(name), target, cancellationToken);
     }
 
-    /// <exception cref="CpctlException">Refused (3): the file is too large for an index or a manifest.</exception>
+    /// <exception cref="CpctlException">The file is too large for an index or a manifest (exit code 3).</exception>
     private async Task<byte[]?> FileAsync(string name, CancellationToken cancellationToken)
     {
         if (!_files.TryGetValue(name, out var file))

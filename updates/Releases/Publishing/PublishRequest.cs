@@ -11,7 +11,7 @@ public sealed record PublishRequest(string Source, string Target, IReadOnlyList<
     /// <summary>The source repository, as in spec.imageRepository; null to take the images from a source archive.</summary>
     public string? ImagesFrom { get; init; }
 
-    /// <summary>The target repository, as in spec.imageRepository. If the target is an archive, it only names the images.</summary>
+    /// <summary>The target repository, as in spec.imageRepository. For an archive, it is only the prefix of the image names.</summary>
     public string? ImagesTo { get; init; }
 
     /// <summary>The releases whose images are copied. If empty, those of the source archive, or else all that are not withdrawn.</summary>

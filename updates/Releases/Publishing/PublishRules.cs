@@ -10,7 +10,7 @@ internal static class PublishRules
 
     public static bool IsArchive(string address) => !IsRemote(address) && address.EndsWith(".tar", StringComparison.Ordinal);
 
-    /// <exception cref="CpctlException">BadInput (2): the images have a source but no target, or the reverse.</exception>
+    /// <exception cref="CpctlException">The images have a source but no target, or the reverse (exit code 2).</exception>
     public static bool CopiesImages(PublishRequest request)
     {
         var hasSource = request.ImagesFrom is not null || IsArchive(request.Source);
@@ -30,7 +30,7 @@ internal static class PublishRules
 
     /// <param name="index">A verified index.</param>
     /// <param name="names">The releases to choose; empty for all that are not withdrawn.</param>
-    /// <exception cref="CpctlException">BadInput (2): the index lacks a named release.</exception>
+    /// <exception cref="CpctlException">The index lacks a named release (exit code 2).</exception>
     public static IReadOnlyList<Release> Choose(ReleaseIndex index, IReadOnlyList<string> names)
     {
         if (names.Except(index.Releases.Select(release => release.Name), StringComparer.Ordinal).FirstOrDefault() is { } unknown)
@@ -56,7 +56,7 @@ internal static class PublishRules
     /// key may have been rotated or an earlier upload interrupted.
     /// </summary>
     /// <returns>Whether the target already has this index and signature.</returns>
-    /// <exception cref="CpctlException">Refused (3): the target has anything but this index or an older one.</exception>
+    /// <exception cref="CpctlException">The target holds something other than this index or an older one (exit code 3).</exception>
     public static bool CheckReplacement(string target, SignedIndex? present, SignedIndex next, long sequence)
     {
         if (present is null || present.Content.AsSpan().SequenceEqual(next.Content))

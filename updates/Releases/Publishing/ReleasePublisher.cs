@@ -36,9 +36,7 @@ public sealed class ReleasePublisher : IDisposable
 
     /// <summary>Creates or edits an index file.</summary>
     /// <param name="file">The index.</param>
-    /// <param name="imageRepository">
-    /// The repository in which to look up digests that the edit does not give; null to pin nothing more.
-    /// </param>
+    /// <param name="imageRepository">Where to look up the image digests that the edit does not give; null to look up none.</param>
     public async Task<ReleaseCommandResult> BuildAsync(
         string file,
         ReleaseIndexEdit edit,
@@ -61,7 +59,7 @@ public sealed class ReleasePublisher : IDisposable
         IReadOnlyList<ImageReport> images = [];
         if (imageRepository is not null && edit.Release is { } given)
         {
-            // Take cpctl's version from the index: a release that is added again may keep its earlier value.
+            // Take cpctl's version from the edited index: re-adding a release without that version keeps the earlier value.
             var release = given with { Cpctl = index.Releases.Single(one => one.Name == given.Name).Cpctl };
             var found = await ResolvedReleaseImage.FindAsync(
                 ReleaseImage.Of(release),
