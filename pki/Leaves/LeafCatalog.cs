@@ -4,7 +4,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Leaves;
 
-/// <summary>Defines every leaf certificate of a node. Only the admin kubeconfig has unrestricted access.</summary>
+/// <summary>Defines every leaf certificate of a node. Only the one in admin.conf has unrestricted API access.</summary>
 public static class LeafCatalog
 {
     public const string AgentsGroup = "cpctl:agents";
@@ -23,7 +23,7 @@ public static class LeafCatalog
     /// <param name="node">The node that the certificates are for.</param>
     /// <param name="paths">The node's file locations.</param>
     /// <param name="isAdministratorBound">
-    /// The group of administrators has its role (<see cref="AdministratorsMarker"/>). Until then admin.conf is in system:masters.
+    /// Whether the admin group's ClusterRoleBinding exists (<see cref="AdministratorsMarker"/>). If not, admin.conf is in system:masters.
     /// </param>
     public static IReadOnlyList<LeafSpec> ForControlPlane(
         PkiSettings settings,
@@ -196,8 +196,8 @@ public sealed record LeafSpec
     public string? Organization { get; init; }
 
     /// <summary>
-    /// A second organization (Kubernetes group) that the operator adds when signing, to carry a worker's uid. It is not known when a stored
-    /// certificate is checked.
+    /// A second organization (Kubernetes group) that carries a worker's uid. It is set only for signing, and is null when a stored
+    /// certificate is checked against this spec.
     /// </summary>
     internal string? FurtherOrganization { get; init; }
 
@@ -223,8 +223,8 @@ public sealed record LeafSpec
     public bool IncludeAuthority { get; init; }
 
     /// <summary>
-    /// The leaf lasts as long as its CA instead of <c>spec.certificates.leafValidity</c>, because the node could not replace it after
-    /// expiry.
+    /// Whether the leaf lasts as long as its CA instead of <c>spec.certificates.leafValidity</c>. Set for a certificate that the node could
+    /// not replace after its expiry.
     /// </summary>
     public bool LivesAsAuthority { get; init; }
 

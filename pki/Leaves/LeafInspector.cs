@@ -10,8 +10,8 @@ namespace Cpctl.Pki.Leaves;
 internal static class LeafInspector
 {
     /// <summary>
-    /// The tolerance within which a certificate's validity counts as starting or ending with its CA's. Reissuing such a certificate could
-    /// not extend its validity.
+    /// The tolerance for comparing a leaf's validity period with its CA's. A leaf that starts or ends together with its CA is not reissued
+    /// for being not yet valid or about to expire, because a new one would have the same limit.
     /// </summary>
     private static readonly TimeSpan SameMoment = TimeSpan.FromSeconds(2);
 
@@ -20,7 +20,7 @@ internal static class LeafInspector
     /// <param name="authority">The CA that should have signed the leaf.</param>
     /// <param name="followers">The certificates that must follow the leaf in its chain, as far as they are known.</param>
     /// <param name="algorithm">The expected key algorithm; null accepts any supported one.</param>
-    /// <param name="renewBefore">certificates.renewBefore of the spec.</param>
+    /// <param name="renewBefore">The ControlPlane's spec.certificates.renewBefore.</param>
     internal static LeafDefect Inspect(
         LeafSpec spec,
         StoredLeaf? stored,

@@ -54,8 +54,8 @@ internal static class LeafSigner
         : [];
 
     /// <summary>
-    /// The CA's subject key identifier, or the conventional hash of its key when it has none. Verifiers accept that, and it distinguishes
-    /// the CA from a successor with the same name.
+    /// Returns the CA's subject key identifier for use in a leaf. If the CA has none, returns the conventional hash of its key: verifiers
+    /// accept that hash, and it distinguishes the CA from a successor with the same name.
     /// </summary>
     private static X509SubjectKeyIdentifierExtension KeyIdentifier(X509Certificate2 authority) =>
         authority.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault()

@@ -6,8 +6,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>
-/// Stores a new private key while its certificate request is pending. After an interruption the node retries with the same key, by which
-/// the operator recognizes it.
+/// Stores a new private key while its certificate request is pending. After an interruption the node retries with the same key, so that the
+/// operator recognizes it as the same machine.
 /// </summary>
 internal static class PendingCsrKeyFile
 {

@@ -24,7 +24,7 @@ public sealed class RenewalRequester(IKubernetesClient api, TimeProvider time, T
     /// <param name="dryRun">Only says what would be done.</param>
     /// <param name="wait">Waits until the renewal is done.</param>
     /// <param name="cancellationToken">Stops waiting; the requested renewal continues.</param>
-    /// <exception cref="CpctlException">Bad input (2): no such node or certificate. Failed (1): it takes too long.</exception>
+    /// <exception cref="CpctlException">There is no such node or certificate (exit code 2), or the wait timed out (1).</exception>
     public async Task RunAsync(string? node, string? name, bool dryRun, bool wait, CancellationToken cancellationToken)
     {
         var selected = RenewalSelection.Select(

@@ -4,8 +4,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>
-/// Decides when a valid certificate is renewed: at 80 % of its lifetime, or earlier by renewBefore, and early enough for all components to
-/// reload it before the old one expires; never in the first half of its lifetime.
+/// Decides when a valid certificate is renewed: at 80 % of its lifetime, or earlier if renewBefore or the components' reload time requires
+/// that. It is never renewed in the first half of its lifetime.
 /// </summary>
 internal static class RenewalRule
 {

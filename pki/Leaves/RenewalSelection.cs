@@ -10,7 +10,7 @@ internal static class RenewalSelection
     /// <param name="name">Null for every certificate that agents renew.</param>
     /// <param name="nodes">The nodes, with the certificates that their agents report.</param>
     /// <returns>The nodes to ask, with the certificates each would renew.</returns>
-    /// <exception cref="CpctlException">Bad input (2): there is no such node or certificate, or the certificate is a CA.</exception>
+    /// <exception cref="CpctlException">Exit code 2: there is no such node or certificate, or the certificate is a CA.</exception>
     public static IReadOnlyList<(string Node, IReadOnlyList<CertificateStatus> Certificates)> Select(
         string? node,
         string? name,

@@ -8,8 +8,8 @@ namespace Cpctl.Pki.Rotation;
 public static class EvictionRotations
 {
     /// <summary>
-    /// The rotations by urgency: the cluster CA grants full API access, then come the etcd and front-proxy CAs, and then the token and
-    /// encryption keys.
+    /// The rotations, most urgent first: the cluster CA, because it grants full API access; the etcd and front-proxy CAs; the
+    /// service-account and encryption keys.
     /// </summary>
     public static IReadOnlyList<string> Order { get; } =
     [RotationName.Cluster, RotationName.Etcd, RotationName.FrontProxy, RotationName.ServiceAccount, RotationName.Encryption];
@@ -25,8 +25,8 @@ public static class EvictionRotations
         node.Metadata.Annotations?.ContainsKey(WellKnownNames.RoleChangedAnnotation) == true ? Order : Of(node.Spec.Role);
 
     /// <summary>
-    /// Returns the key rotations still needed after a node's eviction, without the rotation that has just completed. A rotation that began
-    /// before the eviction must be repeated, because the node received its new key.
+    /// Returns the key rotations still needed after a node's eviction. The last completed rotation counts as done only if it began after
+    /// the eviction; otherwise the evicted node received the new key too.
     /// </summary>
     internal static IReadOnlyList<string> Left(EvictedNode node, KeyRotationStatus? last) =>
         last is { Step: RotationSteps.Complete, CompletedAt: not null } && BeganAfter(node, last)
@@ -37,8 +37,8 @@ public static class EvictionRotations
         node.Generation is { } generation ? rotation.Generation >= generation : rotation.StartedAt >= node.EvictedAt;
 
     /// <summary>
-    /// Returns the key rotations that evicted nodes still make necessary, most urgent first. Nodes whose removal is unfinished are skipped,
-    /// because they would receive the new keys.
+    /// Returns the key rotations that evicted nodes still make necessary, most urgent first. A node whose ControlPlaneNode still exists is
+    /// skipped for now, because a rotation would hand it the new keys.
     /// </summary>
     /// <param name="evicted">The eviction records, from which completed rotations are removed.</param>
     /// <param name="nodes">Every ControlPlaneNode.</param>

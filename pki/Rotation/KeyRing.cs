@@ -1,8 +1,8 @@
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>
-/// The active, next and retired keys of a CA, of service-account tokens or of encryption at rest, as published to every node. To "produce"
-/// means to sign or encrypt with a key; to "accept" means to trust it or decrypt with it.
+/// The active, next and retired keys of one kind (a CA, the service-account key or the encryption-at-rest key), as published to every node.
+/// In the rotation code, to "produce" means to sign or encrypt with a key; to "accept" means to trust it or decrypt with it.
 /// </summary>
 /// <param name="Active">The key that signs or encrypts. Keys are named by fingerprint or id; a name is never reused.</param>
 /// <param name="Next">The key that is accepted but does not sign or encrypt yet; null unless a rotation has begun.</param>

@@ -25,8 +25,8 @@ internal sealed partial class KeyRotator(
     private static readonly TimeSpan SlowPollInterval = TimeSpan.FromSeconds(30);
 
     /// <param name="controlPlane">The current ControlPlane.</param>
-    /// <param name="signers">The published signers.</param>
-    /// <param name="secret">The Secret from which the signers were read.</param>
+    /// <param name="signers">The cluster's current CAs and keys.</param>
+    /// <param name="secret">The Secret from which they were read.</param>
     internal async Task<ReconcileResult> ContinueAsync(
         ControlPlane controlPlane,
         KeyRotationStatus rotation,
@@ -84,7 +84,7 @@ internal sealed partial class KeyRotator(
             LogMoved(logger, rotation.Name, context.KeyRing.Phase.ToString(), moved.Generation);
         }
 
-        // Delete any user-supplied CA's Secret and run the hooks, even if an operator that then died published the step's keys.
+        // Run these two even if this reconcile changed no keys: a previous operator may have published the keys and died before this point.
         await nextSigners.ForgetProvidedAsync(context, cancellationToken);
         await hooks.PublishAsync(context, cancellationToken);
         var (step, waiting) = RotationPlan.Stage(context.KeyRing, nodes, remaining);

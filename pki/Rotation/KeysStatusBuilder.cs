@@ -7,9 +7,9 @@ namespace Cpctl.Pki.Rotation;
 /// <summary>Describes the cluster's CAs and keys for the ControlPlane's status, by fingerprint and without key material.</summary>
 public static class KeysStatusBuilder
 {
-    /// <param name="signers">The published signers, or those on this node's disk.</param>
+    /// <param name="signers">The cluster's CAs and keys, from their Secret or from this node's disk.</param>
     /// <param name="names">The names of the keys to describe.</param>
-    /// <exception cref="ArgumentOutOfRangeException">Nothing of such a name is rotated.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">A name is not that of a rotatable CA or key.</exception>
     public static KeysStatus Describe(SignerSet signers, IEnumerable<string> names) =>
         new()
         {

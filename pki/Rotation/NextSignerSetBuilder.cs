@@ -25,7 +25,7 @@ internal sealed class NextSignerSetBuilder(
     public string? Objection(RotationStep next, RotationContext context) =>
         KmsReadiness.Objection(next, context, () => Settings(context), nodes.List());
 
-    /// <returns>The next generation of the signers (null when unchanged), or why the provided CA cannot be used.</returns>
+    /// <returns>The CAs and keys after the step (null if unchanged), or the reason why the user-supplied CA cannot be used.</returns>
     public async Task<(SignerSet? Moved, string? Problem)> DecideAsync(
         RotationStep next,
         RotationContext context,
@@ -56,7 +56,7 @@ internal sealed class NextSignerSetBuilder(
                 time
             ),
 
-            // Generate a new key only if the rotation has not begun. In a running rotation, Nothing means that the old key is already gone.
+            // Nothing is the step both before a rotation and after its old key is dropped. Generate a key only in the first case.
             RotationStep.Nothing when !isRunning => rotated.Publish(context.Signers, Settings(context), time),
             RotationStep.Activate when isRunning => rotated.Activate(context.Signers),
             RotationStep.Drop when isRunning => rotated.Drop(context.Signers),
@@ -65,8 +65,8 @@ internal sealed class NextSignerSetBuilder(
     }
 
     /// <summary>
-    /// Returns the settings with which a rotation generates its new key. A change to the spec's encrypted resources or KMS is left out
-    /// until every API server can work with it. This is the only check, because agents load new keys directly, without a validated rollout.
+    /// Returns the settings for a rotation's new key. A change to the spec's encrypted resources or KMS is left out until every API server
+    /// can work with it. Nothing would catch a bad change later, because agents load new keys directly, without a validated rollout.
     /// </summary>
     private PkiSettings Settings(RotationContext context)
     {

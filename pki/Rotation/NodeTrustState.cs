@@ -4,7 +4,7 @@ namespace Cpctl.Pki.Rotation;
 /// Which old and new keys of a rotation a node accepts and uses. It reflects what the node's components have loaded, not the files on disk.
 /// </summary>
 /// <param name="Name">The node's name, for messages.</param>
-/// <param name="Accepts">Keys that every component of it accepts; null while it has not reported since it was admitted.</param>
+/// <param name="Accepts">The keys that all of the node's components accept; null until the node first reports.</param>
 /// <param name="ProducesWith">The key that the node signs or encrypts with; null for a worker, which does neither.</param>
 /// <param name="Uses">The keys that signed the certificates which the node presents.</param>
 internal sealed record NodeTrustState(string Name, IReadOnlySet<string>? Accepts, string? ProducesWith, IReadOnlySet<string> Uses)

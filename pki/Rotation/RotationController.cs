@@ -28,10 +28,10 @@ public sealed class RotationController : ControlPlaneController
 
     /// <param name="client">A client with the operator's permissions.</param>
     /// <param name="recorder">Records an Event for each step.</param>
-    /// <param name="controlPlanes">The caller runs this informer and the others.</param>
+    /// <param name="controlPlanes">The informer for the ControlPlane. The caller runs all informers.</param>
     /// <param name="nodes">Every ControlPlaneNode.</param>
     /// <param name="storage">Access to the encrypted objects in etcd.</param>
-    /// <param name="keysOf">The keys that a revision was made for; null for one from before any rotation.</param>
+    /// <param name="keysOf">Looks up the keys in a revision by its number; null if the revision predates all rotations.</param>
     /// <param name="node">The operator's own node.</param>
     /// <param name="logger">Logs each transition.</param>
     public RotationController(

@@ -22,7 +22,7 @@ public static class RotationName
         RotationStrategies.All.OfType<CaRotationStrategy>().Single(ring => ring.Kind == kind).Name;
 
     /// <summary>The key's name in messages, without an article, such as "etcd CA".</summary>
-    /// <exception cref="ArgumentOutOfRangeException">Nothing of that name is rotated.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The name is not that of a rotatable CA or key.</exception>
     public static string Title(string name) =>
         RotationStrategies.Find(name)?.Title
         ?? throw new ArgumentOutOfRangeException(nameof(name), name, "nothing of that name is rotated");

@@ -8,7 +8,7 @@ namespace Cpctl.Pki.Rotation;
 
 /// <summary>Finds out which of a rotation's old and new keys each node accepts and uses.</summary>
 /// <param name="client">A client with the operator's permissions.</param>
-/// <param name="keysOf">The keys that a revision was made for; null for one from before any rotation.</param>
+/// <param name="keysOf">Looks up the keys in a revision by its number; null if the revision predates all rotations.</param>
 internal sealed class RotationObserver(IKubernetesClient client, Func<long, KeysStatus?> keysOf)
 {
     /// <summary>

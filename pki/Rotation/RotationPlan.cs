@@ -29,7 +29,7 @@ internal static class RotationPlan
         };
 
     /// <summary>Returns the running rotation's step name for the status, and what the rotation waits for.</summary>
-    /// <param name="ring">The published ring. A stable ring means that the old key was dropped, although nodes may still lag.</param>
+    /// <param name="ring">The published keys. If only the active key is left, the old one was dropped, though nodes may still lag.</param>
     /// <param name="nodes">Every node.</param>
     /// <param name="remaining">As for <see cref="Next"/>.</param>
     internal static (string Step, string? Waiting) Stage(

@@ -11,7 +11,7 @@ public static class RotationPreconditions
     /// <param name="controlPlane">The current ControlPlane.</param>
     /// <param name="nodes">Every ControlPlaneNode.</param>
     /// <exception cref="CpctlException">
-    /// Bad input (2): the name is unknown. Refused (3): another rotation is running, or this one could never finish.
+    /// Exit code 2: the name is unknown. Exit code 3: another rotation is running, or this one could never finish.
     /// </exception>
     public static void Check(string name, ControlPlane controlPlane, IReadOnlyCollection<ControlPlaneNode> nodes)
     {

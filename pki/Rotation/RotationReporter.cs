@@ -8,7 +8,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>Reports a rotation's progress in status.keys (from which revisions are made), status.rotation and Events.</summary>
+/// <summary>Reports a rotation's progress in Events, status.rotation and status.keys, which is an input of new revisions.</summary>
 internal sealed class RotationReporter(IKubernetesClient client, EventRecorder recorder, TimeProvider time)
 {
     /// <param name="context">The rotation under way.</param>

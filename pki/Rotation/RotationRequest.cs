@@ -9,8 +9,8 @@ namespace Cpctl.Pki.Rotation;
 /// <param name="Name">One of <see cref="RotationName"/>.</param>
 /// <param name="Id">Never used twice: each request is carried out once.</param>
 /// <param name="Fingerprint">
-/// The fingerprint of a user-supplied CA (<see cref="ProvidedAuthoritySecret"/>), so that write access to the Secret is not enough to swap
-/// it. Null when cpctl generates the key; empty in an earlier release's request.
+/// The fingerprint of a user-supplied CA, so that write access to its Secret (<see cref="ProvidedAuthoritySecret"/>) is not enough to swap
+/// the CA. Null when cpctl generates the key; empty if an older cpctl, which sent no fingerprint, submitted the request.
 /// </param>
 public sealed record RotationRequest(string Name, string Id, string? Fingerprint = null)
 {

@@ -14,8 +14,8 @@ namespace Cpctl.Pki.Rotation;
 public sealed class RotationRequester(IKubernetesClient api, string name, Authority? provided)
 {
     /// <param name="controlPlane">The current ControlPlane.</param>
-    /// <returns>What the rotation would touch, in lines.</returns>
-    /// <exception cref="CpctlException">Bad input (2) or refused (3): the rotation is not allowed.</exception>
+    /// <returns>Lines of text that describe what the rotation would change.</returns>
+    /// <exception cref="CpctlException">The input is invalid (exit code 2), or the rotation is not allowed now (3).</exception>
     public async Task<IReadOnlyList<string>> CheckAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         var nodes = await ApiErrorTranslator.ExplainAsync(() =>

@@ -16,8 +16,8 @@ internal static class RotationStatusRecovery
         controlPlane.Status?.Keys is null && nodes.Any(node => node.Status?.Keys is not null);
 
     /// <summary>
-    /// Returns the completed key rotation to write back into the status of a recreated ControlPlane. The result may be empty if only
-    /// <c>status.keys</c> must be restored. Null if no status was lost, or a rotation still has to run.
+    /// Returns the completed key rotation to write back into the status of a recreated ControlPlane. It may be an object with no fields
+    /// set, if only <c>status.keys</c> must be restored. Null if no status was lost, or a rotation still has to run.
     /// </summary>
     public static KeyRotationStatus? Of(
         ControlPlane controlPlane,
@@ -52,10 +52,10 @@ internal static class RotationStatusRecovery
 
     /// <summary>
     /// Returns the names of the keys that were ever rotated. They are read from the nodes' current and target revisions, which list only
-    /// rotated keys; the nodes' status lists all keys.
+    /// rotated keys. The nodes' status would not do, because it lists all keys.
     /// </summary>
     /// <param name="nodes">Every ControlPlaneNode.</param>
-    /// <param name="keysOf">The keys that a revision was made for.</param>
+    /// <param name="keysOf">Looks up the keys in a revision by its number.</param>
     public static IEnumerable<string> PublishedKeys(IEnumerable<ControlPlaneNode> nodes, Func<long, KeysStatus?> keysOf) =>
         nodes
             .SelectMany(node => new[] { node.Spec.TargetRevision, node.Status?.CurrentRevision ?? 0 })

@@ -15,7 +15,7 @@ internal static class TrustStateReader
     /// <param name="node">The node, with its agent's report.</param>
     /// <param name="name">One of <see cref="RotationName"/>.</param>
     /// <param name="ring">The published active, next and retired keys.</param>
-    /// <param name="keysOf">The keys that a revision was made for; null for one from before any rotation, or unknown.</param>
+    /// <param name="keysOf">Looks up the keys in a revision by its number; null if it is unknown or predates all rotations.</param>
     internal static NodeTrustState OfCertificates(ControlPlaneNode node, string name, KeyRing ring, Func<long, KeysStatus?> keysOf)
     {
         var nodeName = node.Metadata.Name ?? "";
@@ -46,8 +46,8 @@ internal static class TrustStateReader
     }
 
     /// <summary>
-    /// Returns which generations of a CA a worker trusts and uses. Both come directly from its status, because a worker's revision numbers
-    /// are its own and can't be looked up.
+    /// Returns which generations of a CA a worker trusts and uses. Both come directly from its status, because a worker numbers its
+    /// configurations locally, so the operator has no revision in which to look up the keys.
     /// </summary>
     internal static NodeTrustState OfWorker(ControlPlaneNode node, string name, KeyRing ring) =>
         node.Status is { LastHeartbeat: not null, Keys: { } keys } status && keys.KeyRing(name) is { } taken

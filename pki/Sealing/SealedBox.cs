@@ -6,8 +6,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Pki.Sealing;
 
 /// <summary>
-/// Encrypts data for one node with an ephemeral ECDH P-256 key, HKDF-SHA256 over both public keys, AES-256-GCM. The box is bound to the
-/// cluster id and the node name, so it cannot be reused for another cluster or node.
+/// Encrypts data to one node's public key (ephemeral ECDH P-256, HKDF-SHA256 over both public keys, AES-256-GCM). The result, called a
+/// sealed box, is bound to the cluster id and the node name, so it cannot be reused for another cluster or node.
 /// </summary>
 public static class SealedBox
 {

@@ -39,8 +39,8 @@ public sealed class SealingKey : IDisposable
     public static SealingKey LoadOrCreate(NodePaths paths) => LoadOrCreate(paths.SealingKeyFile);
 
     /// <summary>
-    /// Loads the key from the given file, or creates it there. Used for a node's other keys, such as the key for its machine
-    /// configuration's Secrets.
+    /// Loads the key from the given file, or creates it there. A node uses this for its additional keys, such as the one that decrypts the
+    /// Secrets which its machine configuration refers to.
     /// </summary>
     public static SealingKey LoadOrCreate(string file)
     {

@@ -50,7 +50,7 @@ public sealed class Authority
     {
         var key = PrivateKey.Create(algorithm);
         var request = key.Request(DistinguishedName.Of(CommonName(kind), organization: null));
-        // Set path length 0, so that the CA can't sign sub-CAs. It can still sign a replacement CA of the same name, which is exempt.
+        // Set path length 0 to forbid sub-CAs. A successor CA with the same name can still be signed: the limit does not apply to it.
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, true, 0, critical: true));
         request.CertificateExtensions.Add(
             new X509KeyUsageExtension(

@@ -35,8 +35,8 @@ public static class AuthorityBundle
         Convert.ToHexStringLower(SHA256.HashData(certificate.RawDataMemory.Span));
 
     /// <summary>
-    /// Compares subject and issuer, and the key identifiers if present, because a CA may be signed by a predecessor with the same name.
-    /// Does not verify the signature; no client verifies a root's.
+    /// Whether the subject equals the issuer, and the key identifiers match if present. Names alone are not enough, because a CA may be
+    /// signed by a predecessor with the same name. The signature is not verified, as clients do not verify a root's either.
     /// </summary>
     internal static bool IsSelfSigned(X509Certificate2 certificate)
     {

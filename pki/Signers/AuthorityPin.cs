@@ -6,8 +6,8 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Pki.Signers;
 
 /// <summary>
-/// sha256:&lt;64 hex&gt; of a CA's SubjectPublicKeyInfo: what <c>kubeadm join --discovery-token-ca-cert-hash</c> takes, and <c>cpctl join
-/// --ca-cert-hash</c>.
+/// The hash of a CA's SubjectPublicKeyInfo, as sha256:&lt;64 hex digits&gt;. It is the value of <c>cpctl join --ca-cert-hash</c>, and the
+/// same as that of kubeadm's <c>--discovery-token-ca-cert-hash</c>.
 /// </summary>
 public readonly partial record struct AuthorityPin
 {
@@ -26,7 +26,7 @@ public readonly partial record struct AuthorityPin
         return Form().IsMatch(normal);
     }
 
-    /// <summary>Parses an already validated CA hash option; null if the text is missing or malformed.</summary>
+    /// <summary>Parses a CA hash; null if the text is missing or malformed. Use it where validation has already reported errors.</summary>
     public static AuthorityPin? ParseOrNull(string? text) => text is not null && TryParse(text, out var pin) ? pin : null;
 
     public override string ToString() => Value;

@@ -9,8 +9,8 @@ namespace Cpctl.Pki.Signers;
 /// </summary>
 public static class AuthoritySignatures
 {
-    /// <param name="signers">The cluster's CAs and keys, of which the cluster CA signs.</param>
-    /// <param name="content">Must begin with its purpose, so that a signature cannot be reused for another.</param>
+    /// <param name="signers">The cluster's CAs and keys; only the cluster CA's keys are used.</param>
+    /// <param name="content">The data. It must begin with a label for its purpose, so that the signature fits no other purpose.</param>
     public static IReadOnlyDictionary<string, byte[]> Sign(SignerSet signers, byte[] content) =>
         signers.Cluster.Trusted.ToDictionary(
             authority => authority.Fingerprint,

@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Pki.Signers;
 
 /// <summary>
-/// Renders the API server's EncryptionConfiguration. The first provider of a resource encrypts, and all decrypt. The first is the active
-/// key, or identity when the active key does not cover the resource.
+/// Renders the API server's EncryptionConfiguration. A resource's first provider encrypts, and all its providers decrypt. The active key
+/// comes first; if it does not cover the resource, the identity provider (no encryption) does.
 /// </summary>
 public static class EncryptionConfiguration
 {

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Pki.Signers;
 
-/// <summary>A key of encryption at rest. The name is stored with every encrypted value, so it never repeats.</summary>
+/// <summary>A key for encryption at rest. Every encrypted value names its key, so a key's name must never be reused.</summary>
 public sealed class EncryptionKey
 {
     public EncryptionKey(string name, EncryptionProvider provider, byte[] secret)

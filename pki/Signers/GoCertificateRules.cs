@@ -48,8 +48,8 @@ internal static class GoCertificateRules
     };
 
     /// <summary>
-    /// Policy extensions. Go before 1.24 rejects them when they are critical; later releases enforce policies that no cluster certificate
-    /// has.
+    /// Certificate policy extensions, which break verification: Go before 1.24 rejects them when they are critical, and later releases
+    /// enforce them, although the cluster's certificates carry no policies.
     /// </summary>
     private static readonly Dictionary<string, string> Policies = new(StringComparer.Ordinal)
     {

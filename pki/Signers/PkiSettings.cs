@@ -6,7 +6,7 @@ namespace Cpctl.Pki.Signers;
 public sealed record PkiSettings
 {
     /// <param name="spec">A validated spec; its durations and subnets must parse.</param>
-    /// <param name="endpoint">The endpoint when the spec names none: the first node's address and 6443.</param>
+    /// <param name="endpoint">The endpoint when the spec names none: the first node's address with port 6443.</param>
     public static PkiSettings From(ControlPlaneSpec spec, string endpoint) =>
         new()
         {
@@ -33,7 +33,7 @@ public sealed record PkiSettings
     /// <summary>certSANs and virtualIP: further names and addresses of the API server.</summary>
     public IReadOnlyList<string> ExtraNames { get; init; } = [];
 
-    /// <summary>networking.serviceSubnet; its first address is the API server's own service.</summary>
+    /// <summary>networking.serviceSubnet; its first address belongs to the Service default/kubernetes.</summary>
     public string ServiceSubnet { get; init; } = new NetworkingSpec().ServiceSubnet;
 
     /// <summary>networking.dnsDomain: the cluster's DNS domain.</summary>

@@ -82,9 +82,7 @@ public sealed class PrivateKey
             _ => throw new InvalidOperationException("unknown key"),
         };
 
-    /// <summary>
-    /// Signs data that is neither a certificate nor a token. The data must not begin like either, or it could pass for one.
-    /// </summary>
+    /// <summary>Signs arbitrary data. The data must not begin like a certificate or a token, or the signature could forge one.</summary>
     internal byte[] Sign(ReadOnlySpan<byte> content) => SignToken(content);
 
     internal X509SignatureGenerator Generator() =>
@@ -114,7 +112,7 @@ public sealed class PrivateKey
     private static KeyAlgorithm AlgorithmOf(AsymmetricAlgorithm key) =>
         key switch
         {
-            // Check for the private part now, because a public key's PEM also imports.
+            // Check that the key has a private part, because importing the PEM succeeds for a public key too.
             ECDsa ecdsa when ecdsa.ExportParameters(includePrivateParameters: true).D is null => throw new CryptographicException(
                 "not a private key"
             ),

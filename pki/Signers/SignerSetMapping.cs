@@ -9,14 +9,12 @@ internal static class SignerSetMapping
     private const int Version = 1;
 
     /// <summary>
-    /// The format version of signers.json when keys encrypt other resources besides Secrets. An earlier cpctl rejects this version. It
-    /// would otherwise drop the list of resources on saving, and its API server could not decrypt those objects.
+    /// The format version of signers.json when keys encrypt other resources besides Secrets. The higher version makes an older cpctl reject
+    /// the file. It would otherwise drop the list of resources on saving, and its API server could not decrypt those objects.
     /// </summary>
     private const int VersionWithResources = 2;
 
-    /// <summary>
-    /// The format version of signers.json when it has KMS keys, which an earlier cpctl would mistake for damaged local keys.
-    /// </summary>
+    /// <summary>The format version of signers.json with KMS keys. An older cpctl would mistake them for damaged local keys.</summary>
     private const int VersionWithKms = 3;
 
     /// <summary>The format version of signers.json when it has <see cref="EncryptionKey.None"/>, which an earlier cpctl lacks.</summary>

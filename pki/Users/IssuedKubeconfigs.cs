@@ -7,8 +7,8 @@ using Cpctl.KubeClient;
 namespace Cpctl.Pki.Users;
 
 /// <summary>
-/// ConfigMap cpctl-system/issued-kubeconfigs: maps a certificate's SHA-256, as audit logs show it, to an <see cref="IssuedKubeconfig"/>.
-/// Kubernetes deletes signed requests after an hour, but revoking a user's access needs the certificate's groups and expiry.
+/// Records issued user certificates in ConfigMap cpctl-system/issued-kubeconfigs, by their SHA-256 as audit logs show it. Revoking a user's
+/// access needs each certificate's groups and expiry, and Kubernetes deletes the signed CertificateSigningRequests after an hour.
 /// </summary>
 public sealed class IssuedKubeconfigs(IKubernetesClient client, TimeProvider time)
 {
@@ -26,7 +26,7 @@ public sealed class IssuedKubeconfigs(IKubernetesClient client, TimeProvider tim
         ];
 
     /// <summary>Creates the ConfigMap if it is missing. Called before anything is signed.</summary>
-    /// <exception cref="CpctlException">Bad input (2): this cluster has no namespace cpctl-system.</exception>
+    /// <exception cref="CpctlException">Exit code 2: this cluster has no namespace cpctl-system.</exception>
     internal async Task PrepareAsync(CancellationToken cancellationToken)
     {
         var map = new ConfigMap

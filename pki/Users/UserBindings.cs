@@ -9,16 +9,15 @@ namespace Cpctl.Pki.Users;
 internal sealed class UserBindings(IKubernetesClient client)
 {
     /// <summary>
-    /// The label on every ClusterRoleBinding that cpctl creates for a user. It is empty, as user names are not valid label values.
+    /// The label on every ClusterRoleBinding that cpctl creates for a user. Its value is empty, because a user name may not be a valid
+    /// label value.
     /// </summary>
     internal const string Label = "cpctl.dev/kubeconfig-user";
 
     private const string Group = "rbac.authorization.k8s.io";
     private const string FieldManager = "cpctl-kubeconfig";
 
-    /// <exception cref="CpctlException">
-    /// Bad input (2): there is no such role. The API server itself would accept a binding to it.
-    /// </exception>
+    /// <exception cref="CpctlException">Exit code 2: the role does not exist. The API server would accept a binding to it.</exception>
     internal async Task RequireRoleAsync(string clusterRole, CancellationToken cancellationToken)
     {
         if (await client.TryGetAsync(Object("ClusterRole", clusterRole), cancellationToken) is null)
@@ -98,7 +97,7 @@ internal sealed class UserBindings(IKubernetesClient client)
 
 /// <summary>A binding that gives a user a role.</summary>
 /// <param name="Namespace">Null for a ClusterRoleBinding.</param>
-/// <param name="Role">As in "ClusterRole view".</param>
+/// <param name="Role">The role's kind and name, such as "ClusterRole view".</param>
 /// <param name="Through">The subjects through which the binding applies to the user, such as "group developers".</param>
 public sealed record UserBinding(string? Namespace, string Name, string Role, IReadOnlyList<string> Through)
 {

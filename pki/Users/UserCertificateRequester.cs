@@ -27,7 +27,7 @@ internal sealed class UserCertificateRequester(IKubernetesClient client, TimePro
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
 
     /// <returns>The certificate, PEM.</returns>
-    /// <exception cref="CpctlException">Refused (3), with the signer's reason; failed (1): the request was not signed in time.</exception>
+    /// <exception cref="CpctlException">The signer refused the request (exit code 3), or did not sign it in time (1).</exception>
     internal async Task<string> SignAsync(UserKubeconfigRequest user, PrivateKey key, CancellationToken cancellationToken)
     {
         var request = await SubmitAsync(user, key, cancellationToken);

@@ -17,9 +17,7 @@ public sealed class UserKubeconfigIssuer(IKubernetesClient client, TimeProvider 
 
     /// <param name="own">The caller's access to the cluster. Its server and CAs are copied, but never its credentials.</param>
     /// <param name="server">Another address for the kubeconfig, an https:// URL; null for the caller's.</param>
-    /// <exception cref="CpctlException">
-    /// Bad input (2), refused (3) or failed (1), with the reason. No certificate was given out.
-    /// </exception>
+    /// <exception cref="CpctlException">Exit code 2 (bad input), 3 (refused) or 1 (failed). No certificate was handed out.</exception>
     public async Task<UserKubeconfig> IssueAsync(
         UserKubeconfigRequest user,
         ClusterConnectionConfig own,
@@ -67,7 +65,7 @@ public sealed class UserKubeconfigIssuer(IKubernetesClient client, TimeProvider 
         return new UserKubeconfig(text, now, end, await bindings.ListAsync(user.Name, user.Groups, cancellationToken));
     }
 
-    /// <summary>Dry-runs <see cref="IssueAsync"/>, except for the writes that need a stored CSR. Needs a dry-run client.</summary>
+    /// <summary>Tests <see cref="IssueAsync"/> with a dry-run client. Skips approval and signing, which need a stored CSR.</summary>
     /// <returns>The server that the kubeconfig would name.</returns>
     public async Task<string> CheckAsync(
         UserKubeconfigRequest user,

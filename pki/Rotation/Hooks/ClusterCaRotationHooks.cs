@@ -12,9 +12,9 @@ namespace Cpctl.Pki.Rotation.Hooks;
 internal sealed class ClusterCaRotationHooks(IKubernetesClient client, TimeProvider time) : IRotationHooks
 {
     /// <summary>
-    /// How long connections with old certificates may last. Clients of Kubernetes 1.20 and later use a new certificate for new connections
-    /// at once and close older ones within five minutes (client-go's CertCallbackRefreshDuration). The API server and the kubelet verify
-    /// the certificate on each request.
+    /// How long to wait for connections with old client certificates to close. They would break when the old CA is dropped, because the API
+    /// server and the kubelet verify the certificate on each request. Since Kubernetes 1.20, clients use a new certificate for new
+    /// connections at once, and close older connections within five minutes (client-go's CertCallbackRefreshDuration).
     /// </summary>
     private static readonly TimeSpan ConnectionsLast = TimeSpan.FromMinutes(6);
 

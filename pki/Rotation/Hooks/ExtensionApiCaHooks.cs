@@ -6,8 +6,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation.Hooks;
 
 /// <summary>
-/// Rotation hooks for the ConfigMap from which extension API servers learn which CAs to trust. API servers add their own CAs to it and
-/// never remove any.
+/// Rotation hooks for the ConfigMap from which extension API servers learn which CAs to trust. kube-apiserver adds its CAs to that
+/// ConfigMap but never removes one, so the rotation has to.
 /// </summary>
 /// <param name="client">A client with the operator's permissions.</param>
 /// <param name="kind">The CA that is rotated.</param>

@@ -22,7 +22,7 @@ internal sealed record LegacySaToken(string Content, string Claims, byte[] Signa
     private const string Issuer = "kubernetes/serviceaccount";
     private const string ClaimPrefix = "kubernetes.io/serviceaccount/";
 
-    /// <returns>Null when the Secret has no token whose claims name this Secret; API servers accept no other.</returns>
+    /// <returns>Null unless the Secret holds a token that was issued for this very Secret; API servers reject any other token.</returns>
     internal static LegacySaToken? Of(Secret secret)
     {
         if (

@@ -43,8 +43,8 @@ internal sealed partial class ReencryptionHooks(EncryptedObjectsAccess storage, 
 
     public async Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync(RotationContext context, CancellationToken cancellationToken)
     {
-        // A node counts as switched once its new API server serves, but the old server encrypts with the old key until it exits. So if no
-        // object uses the old key, check again after the old server must have exited.
+        // A node counts as switched to the new key once its new API server serves, but the old server still encrypts with the old key until
+        // it exits. So compute when it must have exited; the rotation does not trust a scan that finds nothing before then.
         var delay = GoDuration.Parse(context.ControlPlane.Spec.ApiServer.ShutdownDelayDuration);
         var end = context.Rotation.MovedAt!.Value + delay + LongestRequest;
         var isEnding = time.GetUtcNow() < end;
@@ -226,7 +226,7 @@ internal sealed partial class ReencryptionHooks(EncryptedObjectsAccess storage, 
     [LoggerMessage(2212, LogLevel.Warning, "{Resource} {Name} can't be stored again: {Reason}")]
     private static partial void LogRefused(ILogger logger, string resource, string name, string reason);
 
-    /// <param name="Path">[NAMESPACE/]NAME.</param>
+    /// <param name="Path">The object's etcd key without the resource's prefix: [NAMESPACE/]NAME.</param>
     private sealed record EncryptedObject(StoredResource Resource, string Path)
     {
         public string? Namespace => Path.Split('/') is [var ns, _] ? ns : null;

@@ -30,7 +30,7 @@ internal abstract class KeyRotationStrategy(string name, string title)
     /// <summary>Returns which of the rotation's old and new keys a control-plane node accepts and uses, according to its status.</summary>
     /// <param name="node">The node, with its agent's report.</param>
     /// <param name="ring">The published active, next and retired keys.</param>
-    /// <param name="keysOf">The keys that a revision was made for; null for one from before any rotation, or unknown.</param>
+    /// <param name="keysOf">Looks up the keys in a revision by its number; null if it is unknown or predates all rotations.</param>
     internal abstract NodeTrustState TrustOf(ControlPlaneNode node, KeyRing ring, Func<long, KeysStatus?> keysOf);
 
     /// <summary>Returns the message of the Kubernetes Event that announces a rotation step.</summary>

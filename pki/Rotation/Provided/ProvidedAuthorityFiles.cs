@@ -15,9 +15,7 @@ public sealed class ProvidedAuthorityFiles(IKubernetesClient api)
     private const string ExtensionsNamespace = "kube-system";
     private const string Extensions = "extension-apiserver-authentication";
 
-    /// <exception cref="CpctlException">
-    /// Bad input (2): the files are missing or not a usable CA, or the name is not that of a CA.
-    /// </exception>
+    /// <exception cref="CpctlException">Exit code 2: the files are missing or not a usable CA, or the name is not that of a CA.</exception>
     public static Authority Read(string name, string directory, DateTimeOffset now)
     {
         if (RotationName.Authority(name) is not { } kind)
@@ -37,8 +35,8 @@ public sealed class ProvidedAuthorityFiles(IKubernetesClient api)
 
     /// <param name="name">The name of the CA to replace.</param>
     /// <param name="brought">The user-supplied CA.</param>
-    /// <param name="nodes">Every ControlPlaneNode: they report what they trust.</param>
-    /// <exception cref="CpctlException">Refused (3): the CA or its key is already in use.</exception>
+    /// <param name="nodes">Every ControlPlaneNode. Their status lists the CAs that are in use.</param>
+    /// <exception cref="CpctlException">Exit code 3: the CA or its key is already in use.</exception>
     public async Task RefuseInUseAsync(
         string name,
         Authority brought,

@@ -21,7 +21,7 @@ internal sealed class ProvidedAuthoritySecret(IKubernetesClient client)
     /// Stores the user-supplied CA in the Secret, encrypted for each control-plane node. It replaces a CA left by an earlier request.
     /// </summary>
     /// <exception cref="CpctlException">
-    /// Refused (3): the signers Secret is missing or unverified, or a node's box does not name its key.
+    /// Exit code 3: the nodes' public keys can't be read, because the Secret cpctl-system/signers is missing, unverified or lacks one.
     /// </exception>
     public async Task PutAsync(RotationRequest request, Authority authority, CancellationToken cancellationToken)
     {
@@ -62,7 +62,7 @@ internal sealed class ProvidedAuthoritySecret(IKubernetesClient client)
     }
 
     /// <summary>Decrypts this node's copy of the user-supplied CA for a rotation request.</summary>
-    /// <exception cref="CryptographicException">The node has no box, or the box cannot be opened; the message says why.</exception>
+    /// <exception cref="CryptographicException">The node has no copy, or cannot decrypt it; the message says why.</exception>
     internal async Task<Authority> OpenAsync(RotationRequest request, string node, SealingKey key, CancellationToken cancellationToken)
     {
         var secret = await client.TryGetAsync(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, SecretName, cancellationToken)
@@ -99,8 +99,8 @@ internal sealed class ProvidedAuthoritySecret(IKubernetesClient client)
         client.DeleteAsync(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, SecretName, cancellationToken);
 
     /// <summary>
-    /// Returns the authentic per-node entries of the Secret with the cluster's keys; they determine which nodes receive the user-supplied
-    /// CA. A CA in cluster-info must have signed them, so that nobody can become a recipient just by writing to that Secret.
+    /// Returns the verified per-node entries of the Secret cpctl-system/signers; only these nodes receive the user-supplied CA. The entries
+    /// must be signed by a CA in the cluster-info ConfigMap, so that nobody can become a recipient just by writing to that Secret.
     /// </summary>
     private async Task<IReadOnlyDictionary<string, byte[]>> GenuineAsync(
         Secret signers,

@@ -11,11 +11,11 @@ namespace Cpctl.Pki.Rotation.Schedule;
 internal static class EncryptionChangeRule
 {
     /// <param name="controlPlane">
-    /// The current ControlPlane. No rotation is due while its spec is invalid, because it would get no revision.
+    /// The current ControlPlane. While its spec is invalid, no rotation is due, because nothing could be rolled out.
     /// </param>
     /// <param name="keys">The published keys, or those on this node's disk.</param>
     /// <param name="nodes">
-    /// Every ControlPlaneNode. All agents must support the change: an earlier release's encrypts only Secrets and has no KMS support.
+    /// Every ControlPlaneNode. All agents must support the change; older agents encrypt only Secrets and can't use a KMS.
     /// </param>
     public static bool IsDue(ControlPlane controlPlane, EncryptionKeys keys, IReadOnlyCollection<ControlPlaneNode> nodes)
     {
@@ -34,7 +34,7 @@ internal static class EncryptionChangeRule
     /// </summary>
     /// <param name="context">The rotation.</param>
     /// <param name="settings">
-    /// The settings of the replacement key. They may name the same KMS while the one in the spec does not answer.
+    /// The settings for a replacement key. While the spec's new KMS does not answer, they may still name the pending key's KMS.
     /// </param>
     public static bool IsWithdrawn(RotationContext context, Func<PkiSettings> settings) =>
         context.Rotation.Name == RotationName.Encryption

@@ -5,7 +5,7 @@ namespace Cpctl.Pki.Rotation.Schedule;
 
 /// <summary>
 /// Checks that the KMS plugins which API servers need respond. An API server without its plugin never becomes ready, so a rotation of the
-/// encryption key restarts none while a plugin fails on any node. Pure.
+/// encryption key restarts no API server while a plugin fails on any node. Does no I/O.
 /// </summary>
 internal static class KmsReadiness
 {

@@ -14,7 +14,7 @@ namespace Cpctl.Pki.Rotation.Schedule;
 /// </param>
 /// <param name="now">By the operator's clock.</param>
 /// <param name="heldUp">
-/// The rotation that cannot begin now, or null. Others overtake it, because they may be needed to lock out an evicted node.
+/// The name of a rotation that is blocked, or null. Other rotations run before it, because they may be needed to lock out an evicted node.
 /// </param>
 internal sealed class RotationQueue(
     IReadOnlyCollection<ControlPlaneNode> nodes,
@@ -58,8 +58,8 @@ internal sealed class RotationQueue(
         var last = RotationRequest.Of(controlPlane);
         var unfinished = RotationStrategies.All.FirstOrDefault(rotated => rotated.Of(signers).Phase != RotationPhase.Stable);
 
-        // A restored ControlPlane may show no rotation while the keys are mid-rotation. Choose the rotation id so that a completed request
-        // stays completed, and a pending request stays pending while another rotation runs first.
+        // The keys may be mid-rotation although a restored ControlPlane shows none. A user's request counts as done once the status has its
+        // id, so choose an id that keeps a completed request completed, and a pending one pending while another rotation runs first.
         var byItself = NextByItself(controlPlane);
         var isAsked = last is not null && RotationRequest.IsPending(controlPlane);
         var request =
@@ -75,7 +75,7 @@ internal sealed class RotationQueue(
             }
             : new KeyRotationStatus
             {
-                // Choose the id so that dropping retired keys imported from kubeadm does not count as the rotation that a user requested.
+                // Imported kubeadm keys (generation 0) may include retired ones. Dropping those must not use up a user's request id.
                 Id =
                     unfinished.Name == request.Name && !(isAsked && signers.Generation == 0) ? request.Id : $"resumed-{signers.Generation}",
                 Name = unfinished.Name,
