@@ -9,7 +9,7 @@ public static class ApiErrorTranslator
 {
     /// <summary>Runs the work and translates its API errors.</summary>
     /// <exception cref="CpctlException">
-    /// Unreachable (4), refused (3: not permitted, or by a webhook, policy or quota) or failed (1).
+    /// With exit code 4 if the cluster is unreachable, 3 if authorization, a webhook, a policy or a quota refuses, and otherwise 1.
     /// </exception>
     public static async Task<T> ExplainAsync<T>(Func<Task<T>> work)
     {
@@ -81,8 +81,8 @@ public static class ApiErrorTranslator
                         or NullReferenceException
             )
         {
-            // Report malformed data: an API writer or a proxy supplied something that cpctl's records can't represent, such as null in a
-            // required field or an index out of range.
+            // Treat these exceptions as malformed data: another API client or a proxy supplied an object that cpctl's types can't
+            // represent, such as one with null in a required field or an index out of range.
             throw new CpctlException(
                 ExitCode.Failed,
                 "the cluster's answer is invalid",

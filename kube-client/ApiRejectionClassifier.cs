@@ -5,9 +5,9 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.KubeClient;
 
 /// <summary>
-/// Classifies a refusal by the messages that the supported kube-apiserver versions write; only the text after the name differs between
-/// versions. Sources: apiserver/pkg/admission/plugin/{namespace,webhook,policy,resourcequota}, plugin/pkg/admission/limitranger,
-/// apiserver/pkg/server/filters, kube-aggregator/pkg/apiserver/handler_proxy.go and apiserver/pkg/storage.
+/// Classifies a refusal by kube-apiserver's message. Supported versions differ only in the text after the name of what refused. Sources:
+/// apiserver/pkg/admission/plugin/{namespace,webhook,policy,resourcequota}, plugin/pkg/admission/limitranger, apiserver/pkg/server/filters,
+/// kube-aggregator/pkg/apiserver/handler_proxy.go and apiserver/pkg/storage.
 /// </summary>
 public static partial class ApiRejectionClassifier
 {

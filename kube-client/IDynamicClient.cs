@@ -12,7 +12,7 @@ public interface IDynamicClient
 
     /// <summary>Server-side apply. Returns what the server stored.</summary>
     /// <param name="obj">With apiVersion, kind and metadata.name.</param>
-    /// <param name="force">Takes over fields that others own; refused with Conflict when false and their values differ.</param>
+    /// <param name="force">Whether to take over other managers' fields. If false, changing such a field fails with Conflict.</param>
     Task<JsonObject> ApplyAsync(string path, JsonObject obj, string fieldManager, bool force, CancellationToken cancellationToken);
 
     /// <summary>

@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.KubeClient;
 
 /// <summary>
-/// Maps the kinds that cpctl applies as plain JSON to their URLs. It replaces API discovery, because the list is fixed and the server is
-/// often still starting.
+/// Maps the kinds that cpctl applies as plain JSON to their URLs. cpctl does not use API discovery for them, because these kinds are fixed
+/// and the API server is often still starting.
 /// </summary>
 internal static class KindUrlTable
 {

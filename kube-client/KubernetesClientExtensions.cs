@@ -22,7 +22,7 @@ public static class KubernetesClientExtensions
         ?? throw new KubernetesApiException(System.Net.HttpStatusCode.NotFound, "NotFound", $"{type.Plural} \"{name}\" not found");
 
     /// <summary>Gets the live object that a manifest names; null if it does not exist.</summary>
-    /// <exception cref="ArgumentException">cpctl applies no objects of that kind.</exception>
+    /// <exception cref="ArgumentException">The manifest's kind is not in <see cref="KindUrlTable"/>.</exception>
     public static async Task<JsonObject?> TryGetAsync(
         this IKubernetesClient client,
         JsonObject manifest,

@@ -4,9 +4,9 @@ using System.Net.Sockets;
 namespace Cpctl.KubeClient;
 
 /// <summary>
-/// Opens TCP connections for <see cref="SocketsHttpHandler"/>, with cheaper failures than the default. The awaitable <see cref="Socket"/>
-/// methods format a stack trace on failure, for which Native AOT first builds a table of all methods. That would take a quarter of the run
-/// time of <c>cpctl status</c> when the API is down.
+/// Opens TCP connections for <see cref="SocketsHttpHandler"/>, and uses less CPU than .NET when one fails. The awaitable
+/// <see cref="Socket"/> methods format a stack trace on failure, for which Native AOT first builds a table of all methods. That would take
+/// a quarter of the run time of <c>cpctl status</c> when the API is down.
 /// </summary>
 internal static class TcpConnector
 {

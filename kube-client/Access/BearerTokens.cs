@@ -3,7 +3,7 @@ namespace Cpctl.KubeClient.Access;
 /// <summary>Validates bearer tokens, which must fit in a single-line HTTP header.</summary>
 internal static class BearerTokens
 {
-    /// <returns>The problem, without quoting the token; null if it is valid.</returns>
+    /// <returns>Why the token is invalid, in words that do not reveal it; null if the token is valid.</returns>
     public static string? Problem(string? token) =>
         token is null ? null
         : token.AsSpan().ContainsAny('\n', '\r')

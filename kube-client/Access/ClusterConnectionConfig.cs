@@ -48,7 +48,7 @@ public sealed record ClusterConnectionConfig
     /// <summary>The files that the CAs and credentials came from; the client reloads them when one changes.</summary>
     internal IReadOnlyList<string> SourceFiles { get; init; } = [];
 
-    /// <summary>Reloads the CAs and credentials from their files.</summary>
+    /// <summary>Reads the CAs and credentials from their files again and returns the new settings; null if there are no files.</summary>
     internal Func<ClusterConnectionConfig>? Reload { get; init; }
 
     /// <summary>A kubeconfig's current context, or the named one, with the identity that kubectl would use.</summary>

@@ -34,9 +34,9 @@ internal sealed record ExecPlugin : ICredentialSource
     /// </summary>
     public JsonObject? Cluster { get; init; }
 
-    /// <param name="exec">The user's <c>exec</c>.</param>
-    /// <param name="cluster">The context's cluster.</param>
-    /// <param name="authorityPem">The cluster's CAs, also when it names them by a file.</param>
+    /// <param name="exec">The <c>exec</c> section of the kubeconfig's user entry.</param>
+    /// <param name="cluster">The kubeconfig's cluster entry for the selected context.</param>
+    /// <param name="authorityPem">The cluster's CAs as PEM, whether the kubeconfig holds them inline or names a file.</param>
     public static ExecPlugin FromKubeconfig(KubeconfigEntry exec, KubeconfigEntry cluster, string? authorityPem)
     {
         var command = exec.Text("command") ?? throw new FormatException("its exec plugin has no command");

@@ -8,7 +8,7 @@ namespace Cpctl.KubeClient.Access;
 /// The identity that a kubeconfig's user impersonates (<c>as</c>, <c>as-uid</c>, <c>as-groups</c>, <c>as-user-extra</c>). Users rely on it
 /// to drop privileges.
 /// </summary>
-/// <param name="Headers">As the API server reads them. A name is repeated for each of its values.</param>
+/// <param name="Headers">The Impersonate-* HTTP headers. A header with several values appears once for each value.</param>
 internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> Headers)
 {
     /// <summary>
@@ -45,8 +45,8 @@ internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> 
 
     /// <summary>
     /// Adds the impersonation headers to a request. The API server needs one header line for each value, but .NET joins values with commas.
-    /// As a workaround, the extra lines are embedded in the first value, which requires HTTP/1.1. Values can't inject headers, because
-    /// control characters in them are rejected.
+    /// So this joins them with a line break and the header's name instead, which requires HTTP/1.1. A value from the kubeconfig can't
+    /// inject headers that way, because values with control characters are rejected.
     /// </summary>
     public void AddTo(HttpRequestMessage request)
     {
@@ -66,7 +66,7 @@ internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> 
             _ => node.ToString() is { Length: > 0 } text ? [text] : [],
         };
 
-    /// <summary>Percent-encodes a key. The API server decodes it, and reads header names in lower case.</summary>
+    /// <summary>Percent-encodes an as-user-extra key for a header name. The API server lowercases the name, then decodes it.</summary>
     private static string Escape(string key) =>
         string.Concat(
             Encoding

@@ -32,7 +32,7 @@ internal sealed record KubeconfigEntry(JsonObject Fields, string File, string Ti
     public IEnumerable<KubeconfigEntry> Mappings(string field) => List(field).OfType<JsonNode>().Select(item => Child(item, field));
 
     /// <summary>
-    /// Finds an entry of a kubeconfig list such as <c>users</c> by name; empty if it has only a name, null if there is none.
+    /// Finds an item by name in a list such as <c>users</c>, and returns its inner mapping (empty if absent); null if no item matches.
     /// </summary>
     public KubeconfigEntry? Named(string list, string? name, string inner) =>
         Mappings(list).FirstOrDefault(item => item.Text("name") == name) is { } found

@@ -21,7 +21,7 @@ internal sealed class KubeconfigReader
     }
 
     /// <param name="paths">The kubeconfig files. A single file must exist; of several, some may be missing or empty.</param>
-    /// <param name="context">Null for the current one.</param>
+    /// <param name="context">The name of the context to use; null for the kubeconfig's current-context.</param>
     public static ClusterConnectionConfig Read(IReadOnlyList<string> paths, string? context)
     {
         try

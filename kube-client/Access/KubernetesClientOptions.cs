@@ -12,7 +12,7 @@ public sealed record KubernetesClientOptions
     public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// How long a watch may be silent before it is ended. Servers send a bookmark about once a minute, but only for kinds that change.
+    /// How long a watch may be silent before the client ends it. Bookmarks come about once a minute, but only for kinds that change.
     /// </summary>
     public TimeSpan WatchIdleTimeout { get; init; } = TimeSpan.FromMinutes(2);
 

@@ -10,8 +10,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.KubeClient.Access;
 
 /// <summary>
-/// client-go's auth-provider <c>oidc</c>: the ID token of the kubeconfig, renewed with the refresh token when it has expired. New tokens
-/// are written back as kubectl does, because many providers accept a refresh token only once.
+/// Implements client-go's auth-provider <c>oidc</c>: supplies the kubeconfig's ID token, and renews an expired one with the refresh token.
+/// Like kubectl, it saves new tokens in the kubeconfig, because many providers accept a refresh token only once.
 /// </summary>
 /// <param name="file">The kubeconfig that contains the user.</param>
 /// <param name="user">The name of the user's entry.</param>
@@ -106,8 +106,8 @@ internal sealed class OidcProvider(string file, string? user, KubeconfigEntry st
     }
 
     /// <summary>
-    /// Exchanges the refresh token for new tokens. Like Go's oauth2 package, it sends the client's login in a header first, and in the form
-    /// if the provider refuses that.
+    /// Exchanges the refresh token for new tokens. Like Go's oauth2 package, it first sends the client id and secret as basic
+    /// authentication, and then, if the provider refuses that, as form fields.
     /// </summary>
     private static async Task<JsonObject> ExchangeAsync(HttpClient http, KubeconfigEntry config, CancellationToken cancellationToken)
     {

@@ -7,7 +7,7 @@ namespace Cpctl.KubeClient.Access;
 /// The machine's trusted CAs, found where kubectl finds them (Go's crypto/x509, root_linux.go): in the first bundle that exists, and in
 /// every file of the directories. <c>SSL_CERT_FILE</c> replaces the bundles, and <c>SSL_CERT_DIR</c> the directories.
 /// </summary>
-/// <remarks>Why .NET does not read them: docs/decisions/system-authorities.md.</remarks>
+/// <remarks>cpctl hides these CAs from .NET, which would parse them in every run; see docs/decisions/system-authorities.md.</remarks>
 internal static class SystemCaCertificates
 {
     private static readonly string[] Bundles =

@@ -71,7 +71,7 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
         }
     }
 
-    /// <summary>Validates the chain. The host name has already been checked.</summary>
+    /// <summary>Validates the peer's certificate chain. .NET has already checked the host name; a mismatch is among the errors.</summary>
     /// <exception cref="AuthenticationException">The certificate is not trusted. Returning false instead would hide the reason.</exception>
     private bool Validate(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
     {

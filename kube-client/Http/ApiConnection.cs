@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.KubeClient.Http;
 
 /// <summary>
-/// Sends requests to a working endpoint. It fails over only if no connection could be made, when the request certainly had no effect.
-/// Credentials are reloaded when their files change or the server rejects them.
+/// Sends requests to one of the API servers. It tries the next only if no connection could be made, because only then is it certain that
+/// the request had no effect. Credentials are reloaded when their files change or the server rejects them.
 /// </summary>
 internal sealed partial class ApiConnection(
     ClusterConnectionConfig access,
@@ -18,7 +18,7 @@ internal sealed partial class ApiConnection(
     ILogger logger
 ) : IDisposable
 {
-    /// <summary>How long an API server may take to open an exec stream. It waits 30 seconds for an unreachable kubelet.</summary>
+    /// <summary>How long an API server may take to open an exec stream. It exceeds the server's 30-second wait for a kubelet.</summary>
     private static readonly TimeSpan StreamLimit = TimeSpan.FromSeconds(45);
 
     private readonly EndpointFailoverOrder _preference = new(options.ReturnAfter, time);

@@ -33,7 +33,7 @@ internal sealed class ApiRequestSender(ApiConnection connection, TimeSpan limit,
                 var target = IsDryRun && method != HttpMethod.Get ? $"{path}{separator}dryRun=All" : path;
                 var sent = OkAsync(endpoint => Request(method, endpoint, target, body, contentType, Accepted<TResult>()), token);
 
-                // Prepare the serializer while the request is in flight, because that takes as long as the first TLS handshake.
+                // Prepare the serializer while the request is in flight, because preparing it takes as long as the first TLS handshake.
                 var json = (JsonTypeInfo<TResult>)serializers.Options.GetTypeInfo(typeof(TResult));
                 using var response = await sent;
                 await using var stream = await response.Content.ReadAsStreamAsync(token);

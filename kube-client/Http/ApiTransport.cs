@@ -45,7 +45,7 @@ internal sealed class ApiTransport : IDisposable
         CancellationToken cancellationToken
     )
     {
-        // Record the credential files' metadata before using them, so that a change in between is noticed next time.
+        // Record the credential files' metadata first, so that a file that changes while this method runs is reloaded later.
         var stamps = new FileMetadataSnapshot(access.SourceFiles);
         var effective = access;
         DateTimeOffset? end = null;
@@ -106,7 +106,7 @@ internal sealed class ApiTransport : IDisposable
             socket.Options.AddSubProtocol(protocol);
             socket.Options.CollectHttpResponseDetails = true;
 
-            // Send pings, because load balancers often close a silent connection after 20 seconds, and a peer without power sends nothing.
+            // Send pings to detect a server that has lost power, and because load balancers often drop a connection idle for 20 seconds.
             socket.Options.KeepAliveInterval = TimeSpan.FromSeconds(5);
             socket.Options.KeepAliveTimeout = TimeSpan.FromSeconds(30);
             if (_authorization is not null)

@@ -7,8 +7,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.KubeClient.Http;
 
 /// <summary>
-/// The stream of an exec: each message begins with a byte that names its channel. Kubernetes' remotecommand protocol, version 4
-/// (k8s.io/apimachinery/pkg/util/remotecommand); every API server from 1.4 on speaks it.
+/// Reads and writes the WebSocket of a pod exec, where each message begins with a byte that names its channel. This is version 4 of the
+/// remotecommand protocol (k8s.io/apimachinery/pkg/util/remotecommand), which every API server from 1.4 on speaks.
 /// </summary>
 internal static class ExecStream
 {

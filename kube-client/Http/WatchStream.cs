@@ -15,7 +15,7 @@ internal sealed class WatchStream<T>(ResourceType<T> type, TimeSpan idleLimit, T
     where T : class, IKubeObject
 {
     /// <param name="stream">The response's body.</param>
-    /// <param name="overall">Ends the watch a little after the server should have done so.</param>
+    /// <param name="overall">The client's timeout for the whole watch, a little longer than the server's.</param>
     public async IAsyncEnumerable<WatchEvent<T>> ReadAsync(
         Stream stream,
         TimeoutToken overall,

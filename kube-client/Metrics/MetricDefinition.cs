@@ -3,10 +3,10 @@ using System.Diagnostics.Metrics;
 namespace Cpctl.KubeClient.Metrics;
 
 /// <summary>
-/// Declares a metric. Every metric that cpctl serves is declared once this way, so that the reference, the alert rules and the dashboard
-/// can be checked against the code.
+/// Declares a metric. Every metric that cpctl serves is declared once this way, so that the metrics documentation, the alert rules and the
+/// dashboard can be checked against the code.
 /// </summary>
-/// <param name="Name">By Prometheus' conventions: base units, and _total for counters.</param>
+/// <param name="Name">The metric's name, by Prometheus' conventions: base units, and _total for counters.</param>
 /// <param name="Help">One sentence.</param>
 /// <param name="Labels">The label names. Each label must have few values.</param>
 public sealed record MetricDefinition(string Name, MetricKind Kind, string Help, params IReadOnlyList<string> Labels)

@@ -3,8 +3,8 @@ using System.Diagnostics.Metrics;
 namespace Cpctl.KubeClient.Metrics;
 
 /// <summary>
-/// Collects the measurements of some meters and writes them in Prometheus' text format. It uses .NET's own meters, which cost nothing
-/// without a listener; a client library would add a web server's dependencies for the same output.
+/// Collects the measurements of some meters and writes them in Prometheus' text format. It uses .NET's built-in meters, which cost nothing
+/// without a listener; a Prometheus client library would add a web server's dependencies for the same output.
 /// </summary>
 public sealed class MetricExporter : IDisposable
 {

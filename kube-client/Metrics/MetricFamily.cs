@@ -38,7 +38,7 @@ internal sealed class MetricFamily
     public void Clear() => _series.Clear();
 
     /// <param name="labels">As <see cref="PrometheusText.Labels"/> writes them.</param>
-    /// <param name="value">The value of an observed instrument, else what is added.</param>
+    /// <param name="value">The current value if the metric comes from a callback; otherwise the amount to add.</param>
     public void Record(string labels, double value)
     {
         if (!_series.TryGetValue(labels, out var one))

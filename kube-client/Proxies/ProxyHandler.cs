@@ -3,15 +3,15 @@ using System.Net;
 namespace Cpctl.KubeClient.Proxies;
 
 /// <summary>
-/// Sends the proxy's login with the first request, as Go does; .NET waits for a challenge, which not every proxy sends. Proxy failures name
-/// the proxy, so that they are not mistaken for failures of the server.
+/// Sends the proxy's credentials with the first request, as Go does; .NET waits for a 407 challenge, which not every proxy sends. Errors of
+/// the proxy include its address, so that they are not mistaken for errors of the server.
 /// </summary>
 internal sealed class ProxyHandler : DelegatingHandler
 {
     private readonly ProxyRules _rules;
 
-    /// <param name="rules">Choose the proxy.</param>
-    /// <param name="inner">Must not follow redirects: it would pass the proxy's login on to a server that is reached directly.</param>
+    /// <param name="rules">The rules that choose the proxy for each request.</param>
+    /// <param name="inner">Its redirects are turned off: one could carry the proxy's credentials to a server reached directly.</param>
     public ProxyHandler(ProxyRules rules, SocketsHttpHandler inner)
         : base(inner)
     {
@@ -32,7 +32,7 @@ internal sealed class ProxyHandler : DelegatingHandler
         var url = request.RequestUri!;
         var proxy = _rules.For(url);
 
-        // Add the proxy's credentials only to plain HTTP requests; the headers of an https request would reach the server.
+        // Add the proxy's credentials only to plain HTTP requests; an https request's headers pass through the proxy to the server.
         if (proxy is not null && url.Scheme is "http" or "ws")
             request.Headers.ProxyAuthorization = proxy.Authorization;
         HttpResponseMessage response;

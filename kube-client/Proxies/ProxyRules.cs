@@ -35,7 +35,7 @@ public sealed class ProxyRules : IWebProxy, ICredentials
         };
 
     /// <summary>Makes the handler follow these rules.</summary>
-    /// <returns>The handler to use in its place, which owns it.</returns>
+    /// <returns>The handler to use instead of <paramref name="handler"/>. Disposing the result also disposes that one.</returns>
     public HttpMessageHandler Apply(SocketsHttpHandler handler)
     {
         handler.UseProxy = this != None;

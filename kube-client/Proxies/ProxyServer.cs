@@ -5,7 +5,7 @@ using System.Text;
 namespace Cpctl.KubeClient.Proxies;
 
 /// <summary>A proxy and its login.</summary>
-/// <param name="Address">Has no login, because .NET prints it in errors.</param>
+/// <param name="Address">The proxy's URL without user and password, because .NET prints the URL in errors.</param>
 /// <param name="Login">Null for none.</param>
 internal sealed record ProxyServer(Uri Address, NetworkCredential? Login)
 {

@@ -3,8 +3,8 @@ using System.Net;
 namespace Cpctl.KubeClient.Resilience;
 
 /// <summary>
-/// Repeats an idempotent write to an API server that has only just started: its namespaces, resource definitions and admission come up one
-/// after the other, each answering with an error until then.
+/// Retries an idempotent write to an API server that has only just started. Its namespaces, CRDs and admission plugins become ready one
+/// after the other, and the write fails until those that it needs are ready.
 /// </summary>
 public sealed class ApiStartupRetry(TimeProvider time)
 {

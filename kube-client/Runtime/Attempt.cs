@@ -3,12 +3,12 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.KubeClient.Runtime;
 
 /// <summary>
-/// One run of work that is repeated: a reconcile, a periodic round or a step of the agent. It gives the work a deadline and records the
-/// outcome in <see cref="FailureTracker.Current"/>.
+/// A single run of recurring work, such as a reconcile, a periodic round or a step of the agent. It gives the work a deadline and records
+/// the outcome in <see cref="FailureTracker.Current"/>.
 /// </summary>
 /// <param name="limit">
-/// Work that takes longer is reported, even if it ignores cancellation. It is cancelled only after four times as long, so that a slow
-/// machine still finishes it.
+/// Work that takes longer is reported in the node's status, even if it hangs and ignores cancellation. The work is cancelled only after
+/// four times this limit, so that a slow machine still finishes it.
 /// </param>
 public sealed class Attempt(string activity, TimeSpan limit, TimeProvider time)
 {

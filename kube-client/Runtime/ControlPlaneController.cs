@@ -13,7 +13,7 @@ public abstract class ControlPlaneController : KeyedController<string>
     private readonly TimeSpan _debounce;
 
     /// <param name="name">For logs and metrics.</param>
-    /// <param name="controlPlanes">The cache that holds the object; not followed unless the subclass asks for it.</param>
+    /// <param name="controlPlanes">The ControlPlane's cache. Its changes trigger a reconcile only if the subclass subscribes to it.</param>
     /// <param name="debounce">Changes within this time share one reconcile.</param>
     protected ControlPlaneController(
         string name,

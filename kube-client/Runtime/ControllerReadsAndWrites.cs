@@ -1,8 +1,8 @@
 namespace Cpctl.KubeClient.Runtime;
 
 /// <summary>
-/// What a controller reads and writes. Tests compare the declaration with the controller's constructor and requests, look for two writers
-/// of one thing, and generate the tables of docs/architecture.md from it. A running operator enforces nothing.
+/// Declares what a controller reads and writes. Only tests use it: they compare it with the controller's constructor and requests, look for
+/// fields with two writers, and generate the tables of docs/architecture.md. Nothing enforces it at run time.
 /// </summary>
 /// <param name="Name">The controller's name in logs, metrics and reported failures.</param>
 /// <param name="Reads">The kinds that the controller reads, from caches or from the API, besides the kinds that it writes.</param>
@@ -18,7 +18,7 @@ public sealed record ControllerReadsAndWrites(string Name, IReadOnlyList<string>
 /// The objects' name, as <c>namespace/name</c> where they have a namespace. A word in angle brackets stands for any text.
 /// </param>
 /// <param name="Fields">Paths such as <c>status.gate</c>, or <see cref="Existence"/>; empty for the whole object.</param>
-/// <param name="Contains">What the part holds, as Markdown for docs/architecture.md.</param>
+/// <param name="Contains">What these objects or fields hold, as Markdown for docs/architecture.md.</param>
 public sealed record ControllerWriteScope(IReadOnlyList<string> Kinds, string Name, IReadOnlyList<string> Fields, string Contains)
 {
     /// <summary>The name that matches every object of a kind.</summary>

@@ -12,7 +12,7 @@ internal sealed class EventAggregation(TimeProvider time)
     private readonly Dictionary<string, Dictionary<string, DateTimeOffset>> _seen = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Whether <paramref name="message"/> is to be aggregated, because its <paramref name="kind"/> already has too many distinct messages.
+    /// Whether <paramref name="message"/> is aggregated, because its object and reason (<paramref name="kind"/>) have too many messages.
     /// </summary>
     public bool ShouldFold(string kind, string message)
     {

@@ -51,7 +51,7 @@ public sealed partial class EventRecorder(IKubernetesClient client, string compo
         {
             LogFailed(logger, progress.Reason, ex.Message);
 
-            // Report even one 400 or 403, as the next Event will get it too. Other errors are normal in API restarts and must repeat.
+            // Report even one 400 or 403, as the next Event will get it too. Others are normal in API restarts: report only repeats.
             var isRefused = ex is KubernetesApiException { Status: HttpStatusCode.Forbidden or HttpStatusCode.BadRequest };
             FailureTracker.Current?.Notice(Activity, ex, isRefused ? null : FailureTracker.ReportAfter);
             return false;

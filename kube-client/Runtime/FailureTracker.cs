@@ -74,7 +74,7 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     /// Records a failure of non-critical work. After <see cref="ReportAfter"/>, the status shows it as a notice (a warning).
     /// </summary>
     /// <param name="lifetime">
-    /// The failure ends by itself this long after its last error; null for <see cref="NoticeLifetime"/>. With a lifetime of
+    /// The failure is forgotten this long after its last error; null for <see cref="NoticeLifetime"/>. With a lifetime of
     /// <see cref="ReportAfter"/>, only an error that repeats is reported.
     /// </param>
     public void Notice(string activity, Exception error, TimeSpan? lifetime = null) => Notice(activity, Describe(error), lifetime);
@@ -138,7 +138,7 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     }
 
     /// <param name="failure">Null if the attempt succeeded.</param>
-    /// <param name="wasOverdue">Whether the attempt was already reported, so that its failure must not disappear from the status.</param>
+    /// <param name="wasOverdue">Whether the status already shows the attempt as overdue; its failure then replaces that at once.</param>
     internal void End(string activity, FailingActivityStatus? failure, bool wasOverdue)
     {
         if (failure is null)

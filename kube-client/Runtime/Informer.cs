@@ -5,9 +5,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.KubeClient.Runtime;
 
 /// <summary>
-/// A cache of one kind, kept current by listing and then watching. It outlives whatever the connection does: a watch that ends
-/// or breaks resumes from the last version seen, one that is too old (410) lists again, and a list that finds objects gone
-/// reports them as deleted. Handlers run on the informer's loop, one at a time, and must be quick.
+/// A cache of one kind, kept current by listing and then watching. A watch that ends or breaks resumes from the last resource version seen.
+/// If that version is too old (410), the informer lists again, and reports objects missing from the new list as deleted. Handlers run on
+/// the informer's loop, one at a time, and must be quick.
 /// </summary>
 public sealed partial class Informer<T>(
     IKubernetesClient client,
@@ -236,7 +236,7 @@ public sealed partial class Informer<T>(
             }
             catch (Exception ex)
             {
-                // Only log a handler's failure, so that the cache misses no events.
+                // Report a handler's exception but do not rethrow it, so that the informer keeps processing events.
                 LogHandlerFailed(logger, ex, type.Plural, ObjectKey.Of(change.Object).ToString());
                 FailureTracker.Current?.Notice($"handling a change of {type.Plural}", ex);
             }
@@ -272,7 +272,7 @@ public sealed record InformerOptions
     public TimeSpan MinBackoff { get; init; } = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
-    /// The longest wait between retries. It is short because an agent waits for its own node's API server most of the time.
+    /// The longest wait between retries. It is short because an agent is usually just waiting for its node's API server to come up.
     /// </summary>
     public TimeSpan MaxBackoff { get; init; } = TimeSpan.FromSeconds(2);
 }

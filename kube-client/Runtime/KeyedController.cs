@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.KubeClient.Runtime;
 
 /// <summary>
-/// A controller that reconciles keys from a queue, one at a time, and retries a failed key with back-off. Changes in its caches add the
-/// keys. Every other controller repeats a round with a <see cref="PeriodicLoop"/>.
+/// A controller that reconciles keys from a queue, one at a time, and retries a failed key with back-off. Changes in its informer caches
+/// add the keys. Controllers that need no queue use a <see cref="PeriodicLoop"/> instead.
 /// </summary>
 /// <param name="name">The controller's name in logs and metrics.</param>
 public abstract class KeyedController<TKey>(string name, TimeProvider time, ILogger logger) : IController, IDisposable

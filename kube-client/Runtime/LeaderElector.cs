@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.KubeClient.Runtime;
 
 /// <summary>
-/// Runs work in at most one of several processes, by holding a Lease. Failed renewals end leadership only when the renew deadline passes;
-/// another holder in the lease ends it at once. On loss, the work is cancelled and awaited before the process competes again. The lease is
+/// Runs work in at most one of several processes, by holding a Lease. Failed renewals end leadership only at the renew deadline; a Lease
+/// that names another holder ends it at once. On loss, the work is cancelled and awaited before the process competes again. The lease is
 /// released when the work ends or is cancelled.
 /// </summary>
 public sealed partial class LeaderElector
@@ -36,11 +36,11 @@ public sealed partial class LeaderElector
     public bool IsLeader { get; private set; }
 
     /// <summary>
-    /// Why the last attempt to read or write the lease failed, including a known cause; null if it succeeded, whoever holds it.
+    /// Why the last attempt to read or write the Lease failed; null if the API calls succeeded, even if another process holds the Lease.
     /// </summary>
     public string? Problem { get; private set; }
 
-    /// <summary>Holder named by the lease when it was last read; null before that or when nobody holds it.</summary>
+    /// <summary>The Lease's holder when it was last read; null before the first read, or when nobody holds it.</summary>
     public string? CurrentHolder => _lease.ObservedHolder;
 
     /// <summary>Competes until cancelled; returns when the work returns by itself, and throws what the work throws.</summary>
@@ -82,7 +82,7 @@ public sealed partial class LeaderElector
             }
             catch (Exception ex)
             {
-                // During shutdown, any failure counts as cancellation.
+                // If the process is shutting down, throw a cancellation instead of reporting the failure.
                 cancellationToken.ThrowIfCancellationRequested();
                 Problem = ApiRejectionClassifier.Explain(ex);
                 LogAcquireFailed(_logger, _options.Namespace, _options.Name, ex.Message);
@@ -238,8 +238,8 @@ public sealed record LeaderElectorOptions
     public string? Release { get; init; }
 
     /// <summary>
-    /// How long an older cpctl version waits before it takes a free lease that a newer version held last. Newer candidates take it within
-    /// seconds, or half a minute if restarting. If none is left, as after a downgrade, the older version then leads.
+    /// How long an older cpctl version waits before it takes a free lease that a newer version held last. A newer candidate needs seconds
+    /// to take it, or half a minute if it is restarting. If none does, as after a downgrade, the older version leads.
     /// </summary>
     public TimeSpan NewerGoesFirst { get; init; } = TimeSpan.FromSeconds(60);
 

@@ -1,7 +1,7 @@
 namespace Cpctl.KubeClient.Runtime;
 
 /// <summary>
-/// Repeats a round of work with pauses in between: the shape of every controller that has no queue of keys. Each round is an
+/// Repeats a round of work with pauses in between. Every controller that has no work queue uses this loop. Each round is an
 /// <see cref="Attempt"/>, and one that fails is retried with back-off.
 /// </summary>
 public sealed class PeriodicLoop(string name, TimeProvider time)

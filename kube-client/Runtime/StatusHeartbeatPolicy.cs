@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.KubeClient.Runtime;
 
 /// <summary>
-/// Decides when the leading operator renews the ControlPlane's status. It does so even when nothing has changed, because a stale status
-/// would otherwise look current. A lease would only prove that an operator leads, not that it can write the status.
+/// Decides when the leading operator refreshes the timestamp in the ControlPlane's status. It does so even when nothing has changed, so
+/// that readers can recognize a stale status. A Lease would show only that an operator leads, not that it can write the status.
 /// </summary>
 public static class StatusHeartbeatPolicy
 {
@@ -15,7 +15,7 @@ public static class StatusHeartbeatPolicy
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// The age at which the ControlPlane's status counts as stale: two missed rewrites by the operator, and under half a minute.
+    /// The age at which the ControlPlane's status counts as stale: after the operator has missed two rewrites, but within half a minute.
     /// </summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(25);
 

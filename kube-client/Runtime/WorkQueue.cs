@@ -18,7 +18,6 @@ public sealed class WorkQueue<TKey>(TimeProvider time, WorkQueueOptions? options
     private readonly WorkQueueOptions _options = options ?? new WorkQueueOptions();
     private bool _disposed;
 
-    /// <summary>The clock used for delays.</summary>
     internal TimeProvider Time => time;
 
     /// <summary>The number of keys that wait in the queue, without those being processed or delayed.</summary>

@@ -7,8 +7,8 @@ using Tomlyn.Model;
 namespace Cpctl.Machines.Configuration;
 
 /// <summary>
-/// Merges a pool's settings into containerd's configuration. `imports` can't be used: before containerd 2, an imported file replaces a
-/// plugin's whole section. Pure.
+/// Merges a node pool's settings into containerd's configuration file. containerd's `imports` can't do that: before containerd 2, an
+/// imported file replaces a plugin's whole section. Pure.
 /// </summary>
 internal static class ContainerdConfig
 {
@@ -23,7 +23,7 @@ internal static class ContainerdConfig
     private const string RuntimeType = "runtime_type";
 
     /// <summary>
-    /// The default config_path of containerd 2.2.0 and 2.2.1, whose image pulls treat it as the name of a single directory.
+    /// The default config_path of containerd 2.2.0 and 2.2.1. It counts as unset: their image pulls misread it as one directory's name.
     /// </summary>
     private const string TwoFolders = "/etc/containerd/certs.d:/etc/docker/certs.d";
 
@@ -52,7 +52,7 @@ internal static class ContainerdConfig
         }
     }
 
-    /// <param name="own">The content of the machine's own file; null when it has none.</param>
+    /// <param name="own">The machine's containerd configuration before cpctl's changes; null if it has no such file.</param>
     /// <param name="spec">The pool's settings.</param>
     /// <returns>The merged text, or the original one if it already has the settings, so that containerd does not restart.</returns>
     /// <exception cref="TomlException">The machine's file is not valid TOML, or has version 1.</exception>
@@ -83,7 +83,7 @@ internal static class ContainerdConfig
         return own is not null && after == before ? own : after;
     }
 
-    /// <summary>Why containerd ignores some of the pool's settings in the merged file; null when it does not.</summary>
+    /// <summary>Explains why containerd would ignore some of the node pool's settings in the merged file; otherwise null.</summary>
     /// <param name="merged">The text of the file.</param>
     /// <param name="spec">The pool's settings. They may be written for both versions of the format.</param>
     /// <param name="isContainerd1">Whether containerd is of release 1.x.</param>
@@ -162,8 +162,8 @@ internal static class ContainerdConfig
         && settings.Keys.Except(ServerSettings, StringComparer.Ordinal).Any();
 
     /// <summary>
-    /// Points config_path at the directory with the mirrors of spec.registries, unless the file has its own registry settings. containerd
-    /// rejects config_path together with the older settings.
+    /// Points config_path at the directory with the mirrors of spec.registries, unless the file already sets config_path or the deprecated
+    /// mirrors or TLS settings. containerd rejects config_path together with those deprecated settings.
     /// </summary>
     private static void ReadHostsDirectory(TomlTable registry)
     {
