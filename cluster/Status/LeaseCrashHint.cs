@@ -10,7 +10,7 @@ namespace Cpctl.Cluster.Status;
 /// </summary>
 internal static class LeaseCrashHint
 {
-    /// <summary>Finds the cause of rejected writes in the errors that operators and agents received; null if none is recognized.</summary>
+    /// <summary>Finds why API servers reject writes, from errors that operators and agents received; null if none is recognized.</summary>
     public static ApiRejectionCause? Cause(IEnumerable<string?> told) =>
         told.Select(text => text is null ? null : ApiRejectionClassifier.InText(text)).FirstOrDefault(cause => cause is not null);
 
@@ -18,7 +18,7 @@ internal static class LeaseCrashHint
     public static ApiRejectionCause? Cause(IEnumerable<ControlPlaneNode> nodes) =>
         Cause(nodes.Select(node => node.Status?.Operator?.Problem));
 
-    /// <summary>A hint that an unready component crashes because it can't renew its Lease; empty if that is not the cause.</summary>
+    /// <summary>A suffix for an unready component's message, saying that it can't renew its Lease; empty if that is not why.</summary>
     public static string Note(string component, ApiRejectionCause? cause) =>
         cause is not null && component is ComponentNames.ControllerManager or ComponentNames.Scheduler
             ? $" (it exits when it can't renew its lease, and renewals are refused: {cause.What})"

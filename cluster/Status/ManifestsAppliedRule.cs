@@ -61,8 +61,8 @@ public sealed class ManifestsAppliedRule(Func<ManifestsReport?> lastReport) : IC
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 
     /// <summary>
-    /// One notice for each manifest set that has left the spec while its objects are kept. A newly elected operator repeats the notices in
-    /// the status until it has applied the manifests itself.
+    /// One notice for each manifest set that was removed from the spec but whose objects are kept. A newly elected operator keeps its
+    /// predecessor's notices until it has applied the manifests itself.
     /// </summary>
     public IEnumerable<(string Reason, string Message)> Notices(ControlPlane controlPlane, DateTimeOffset now) =>
         lastReport()?.KeptSets.Select(set => (NoticeReasons.SetKept, $"{set.What} ({set.Remedy})"))

@@ -27,7 +27,7 @@ public sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Func
         var failed = nodes.Where(node => node.Spec.Pool is null).Select(Failure).OfType<string>().ToArray();
         if (failed.Length == 0)
         {
-            // If no node reports a failure, look for one in status.rollouts: the node on which a change failed may have left.
+            // If no node reports a failure, look for one in status.rollouts: the node that failed may have left the cluster since.
             failed =
             [
                 .. from line in controlPlane.Status?.Rollouts ?? []
@@ -74,7 +74,7 @@ public sealed class NodePoolsRule(Func<IReadOnlyList<NodePool>?> listPools, Func
             );
     }
 
-    /// <summary>Describes the failure of a node without a pool, which no NodePool's status reports.</summary>
+    /// <summary>Describes a failed change on a node that is in no NodePool. A pool's own status covers the other nodes.</summary>
     private static string? Failure(ControlPlaneNode node) =>
         HasFailedKubelet(node)
             ? $"{node.Metadata.Name} went back to its previous kubelet, and no other node gets the new one: {node.Status!.FailureReason}"

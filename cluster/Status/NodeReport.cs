@@ -10,7 +10,7 @@ public sealed record NodeReport
     /// <summary>When the agent last observed the node.</summary>
     public required DateTimeOffset Time { get; init; }
 
-    /// <summary>The node as the API would show it, with the last known target and the current status.</summary>
+    /// <summary>The node's ControlPlaneNode object, with the spec that the agent last knew and the current status.</summary>
     public required ControlPlaneNode Node { get; init; }
 
     /// <summary>Why the agent can't reach the API; null when it can.</summary>

@@ -84,7 +84,7 @@ internal static class NodeRules
                 + "(correct the spec, or retry with `cpctl rollout retry`)"
         );
 
-    /// <summary>Reports a revision that failed on a node which has since left the control plane, and so can't report it itself.</summary>
+    /// <summary>Reports a revision that failed on a node which has since left the control plane and no longer reports it.</summary>
     private static IEnumerable<(string, string)> StopWithoutNode(StatusInputs inputs) =>
         inputs.LatestStop is { } stop && !inputs.Rollout.Any(node => node.Name == stop.Node && node.Failed == node.Target)
             ? [(ConditionReasons.RevisionFailed, stop.Reason)]
@@ -101,8 +101,8 @@ internal static class NodeRules
         );
 
     /// <summary>
-    /// Reports each node whose agent sends heartbeats but no longer observes the node. It reports one problem per node instead of one per
-    /// component; the agent's failure list gives the cause.
+    /// Reports each node whose agent still sends heartbeats but no longer checks the node's components. That is one problem per node, not
+    /// one per component; the agent's list of failures gives the cause.
     /// </summary>
     private static IEnumerable<(string, string)> UnobservedNodes(StatusInputs inputs) =>
         from node in inputs.Rollout
@@ -174,8 +174,8 @@ internal static class NodeRules
         );
 
     /// <summary>
-    /// Reports the nodes' problems with the virtual IP. Skips nodes in a rollout: an agent gets the Linux capability for its network probes
-    /// only when the rollout replaces its pod.
+    /// Reports the nodes' problems with the virtual IP. Skips nodes in a rollout, whose agent may report a false problem: it gets the Linux
+    /// capability that its network probes need only when the rollout replaces its pod.
     /// </summary>
     private static IEnumerable<(string, string)> VirtualAddress(StatusInputs inputs) =>
         from node in inputs.Rollout

@@ -34,8 +34,8 @@ public static class OperatorDownStatus
     }
 
     /// <summary>
-    /// Sets Degraded with the reason, and every other condition to Unknown. A condition whose status does not change keeps its transition
-    /// time.
+    /// Builds a patch that sets the Degraded condition to True, with <paramref name="why"/> in its message, and every other condition to
+    /// Unknown. A condition whose status does not change keeps its transition time.
     /// </summary>
     /// <returns>A merge patch that fails if an operator writes meanwhile; null if the status already says this.</returns>
     public static JsonObject? Patch(ControlPlane controlPlane, string why, DateTimeOffset now)

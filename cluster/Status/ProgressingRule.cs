@@ -5,8 +5,8 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Cluster.Status;
 
 /// <summary>
-/// Decides the Progressing condition. The rollout's last decision may be older than the current spec, revisions and nodes, so the rule uses
-/// that decision only where the current objects agree with it.
+/// Decides the Progressing condition from the step that the rollout controller chose last. The spec, revisions and nodes may have changed
+/// since then, so the rule reports that step only if they still agree with it.
 /// </summary>
 internal static class ProgressingRule
 {
@@ -56,8 +56,8 @@ internal static class ProgressingRule
         );
 
     /// <summary>
-    /// Names the nodes that have not committed the latest revision. Nodes that are still joining are left out, even if they never get
-    /// ready, because rollouts do not include them.
+    /// Names the nodes that do not yet run the latest revision successfully. Nodes that are still joining are left out, even if they never
+    /// get ready, because rollouts do not include them.
     /// </summary>
     private static string Behind(StatusInputs inputs) =>
         string.Join(

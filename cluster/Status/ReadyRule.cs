@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Status;
 namespace Cpctl.Cluster.Status;
 
 /// <summary>
-/// Derives the kstatus conditions Ready and Stalled, which GitOps tools and <c>kubectl wait</c> read. Problems unrelated to the last change
-/// are left out, because they would block everything that is deployed after this object.
+/// Derives the kstatus conditions Ready and Stalled, which GitOps tools and <c>kubectl wait</c> read. Problems unrelated to the last spec
+/// change are left out: a GitOps tool would otherwise hold back everything that it deploys after the ControlPlane.
 /// </summary>
 internal static class ReadyRule
 {

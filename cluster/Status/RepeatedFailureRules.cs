@@ -13,7 +13,7 @@ internal static class RepeatedFailureRules
 
     private const int LongestText = 600;
 
-    /// <param name="nodes">Control-plane nodes and workers. The failures of a node that has stopped reporting are outdated.</param>
+    /// <param name="nodes">Control-plane nodes and workers. Nodes that have stopped reporting are skipped.</param>
     public static IEnumerable<(string Reason, string Message)> Problems(IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now) =>
         Listed(nodes, now, areNotices: false);
 

@@ -48,9 +48,7 @@ public sealed class RiskNoticeRule(Func<IReadOnlyList<KubeNode>> listNodes) : IC
             _ => [],
         };
 
-    /// <summary>
-    /// Reports the zone with the most etcd voters if its loss would end the quorum. Nodes without the label are in no known zone.
-    /// </summary>
+    /// <summary>Warns if losing the zone with the most etcd voters would end the quorum. Ignores Nodes without a zone label.</summary>
     private IEnumerable<(string, string)> Zone(EtcdMemberStatus[] voters)
     {
         var names = voters.Select(voter => voter.Name).ToHashSet(StringComparer.Ordinal);

@@ -19,7 +19,7 @@ internal static class RolloutsCompleteRule
         // Ignore failed manifests: ManifestsApplied reports them, and they must not fail a script that waits for the control plane.
         lines = [.. lines.Where(line => line is not { Name: BatchRolloutSummary.Manifests, Phase: BatchRolloutSummary.Failed })];
 
-        // A failed pool rollout gets a separate reason, PoolNotApplied, because NodePoolsApplied already reports it as a problem.
+        // A failed pool rollout gets its own reason, PoolNotApplied, because the NodePoolsApplied condition already reports that failure.
         return Of(ConditionReasons.ChangeFailed, line =>
             line.Phase == BatchRolloutSummary.Failed && !line.Name.StartsWith(BatchRolloutSummary.PoolPrefix, StringComparison.Ordinal)
         )

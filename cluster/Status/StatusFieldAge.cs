@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Cluster.Status;
 
 /// <summary>
-/// Records when one field of a node's status was last observed, by the monotonic clock. Immutable, so that a copy of the field's value
-/// keeps its age.
+/// Records when the agent last refreshed one field of its node's status, by the monotonic clock. Immutable, so that an older copy of the
+/// field's value does not look fresh after a later refresh.
 /// </summary>
 /// <param name="name">The field's name in the status.</param>
 /// <param name="cachedFor">How long the observer reuses a result, if that is more than a few seconds.</param>

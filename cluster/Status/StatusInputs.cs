@@ -22,7 +22,7 @@ internal sealed record StatusInputs
     /// <summary>The last decision of the control-plane rollout; null before its first.</summary>
     public RolloutStep? Step { get; init; }
 
-    /// <summary>The rollout's last decision if it was to stop the latest revision after a failure; otherwise null.</summary>
+    /// <summary>The rollout's last step, if that step stopped rolling out the latest revision after a failure; otherwise null.</summary>
     public RolloutStep.Stopped? LatestStop => Step is RolloutStep.Stopped stop && stop.Revision >= Latest ? stop : null;
 
     /// <summary>The latest progress of the batched rollouts, such as those of workers and add-ons; null until each has reported.</summary>

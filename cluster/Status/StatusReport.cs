@@ -40,7 +40,7 @@ public sealed record StatusReport
     /// <summary>The CA rotation that is in progress; null if there is none.</summary>
     public KeyRotationStatus? Rotation { get; init; }
 
-    /// <summary>The node that has the virtual IP. The newest report wins, because a lost node's last one may still claim the IP.</summary>
+    /// <summary>The node that has the virtual IP. If several claim it, as a dead node still may, the newest heartbeat wins.</summary>
     public string? AddressHolder() => Nodes.Where(node => node.HasVirtualIP == true).MaxBy(node => node.LastHeartbeat)?.Name;
 }
 
@@ -51,7 +51,7 @@ public sealed record StatusReport
 /// <param name="Version">The lowest Kubernetes version that any node runs.</param>
 /// <param name="LatestRevision">The newest revision.</param>
 /// <param name="PendingGeneration">
-/// The generation of the spec that has no revision yet, so the report describes an earlier one; null if there is none.
+/// The spec's generation while no revision has been made from it, so that the report describes an older spec; otherwise null.
 /// </param>
 public sealed record ClusterSummary(
     string Name,

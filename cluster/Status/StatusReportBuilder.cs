@@ -7,14 +7,14 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Cluster.Status;
 
 /// <summary>
-/// Builds the status report from the API's or an agent's data. Pure. It normally relies on the operator's conditions, and applies the same
-/// rules to the nodes itself only if no operator keeps them up to date.
+/// Builds the report of <c>cpctl status</c> from the API's or an agent's data. It normally takes the problems from the ControlPlane's
+/// conditions. If no operator keeps those up to date, it applies the operator's rules to the nodes itself. Pure.
 /// </summary>
 public static class StatusReportBuilder
 {
     /// <summary>
-    /// How long the API endpoint must be reported as unreachable before the status shows a problem. After a short API outage, nodes report
-    /// the failures that they observed during it until their next probe. After a long outage, agents withhold those failures themselves.
+    /// How long the API endpoint must be reported as unreachable before the status shows a problem. The delay hides outdated failures that
+    /// nodes report after a short API outage, until their next probe. After a long outage, the agents withhold such failures themselves.
     /// </summary>
     private static readonly TimeSpan EndpointGrace = TimeSpan.FromSeconds(15);
 
@@ -110,8 +110,8 @@ public static class StatusReportBuilder
     }
 
     /// <summary>
-    /// Whether the status that a node reported is too old to trust. Its timestamps alone could mislead through clock skew, so the operator,
-    /// which knows when the heartbeats arrived, must also list the node as not ready.
+    /// Whether the status that a node reported is too old to trust. Clock skew can make its timestamps look old, so this also requires that
+    /// the operator, which knows when the heartbeats arrived, lists the node as not ready.
     /// </summary>
     private static bool IsUnknown(ControlPlane controlPlane, ControlPlaneNode node) =>
         controlPlane.Status is { RenewedAt: { } renewed } status
@@ -183,7 +183,7 @@ public static class StatusReportBuilder
     private static bool IsPartOf(Condition condition, Condition? degraded) =>
         condition.Message is { Length: > 0 } message && degraded?.Message?.Contains(message, StringComparison.Ordinal) == true;
 
-    /// <summary>The problems of an agent and its operator that may not have reached the API.</summary>
+    /// <summary>The problems of this machine's agent and operator, which they may have been unable to report to the API.</summary>
     private static IEnumerable<string> ReportsOf(NodeReport? report) =>
         report is null
             ? []

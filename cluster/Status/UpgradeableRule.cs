@@ -13,7 +13,7 @@ internal static class UpgradeableRule
         if (!spec.IsTrue)
             return No(ConditionReasons.SpecInvalid, "the current spec is invalid");
 
-        // Degraded blocks upgrades, unless only workers fail: one of many nearly always does, and workers' reports are untrusted.
+        // Degraded blocks upgrades, unless only workers fail: among many workers one nearly always fails, and their reports are untrusted.
         if (degraded.IsTrue && degraded.Reason != ConditionReasons.WorkerFailing)
             return No(degraded.Reason, $"there is a problem: {degraded.Message}");
 

@@ -12,7 +12,7 @@ public sealed class ApiUseReader(IKubernetesClient api)
     /// <summary>The field managers of Kubernetes' own components, which are upgraded with the API and so do not count as clients.</summary>
     private static readonly string[] OwnComponents = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "cpctl"];
 
-    /// <summary>The annotation of objects that the API server updates itself.</summary>
+    /// <summary>The annotation on flow-control objects that the API server maintains itself, so that no client has to migrate.</summary>
     private const string KeptByServer = "apf.kubernetes.io/autoupdate-spec";
 
     private const int MostWritersNamed = 5;
@@ -23,8 +23,8 @@ public sealed class ApiUseReader(IKubernetesClient api)
         apis.Count == 0 ? [] : await UsesAsync(apis, await api.GetRawAsync("/metrics", cancellationToken), cancellationToken);
 
     /// <summary>
-    /// Finds the APIs that clients use and any release after <paramref name="minor"/> removes: those of <see cref="RemovedApiTable"/>, and
-    /// those whose removal only the API server announces.
+    /// Finds the APIs that clients still use and that a Kubernetes release after 1.<paramref name="minor"/> removes. Removals are known
+    /// from <see cref="RemovedApiTable"/> and from the API server's metrics.
     /// </summary>
     public async Task<IReadOnlyList<RemovedApiUsage>> ReadUsedAsync(int minor, CancellationToken cancellationToken)
     {
@@ -63,7 +63,7 @@ public sealed class ApiUseReader(IKubernetesClient api)
         if (await _served.VerbsAsync(removed.ApiVersion, removed.Resource, cancellationToken) is not { } verbs)
             return null;
 
-        // Search no objects of a resource that can't be listed, such as TokenReview, because those are never stored.
+        // A resource that can't be listed, such as TokenReview, is never stored, so there are no objects to inspect.
         if (!verbs.Contains("list", StringComparer.Ordinal))
             return new(removed, 0, Requested: false);
 
@@ -88,7 +88,7 @@ public sealed class ApiUseReader(IKubernetesClient api)
         };
     }
 
-    /// <summary>The field managers, other than Kubernetes' own, that have written an object in a version.</summary>
+    /// <summary>The field managers, other than Kubernetes' own, that have written the object through the given API version.</summary>
     internal static IReadOnlyList<string> WritersIn(JsonObject item, string apiVersion) =>
         item["metadata"]?["annotations"]?[KeptByServer] is not null
             ? []

@@ -15,7 +15,7 @@ internal static partial class DeprecatedRequests
     public static IReadOnlySet<(string Group, string Version, string Resource)> Of(string metrics) =>
         Requests(metrics).Select(request => (request.Group, request.Version, request.Resource)).ToHashSet();
 
-    /// <summary>The requested APIs whose removal release the API server itself reports. The server names no replacement.</summary>
+    /// <summary>The requested APIs for which the metrics name the release that removes them. The metrics name no replacement.</summary>
     public static IEnumerable<RemovedApi> Announced(string metrics) =>
         (
             from request in Requests(metrics)

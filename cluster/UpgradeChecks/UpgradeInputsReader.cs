@@ -20,13 +20,13 @@ public sealed class UpgradeInputsReader(IKubernetesClient api)
     private const int MostImagesNamed = 50;
 
     /// <param name="change">Applies the requested versions to the spec.</param>
-    /// <exception cref="CpctlException">Failed (1): the cluster is not one of cpctl's.</exception>
+    /// <exception cref="CpctlException">Exit code 1: cpctl does not manage this cluster.</exception>
     public Task<UpgradePlanInputs> ReadAsync(Func<ControlPlaneSpec, ControlPlaneSpec> change, CancellationToken cancellationToken) =>
         ReadAsync(change, null, cancellationToken);
 
     /// <param name="change">Applies the requested versions to the spec.</param>
-    /// <param name="next">A candidate target of automatic updates; null to use their current target.</param>
-    /// <exception cref="CpctlException">Failed (1): the cluster is not one of cpctl's.</exception>
+    /// <param name="next">A release that an automatic update might install; null to use status.updates.target.</param>
+    /// <exception cref="CpctlException">Exit code 1: cpctl does not manage this cluster.</exception>
     public async Task<UpgradePlanInputs> ReadAsync(
         Func<ControlPlaneSpec, ControlPlaneSpec> change,
         UpdateTarget? next,

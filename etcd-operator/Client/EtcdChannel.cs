@@ -19,9 +19,9 @@ internal static class EtcdChannel
         );
 
     /// <summary>
-    /// Creates a gRPC channel to one etcd member. dotnet-etcd's own client is not used because it retries every call, MemberAdd and Txn
-    /// too, spreads calls over all endpoints and stops at 4 MB: a decision about one member needs an answer from that member, and a change
-    /// must be sent once.
+    /// Creates a gRPC channel to one etcd member. The client of the dotnet-etcd library is not used: it retries every call, although
+    /// changes such as MemberAdd and Txn must be sent once; it spreads calls over all endpoints, although a decision about a member needs
+    /// that member's answer; and it limits messages to 4 MB.
     /// </summary>
     /// <param name="forLongCall">
     /// Enables keep-alive pings, which detect a frozen member whose machine still responds. Their timer wakes the process about once a

@@ -10,9 +10,7 @@ public sealed class EtcdException(EtcdFailure failure, Uri endpoint, string reas
 {
     internal const string Compacted = "etcdserver: mvcc: required revision has been compacted";
 
-    /// <summary>
-    /// The errors that etcd returns to clients without a user when authentication is enabled (rpctypes/error.go, 3.4 to 3.6).
-    /// </summary>
+    /// <summary>etcd's errors for unauthenticated clients when its authentication is on (rpctypes/error.go, 3.4 to 3.6).</summary>
     private static readonly string[] AuthErrors =
     [
         "etcdserver: user name is empty",

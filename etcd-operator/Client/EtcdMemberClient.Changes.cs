@@ -19,7 +19,7 @@ public sealed partial class EtcdMemberClient
         var options = new CallOptions(new Metadata { { "hasleader", "true" } }, cancellationToken: cancellationToken);
         using var call = new Watch.WatchClient(_channel).Watch(options);
 
-        // A watch that starts at the compacted revision may miss that revision's deletions (etcd#18089), so start one earlier.
+        // Start at `after`, not `after + 1`: a watch that starts at the compacted revision may miss its deletions (etcd#18089).
         var request = new WatchCreateRequest
         {
             Key = ByteString.CopyFrom(0),
@@ -65,9 +65,7 @@ public sealed partial class EtcdMemberClient
 
 /// <summary>One response of an etcd watch, with a batch of key changes.</summary>
 /// <param name="IsPartial">Whether the next response may continue the last change's transaction.</param>
-/// <param name="MemberRevision">
-/// The member's revision when it sent the message; higher than the changes' while the watch catches up.
-/// </param>
+/// <param name="MemberRevision">The member's revision when it responded. It is ahead of the changes while the watch lags.</param>
 public sealed record EtcdWatchBatch(IReadOnlyList<EtcdChange> Changes, bool IsPartial, long MemberRevision);
 
 /// <summary>The write or the deletion of one key. The changes of a transaction have the same revision.</summary>

@@ -91,7 +91,7 @@ public sealed partial class EtcdMemberClient
 
     /// <summary>
     /// Enables a downgrade of etcd to the minor release of <paramref name="to"/>. Every member then converts its data for that release,
-    /// which takes some seconds. The leader ends the downgrade when all members run that release.
+    /// which takes some seconds. etcd's leader ends the downgrade when all members run that release.
     /// </summary>
     public async Task EnableDowngradeAsync(ReleaseVersion to, CancellationToken cancellationToken)
     {

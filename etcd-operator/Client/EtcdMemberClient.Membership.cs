@@ -5,8 +5,8 @@ namespace Cpctl.Etcd.Client;
 public sealed partial class EtcdMemberClient
 {
     /// <summary>
-    /// Lists the members linearizably. etcd 3.4 ignores the Linearizable field and answers from local state, so a linearizable read goes
-    /// first on every version: once it has returned, this member has applied every change committed before the call.
+    /// Lists the members linearizably. etcd 3.4 ignores the request's Linearizable field and answers from local state. So this method
+    /// always does a linearizable read first, after which the member has applied every change committed before the call.
     /// </summary>
     public async Task<MemberList> MembersAsync(CancellationToken cancellationToken)
     {

@@ -4,7 +4,7 @@ namespace Cpctl.Etcd.Client;
 
 public sealed partial class EtcdMemberClient
 {
-    /// <summary>Reads the Prometheus series whose names start with one of the prefixes. etcd serves them on its client port too.</summary>
+    /// <summary>Reads the Prometheus series whose names start with one of the prefixes, from the member's client port.</summary>
     /// <returns>The values by name and labels, as etcd prints them.</returns>
     public async Task<IReadOnlyDictionary<string, double>> MetricsAsync(IReadOnlyList<string> prefixes, CancellationToken cancellationToken)
     {

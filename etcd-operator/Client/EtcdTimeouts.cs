@@ -23,8 +23,8 @@ public sealed record EtcdTimeouts
     public TimeSpan Silence { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// How long a member's machine may be silent, roughly, before its connection is closed. A call that reads the whole database also fails
-    /// when only the etcd process is silent that long. Whole seconds, at least three.
+    /// Roughly how long a member's machine may not respond before the connection is closed; whole seconds, at least three. Calls that read
+    /// the whole database also fail if the machine responds but the etcd process is frozen for that long.
     /// </summary>
     public TimeSpan Lost { get; init; } = TimeSpan.FromSeconds(15);
 }

@@ -4,9 +4,9 @@ namespace Cpctl.Etcd.Client;
 /// <param name="Version">Its server version, "3.5.30".</param>
 /// <param name="DbSize">Size of the database file in bytes.</param>
 /// <param name="DbSizeInUse">Bytes of the file that hold data; defragmentation reclaims the rest.</param>
-/// <param name="Leader">The leader it knows; 0 for none.</param>
-/// <param name="RaftIndex">Index of the last committed entry it knows.</param>
-/// <param name="RaftAppliedIndex">Index of the last entry in its database.</param>
+/// <param name="Leader">The member id of etcd's leader; 0 if this member knows none.</param>
+/// <param name="RaftIndex">The index of the last raft entry that the member knows to be committed.</param>
+/// <param name="RaftAppliedIndex">The index of the last raft entry that the member has applied to its database.</param>
 /// <param name="IsLearner">Whether the member is a non-voting learner.</param>
 /// <param name="Revision">Its key-value revision.</param>
 /// <param name="Errors">etcd's messages about alarms and a missing leader; empty when the member is healthy.</param>

@@ -9,7 +9,7 @@ namespace Cpctl.Etcd.Client;
 /// <param name="DowngradeTo">The minor release to which a downgrade of the cluster is enabled; null when none is.</param>
 public sealed record StorageVersionStatus(ReleaseVersion Version, ReleaseVersion? DowngradeTo)
 {
-    // The protobuf tag of a status field that dotnet-etcd (etcd 3.5) keeps as unknown. Source: etcd's api/etcdserverpb/rpc.proto.
+    // Protobuf tags of the status fields that etcd 3.6 added, which dotnet-etcd does not parse. Source: etcd's etcdserverpb/rpc.proto.
     private const uint StorageVersionTag = (11 << 3) | (uint)WireFormat.WireType.LengthDelimited;
     private const uint DowngradeInfoTag = (13 << 3) | (uint)WireFormat.WireType.LengthDelimited;
     private const uint EnabledTag = (1 << 3) | (uint)WireFormat.WireType.Varint;

@@ -8,7 +8,7 @@ internal sealed record ContentHash(string Member, EtcdHash Hash);
 /// <summary>Whether an etcd member whose data differs from a peer's has the same data as the majority of voters.</summary>
 public enum MajorityAgreement
 {
-    /// <summary>It is unknown which data most etcd voters have, so no member may be restarted or have its data archived.</summary>
+    /// <summary>No majority is known, so any member may have the right data. None may be restarted or have its data archived.</summary>
     Unknown,
 
     /// <summary>The member has the same content as a majority of voters.</summary>

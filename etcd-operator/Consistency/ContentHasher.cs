@@ -7,7 +7,7 @@ namespace Cpctl.Etcd.Consistency;
 /// <summary>Asks etcd's voters to hash their keys up to the same revision, so that they can be compared during writes.</summary>
 public sealed class ContentHasher(EtcdClientPool pool)
 {
-    /// <summary>Compares the voters that answer. Content counts as correct only when a majority of all voters has it.</summary>
+    /// <summary>Compares the hashes of the voters that answer. Data is correct only if a majority of all voters has it.</summary>
     /// <returns>Null when no voter answers, or a compaction interfered with every attempt.</returns>
     /// <exception cref="EtcdException">A member that was healthy in the view did not answer.</exception>
     internal async Task<MemberHashComparison?> CompareAsync(ClusterView view, CancellationToken cancellationToken)
@@ -35,7 +35,7 @@ public sealed class ContentHasher(EtcdClientPool pool)
     /// hashes.
     /// </summary>
     /// <param name="view">A linearizable view of the cluster.</param>
-    /// <param name="own">The id of the member that exited.</param>
+    /// <param name="own">The id of the member that failed the check.</param>
     /// <param name="told">The hash that the member logged for itself, with its revision; null when it logged none.</param>
     public async Task<CorruptionDiagnosis> JudgeAsync(ClusterView view, ulong own, EtcdHash? told, CancellationToken cancellationToken)
     {

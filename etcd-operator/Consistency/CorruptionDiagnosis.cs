@@ -4,14 +4,14 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Etcd.Consistency;
 
 /// <summary>
-/// The verdict on an etcd member that failed its initial corruption check: whether its own data is wrong, or its peer's. The member cannot
-/// know that itself. The data that a majority of all voters has counts as correct. Pure.
+/// Says whose data is wrong when an etcd member exits at startup because its data differs from a peer's (etcd's initial corruption check).
+/// The member cannot know that itself. The data that a majority of all voters has counts as correct. Pure.
 /// </summary>
 /// <param name="Side">Whether the member agrees with the majority.</param>
 /// <param name="Reason">An explanation for messages.</param>
 public sealed record CorruptionDiagnosis(MajorityAgreement Side, string Reason)
 {
-    /// <param name="voters">The number of voters, the member included.</param>
+    /// <param name="voters">The number of voters, including the member that failed etcd's initial corruption check.</param>
     /// <param name="told">The hash that the member logged for itself, with its revision; null when it logged none.</param>
     /// <param name="then">The other voters' hashes of that revision; those that have compacted it since give none.</param>
     /// <param name="now">The other voters' hashes of one present revision; those that do not answer give none.</param>
@@ -24,7 +24,7 @@ public sealed record CorruptionDiagnosis(MajorityAgreement Side, string Reason)
     {
         var quorum = ClusterView.QuorumOf(voters);
 
-        // If all its peers agree with each other, the member is in the minority, because it differs from at least one of them.
+        // The member failed its check, so it differs from at least one peer. If all its peers agree, it is therefore the minority.
         if (now.Count == voters - 1 && now.Count >= quorum && now.Select(Content).Distinct().Count() == 1)
         {
             return new(

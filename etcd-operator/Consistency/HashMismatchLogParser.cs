@@ -5,8 +5,8 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.Etcd.Consistency;
 
 /// <summary>
-/// Recognizes the log of an etcd that exited because its content differs from a peer's. That does not prove damage, because the peer may be
-/// the wrong one. Source: etcd 3.4 to 3.6, etcdserver/corrupt.go, InitialCheck.
+/// Recognizes the log of an etcd that exited because its data differs from a peer's. That does not prove that this member is damaged: the
+/// peer's data may be wrong instead. Source: etcd 3.4 to 3.6, etcdserver/corrupt.go, InitialCheck.
 /// </summary>
 public static partial class HashMismatchLogParser
 {
@@ -15,7 +15,7 @@ public static partial class HashMismatchLogParser
     /// <summary>Whether the log lines show that etcd exited on a content mismatch.</summary>
     public static bool AppearIn(IEnumerable<string> lines) => lines.Any(line => line.Contains(Sign, StringComparison.Ordinal));
 
-    /// <summary>Parses the hash that the exited etcd logged for its data, once for each differing peer; null if it logged none.</summary>
+    /// <summary>Parses the hash of its own data that etcd logged before it exited on a mismatch; null if it logged none.</summary>
     public static EtcdHash? OwnHash(IEnumerable<string> lines)
     {
         foreach (

@@ -4,9 +4,9 @@ using System.Text;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Reads one value from a bbolt file, etcd's database, without a lock. This is safe because bbolt never changes pages in place, and pages
-/// reachable from a root are not reused before the second transaction after it. Format: go.etcd.io/bbolt, version 2 (page.go, bucket.go,
-/// meta in db.go).
+/// Reads one value from a bbolt file, etcd's database, without a lock. bbolt never changes pages in place, and reuses a page two
+/// transactions later at the earliest. So a read is valid if at most one transaction committed meanwhile, and is repeated otherwise.
+/// Format: go.etcd.io/bbolt, version 2 (page.go, bucket.go, meta in db.go).
 /// </summary>
 internal sealed class BoltFile(IByteSource file)
 {

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace Cpctl.Etcd.Database;
 
-/// <summary>Numbers pages and writes them sequentially on a second thread, because writing them takes as long as building them.</summary>
+/// <summary>Numbers bbolt pages and writes them in order. A second thread writes, as that takes as long as building the pages.</summary>
 /// <param name="pageSize">In bytes.</param>
 internal sealed class BoltPageSink(Stream output, int pageSize)
 {

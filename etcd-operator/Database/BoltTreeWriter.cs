@@ -7,14 +7,14 @@ namespace Cpctl.Etcd.Database;
 internal sealed class BoltTreeWriter(BoltPageSink sink)
 {
     /// <summary>
-    /// The minimum capacity of a branch. bbolt panics when it merges a branch with fewer than two children; with a capacity of four, evenly
-    /// filled branches always have two.
+    /// The minimum number of children that a branch page has room for. With room for four, spreading the children evenly gives every branch
+    /// at least two. bbolt panics when it merges a branch with fewer.
     /// </summary>
     private const int FewestPlaces = 4;
 
     /// <summary>
-    /// The fill ratio of a leaf: it grows until it has this many used bytes for each unused one. Giving each large value its own pages
-    /// would make a restored database larger than its source, and exceed the quota.
+    /// A leaf keeps growing into overflow pages until it has this many used bytes for each unused one. Otherwise large values would leave
+    /// pages partly empty, and a restored database could be larger than its source and exceed etcd's quota.
     /// </summary>
     private const int UsedPerUnused = 16;
 

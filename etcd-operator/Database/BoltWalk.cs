@@ -3,8 +3,8 @@ using System.Buffers.Binary;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Walks a whole bbolt file once, in key order, with the checks of bbolt's own tool: every page has the right id and one owner, its keys
-/// are ordered and within its parent's bounds, and the freelist names all other pages. Damaged pages are recorded and skipped.
+/// Walks a whole bbolt file once, in key order, with the checks of bbolt's own tool: every page has the right id and is referenced once,
+/// its keys are ordered and within its parent's bounds, and the freelist names all unused pages. Damaged pages are recorded and skipped.
 /// </summary>
 internal sealed class BoltWalk
 {

@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// A hash table with a value for each key of a database. It grows in chunks that are never copied; a Dictionary doubles, and with its
-/// discarded arrays uses up to four times the size of its content.
+/// A hash table that saves memory when it holds a value for each key of an etcd database. It grows in chunks that are never copied, whereas
+/// a Dictionary doubles its arrays and, counting the discarded ones, uses up to four times the size of its content.
 /// </summary>
 internal sealed class ChunkedHashMap<TKey, TValue>
     where TKey : struct, IEquatable<TKey>

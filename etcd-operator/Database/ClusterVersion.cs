@@ -5,9 +5,9 @@ using Cpctl.Etcd.Launch;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Reads etcd's cluster version, the minor release for which a member's database is written. The leader raises it to the oldest member's
-/// minor release once it has heard from every member. A rollback is possible only until then: afterwards an older etcd refuses the data
-/// ("invalid downgrade"). Source: etcd's upgrade guides, "Downgrade".
+/// Reads etcd's cluster version, the minor release for which a member's database is written. Once all members run a newer minor release,
+/// etcd's leader raises the cluster version to it. The upgrade can be rolled back only until then: afterwards an older etcd refuses the
+/// data ("invalid downgrade"). Source: etcd's upgrade guides, "Downgrade".
 /// </summary>
 public static class ClusterVersion
 {

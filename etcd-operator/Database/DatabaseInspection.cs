@@ -30,7 +30,7 @@ internal sealed class DatabaseInspection : IBoltVisitor
     public static DatabaseReport Run(IByteSource file, CancellationToken cancellationToken) =>
         Run(file, followsKeys: true, cancellationToken);
 
-    /// <summary>Runs the same checks in constant memory. The report has no statistics about live keys.</summary>
+    /// <summary>Inspects the database in constant memory, by leaving the statistics about live keys out of the report.</summary>
     /// <inheritdoc cref="Run(IByteSource, CancellationToken)" path="/exception"/>
     public static DatabaseReport RunWithoutKeyStatistics(IByteSource file, CancellationToken cancellationToken) =>
         Run(file, followsKeys: false, cancellationToken);

@@ -28,7 +28,7 @@ public sealed record DatabaseReport
     /// <summary>etcd's cluster version, the release for which the data is written; null before the first election.</summary>
     public required ReleaseVersion? WrittenFor { get; init; }
 
-    /// <summary>Describes enabled etcd features that a control plane does not use, such as authentication. A restore drops them.</summary>
+    /// <summary>The enabled etcd features that Kubernetes does not use, such as etcd's authentication. A restore turns them off.</summary>
     public IReadOnlyList<string> Modes { get; init; } = [];
 
     public required IReadOnlyList<MemberInfo> Members { get; init; }
@@ -65,7 +65,7 @@ public sealed record DatabaseReport
     public bool IsIntact => DamageCount == 0;
 }
 
-/// <param name="Entries">For "key": one for each write since the last compaction.</param>
+/// <param name="Entries">The number of entries. etcd's bucket "key" has one for each write that compaction has not removed.</param>
 /// <param name="Bytes">The total size of keys and values.</param>
 public sealed record BucketUsage(string Name, long Entries, long Bytes);
 

@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Database;
 
-/// <summary>Checks a stored freelist against the pages in use: each page must be in exactly one of the two sets.</summary>
+/// <summary>Checks that each page of a bbolt file is either in use or in the stored freelist, but not both.</summary>
 /// <param name="met">Pages in use.</param>
 /// <param name="last">How many pages there are.</param>
 internal sealed class FreeListCheck(PageSet met, ulong last, DamageList damage)

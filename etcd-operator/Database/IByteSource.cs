@@ -6,7 +6,7 @@ public interface IByteSource
     /// <summary>The length in bytes.</summary>
     long Length { get; }
 
-    /// <returns>How many bytes were read: fewer than asked for only at the end.</returns>
-    /// <exception cref="IOException">They can't be read.</exception>
+    /// <returns>The number of bytes read. It is less than the buffer's length only at the end of the source.</returns>
+    /// <exception cref="IOException">The source can't be read.</exception>
     int Read(Span<byte> buffer, long offset);
 }

@@ -4,8 +4,8 @@ using System.Text;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Replays the writes in the bucket "key" to find the live keys. Stores only a hash and the last revision of each key, about 45 bytes and
-/// far less than etcd needs. Keys with the same hash (one chance in a million for ten million keys) count as one.
+/// Finds the keys that currently exist by replaying the writes in etcd's bucket "key". Keeps only a hash and the last revision per key
+/// (about 45 bytes, far less than etcd). Keys with the same hash (one chance in a million for ten million keys) count as one.
 /// </summary>
 internal sealed class KeyStatistics
 {

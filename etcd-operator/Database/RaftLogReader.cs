@@ -3,8 +3,8 @@ using System.Buffers.Binary;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Reads the records of one write-ahead log file and verifies their checksums. A torn record marks the end of the log in the last file and
-/// is damage in any other file. Source: etcd's wal/decoder.go.
+/// Reads the records of one file of etcd's write-ahead log and verifies their checksums. A partly written record is normal at the end of
+/// the last file, where it ends the log; in any other file it is damage. Source: etcd's wal/decoder.go.
 /// </summary>
 /// <param name="isLast">Whether no file follows.</param>
 /// <param name="checksum">The checksum of the previous file's last record; zero for the first file.</param>

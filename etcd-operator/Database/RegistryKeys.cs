@@ -39,7 +39,7 @@ public static class RegistryKeys
     /// <summary>The heartbeat Leases of kubelets.</summary>
     public const string NodeLeases = Leases + "kube-node-lease/";
 
-    /// <summary>The Service default/kubernetes, through which pods reach the API server. The next key is that of its Endpoints.</summary>
+    /// <summary>The etcd key of the Service default/kubernetes, through which pods reach the API server.</summary>
     public const string KubernetesService = Root + "services/specs/default/kubernetes";
     public const string KubernetesEndpoints = Root + "services/endpoints/default/kubernetes";
     public const string KubernetesEndpointSlice = Root + "endpointslices/default/kubernetes";

@@ -16,9 +16,8 @@ public readonly record struct ResourceKey(string Type, string? Namespace)
     private const int LongestKey = 1024;
 
     /// <summary>
-    /// Whether the key's resource type and namespace can be derived from the path before its last slash. That holds for keys of three or
-    /// more segments, whose last segment is only the object's name. Keys under "services" need four segments, because their third can be a
-    /// type.
+    /// Whether the key's resource type and namespace follow from the path before its last slash, so that they can be cached by that path.
+    /// That holds for keys with at least three segments, or four under "services", where the third ("specs" or "endpoints") names the type.
     /// </summary>
     public static bool IsDecidedByParent(ReadOnlySpan<byte> key) =>
         key.Length <= LongestKey

@@ -15,7 +15,7 @@ public static class SnapshotFile
         return new SnapshotReport(database, digest.TrailerMatches);
     }
 
-    /// <summary>Inspects and hashes a snapshot in parallel, because one takes as long as the other.</summary>
+    /// <summary>Inspects and hashes a snapshot on two threads, because both tasks take about equally long.</summary>
     /// <param name="beside">A second reader of the same bytes, for the second thread.</param>
     /// <inheritdoc cref="ReadDatabase" path="/exception"/>
     public static async Task<(DatabaseReport Database, SnapshotDigest Digest)> InspectAsync(

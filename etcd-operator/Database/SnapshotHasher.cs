@@ -5,7 +5,7 @@ namespace Cpctl.Etcd.Database;
 
 /// <summary>
 /// Computes a snapshot's SHA-256 and verifies the trailer (the SHA-256 that etcd appends) in one pass. A database is a whole number of
-/// pages, so the size shows whether there is a trailer. Source: etcdutl's restore, "snapshot missing hash but --skip-hash-check=false".
+/// pages, so the file's size shows whether there is a trailer. etcdutl's snapshot restore detects it in the same way.
 /// </summary>
 public static class SnapshotHasher
 {

@@ -1,8 +1,8 @@
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// The end of a stopped member's write-ahead log. Entries after the recorded commit index may have been acknowledged to clients, because
-/// the index is recorded after the commit. The member with the highest last term, then the highest last index, has lost the least.
+/// The end of a stopped member's write-ahead log, which shows who has the newest data: the member with the highest LastTerm, then the
+/// highest LastIndex. Entries after RecordedCommit count too, as clients may get a reply before the commit index is recorded.
 /// </summary>
 /// <param name="Term">raft's current term.</param>
 /// <param name="Vote">The member that this one voted for in the current term; zero for none.</param>
@@ -51,7 +51,7 @@ public sealed record WalTail(ulong Term, ulong Vote, ulong RecordedCommit, ulong
         {
             RaftRecordKind.State => this with { Term = numbers[1], Vote = numbers[2], RecordedCommit = numbers[3] },
 
-            // A WAL entry replaces all earlier-written entries from its index on, which came from a deposed raft leader.
+            // The entry written last ends the log, even if its index is lower: it replaces entries of a former raft leader.
             RaftRecordKind.Entry => this with { LastTerm = numbers[2], LastIndex = numbers[3] },
             _ when numbers[1] > LastIndex => this with { LastTerm = numbers[2], LastIndex = numbers[1] },
             _ => this,

@@ -3,8 +3,8 @@ using System.Text.Json;
 namespace Cpctl.Etcd.Launch;
 
 /// <summary>
-/// Checks that an etcd data directory holds the data of the member that is about to start. etcd itself starts whatever it finds, and a
-/// member that starts without the data it has acknowledged can lose writes for the whole cluster.
+/// Checks that an etcd data directory holds the data of the member that is about to start. etcd itself starts with whatever data it finds,
+/// and a member that lacks writes which it has acknowledged can make the whole cluster lose them.
 /// </summary>
 public sealed class DataDirectory(string path)
 {

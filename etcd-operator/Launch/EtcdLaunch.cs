@@ -11,7 +11,7 @@ public static class EtcdLaunch
 {
     /// <param name="arguments">What follows "etcd-launch".</param>
     /// <param name="log">Standard error; becomes the container's log.</param>
-    /// <param name="time">For the bounded wait.</param>
+    /// <param name="time">The clock that limits the waits before etcd starts.</param>
     /// <returns>
     /// Returns only when etcd was not exec'd: a <see cref="LaunchExitCode"/>, or the exit code of a <see cref="LearnerCatchUpRun"/>.
     /// </returns>
@@ -105,8 +105,8 @@ public static class EtcdLaunch
         ];
 
     /// <summary>
-    /// Waits a limited time for membership.json, which says as which member etcd starts. The first node starts its etcd container before
-    /// that member has been added to the cluster.
+    /// Waits a limited time for membership.json, in which the agent names the etcd member to start as. The file may come late, because a
+    /// cluster's first node starts its etcd container before that member has been added to the cluster.
     /// </summary>
     private static async Task WaitForIdentityAsync(LaunchOptions options, TextWriter log, TimeProvider time)
     {

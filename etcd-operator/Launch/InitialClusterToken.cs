@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace Cpctl.Etcd.Launch;
 
 /// <summary>
-/// etcd's --initial-cluster-token. Cluster and member ids are computed from it: with a random one, ids never repeat, and old members never
-/// fit a new cluster.
+/// Creates etcd's --initial-cluster-token, from which etcd computes cluster and member ids. The token is random, so that ids never repeat
+/// and a member of an old cluster can never be taken for one of a new cluster.
 /// </summary>
 public static class InitialClusterToken
 {

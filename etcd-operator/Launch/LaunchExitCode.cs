@@ -6,7 +6,7 @@ public enum LaunchExitCode
     /// <summary>The command-line arguments are invalid.</summary>
     Usage = 64,
 
-    /// <summary>membership.json is missing or unreadable: the agent writes it.</summary>
+    /// <summary>membership.json, in which the agent names the etcd member to start as, is missing or unreadable.</summary>
     NoIdentity = 65,
 
     /// <summary>
