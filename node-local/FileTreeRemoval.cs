@@ -35,7 +35,7 @@ internal static class FileTreeRemoval
         }
     }
 
-    /// <summary>Deletes a file or tree and ignores errors. The next attempt to copy to this path removes what is left.</summary>
+    /// <summary>Deletes what a failed copy has left, and ignores errors. The next copy to this path removes any remains.</summary>
     public static void TryRemove(string path)
     {
         try

@@ -11,14 +11,14 @@ public static class HostAddresses
     /// <summary>The primary IPv4 address, or else the primary IPv6 address; null if there is none.</summary>
     public static IPAddress? Primary => PrimaryOf(AddressFamily.InterNetwork) ?? PrimaryOf(AddressFamily.InterNetworkV6);
 
-    /// <summary>The address of the default route, or the first that is not loopback; null when there is none.</summary>
+    /// <summary>The source address of the default route, or else the first non-loopback address; null if there is none.</summary>
     public static IPAddress? PrimaryOf(AddressFamily family)
     {
         var present = All.Where(address => address.AddressFamily == family && !IPAddress.IsLoopback(address));
         if (family == AddressFamily.InterNetwork)
             return SourceTowards(IPAddress.Parse("192.0.2.1")) ?? present.FirstOrDefault();
 
-        // Use the kernel's source address only to find the interface, because the kernel prefers temporary IPv6 addresses.
+        // The kernel prefers a temporary IPv6 address as the source, so return a stable address of the same interface instead.
         return (SourceTowards(IPAddress.Parse("2001:db8::1")) ?? present.FirstOrDefault(IpAddressRules.IsUsable)) is { } source
             ? DualStackAddress.Beside(source, family)
             : null;

@@ -5,8 +5,8 @@ using System.Runtime.InteropServices;
 namespace Cpctl.NodeLocal;
 
 /// <summary>
-/// Lists addresses with getifaddrs(3). <see cref="NetworkInterface"/> also reads the routing tables and the link speed once for each
-/// interface, and a node has an interface for each pod.
+/// Lists the machine's IP addresses with getifaddrs(3). .NET's <see cref="NetworkInterface"/> is too slow: it also reads the routing tables
+/// and the link speed for each interface, and a node has an interface for each pod.
 /// </summary>
 internal static partial class InterfaceAddresses
 {

@@ -9,8 +9,8 @@ namespace Cpctl.NodeLocal;
 public static class IpAddressRules
 {
     /// <summary>
-    /// Ranges that embed an IPv4 address, which some verifiers treat as that address: IPv4-mapped, IPv4-compatible and IPv4-translated (RFC
-    /// 4291, 2765), NAT64 (RFC 6052, 8215), 6to4 (RFC 3056) and Teredo (RFC 4380).
+    /// IPv6 ranges that embed an IPv4 address, so that some software treats them as that address: IPv4-mapped, IPv4-compatible and
+    /// IPv4-translated (RFC 4291, 2765), NAT64 (RFC 6052, 8215), 6to4 (RFC 3056) and Teredo (RFC 4380).
     /// </summary>
     private static readonly IPNetwork[] Embedding =
     [
@@ -23,7 +23,7 @@ public static class IpAddressRules
     ];
 
     /// <summary>
-    /// Ranges that other machines can't use to reach a node: this network, loopback, link-local, multicast, reserved, site-local.
+    /// Ranges at which no other machine can reach a node: 0.0.0.0/8, loopback, link-local, multicast, reserved and site-local.
     /// </summary>
     private static readonly IPNetwork[] Unusable =
     [
@@ -45,7 +45,7 @@ public static class IpAddressRules
     /// <summary>The canonical text of an address; null if the text is not an address.</summary>
     public static string? Normal(string text) => TryParse(text, out var address) ? address.ToString() : null;
 
-    /// <summary>Whether a node can be reached at the address, and no verifier could mistake it for another one.</summary>
+    /// <summary>Whether other machines can reach a node at the address, and it embeds no IPv4 address in an IPv6 one.</summary>
     public static bool IsUsable(IPAddress address) =>
         (address.AddressFamily == AddressFamily.InterNetwork || address.ScopeId == 0)
         && !address.IsIPv4MappedToIPv6 // IPNetwork treats a mapped address as its IPv4 address.

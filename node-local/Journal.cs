@@ -24,8 +24,8 @@ public sealed class Journal : IDisposable
 
     /// <param name="path">The .jsonl file; made with mode 0600 when missing.</param>
     /// <param name="limit">
-    /// The size in bytes at which the file is rotated to NAME.1, replacing the previous one. Null never rotates, for sequences that need
-    /// the whole history.
+    /// The size in bytes at which the file is rotated to NAME.1, replacing the previous one. Null never rotates, for operations that need
+    /// every entry in order to resume.
     /// </param>
     public Journal(string path, TimeProvider time, long? limit = null)
     {
@@ -216,7 +216,7 @@ public sealed class Journal : IDisposable
     }
 }
 
-/// <param name="Phase">The phase; phase names are public.</param>
+/// <param name="Phase">The name of an operation's phase. Users see these names.</param>
 /// <param name="Step">The step inside the phase, or null for the phase as a whole.</param>
 /// <param name="State">started, done or failed.</param>
 /// <param name="Detail">Details for the user. Never a secret.</param>

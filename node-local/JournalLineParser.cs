@@ -9,10 +9,10 @@ internal static class JournalLineParser
     private const string Beginning = "{\"time\":";
 
     /// <param name="line">Without its line break.</param>
-    /// <param name="isWhole">False when something before the entry, or all of it, is torn.</param>
+    /// <param name="isWhole">False if the line is, or begins with, the fragment of an interrupted write.</param>
     /// <returns>
-    /// Null if the line has no entry. A complete entry after a torn one counts, because earlier releases appended directly after a failed
-    /// write.
+    /// The entry; null if the line has none. An entry that follows a fragment on the same line is returned too, because earlier releases
+    /// did not start a new line after a failed write.
     /// </returns>
     public static PhaseJournalEntry? Parse(string line, out bool isWhole)
     {

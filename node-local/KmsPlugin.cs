@@ -11,9 +11,7 @@ namespace Cpctl.NodeLocal;
 /// <summary>Runs the checks on a local KMS v2 plugin that API servers run before they use it.</summary>
 public static class KmsPlugin
 {
-    /// <summary>
-    /// The longest wait for a KMS plugin's answer. It caps the spec's timeout, because the agent does little else while it waits.
-    /// </summary>
+    /// <summary>The longest wait for a KMS plugin. It caps the spec's timeout, because the agent does little else meanwhile.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(10);
 
     /// <summary>The KMS protocol versions that API servers accept.</summary>

@@ -53,7 +53,7 @@ internal static partial class LibC
     /// <summary>rename(2). Returns 0 or the errno, so that callers can tell "another file system" from a failure.</summary>
     internal static int Rename(string from, string to) => RenameNative(from, to) == 0 ? 0 : Marshal.GetLastPInvokeError();
 
-    /// <summary>Changes the owner to root:root when running as root; otherwise (render, tests) does nothing.</summary>
+    /// <summary>Changes the owner to root:root. Does nothing unless running as root, which <c>cpctl render</c> and tests may not.</summary>
     internal static void GiveToRoot(string path) => GiveTo(path, 0);
 
     /// <summary>Changes the owner to a user and the group with the same id when running as root. Does not follow links.</summary>
@@ -116,7 +116,7 @@ internal static partial class LibC
     /// <summary>Sets an environment variable for this process's native libraries only.</summary>
     internal static void SetVariableForLibraries(string name, string value)
     {
-        // Call .NET's setter first, so that .NET caches the old environment. cpctl and its child processes then don't see the change.
+        // Make .NET cache the environment before setenv changes it, so that managed code and child processes keep seeing the old value.
         Environment.SetEnvironmentVariable(name, Environment.GetEnvironmentVariable(name));
         _ = SetEnvironment(name, value, overwrite: 1);
     }

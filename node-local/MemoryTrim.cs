@@ -7,7 +7,7 @@ namespace Cpctl.NodeLocal;
 public sealed class MemoryTrim : IDisposable
 {
     /// <summary>
-    /// The growth in bytes that triggers a trim. It exceeds the idle size of the young generations, which would only grow back.
+    /// The growth in bytes that triggers a trim. It is above the idle size of the GC's young generations, because trimming those is futile.
     /// </summary>
     private const long WorthReturning = 6 << 20;
 

@@ -8,10 +8,10 @@ namespace Cpctl.NodeLocal;
 /// <param name="Name">The Kubernetes node name.</param>
 /// <param name="Ip">The address other nodes reach it by.</param>
 /// <param name="Role">Control plane or worker.</param>
-/// <param name="ClusterId">The cluster's GUID, from its signers.</param>
+/// <param name="ClusterId">The cluster's GUID, which is stored with its CA keys.</param>
 /// <param name="Endpoint">The cluster's control-plane endpoint, host:port.</param>
 /// <param name="RuntimeSocket">
-/// Where the node's container runtime listens; null on nodes of earlier releases, for <see cref="RuntimeSockets.Containerd"/>.
+/// Where the node's container runtime listens. Earlier releases wrote null, which means <see cref="RuntimeSockets.Containerd"/>.
 /// </param>
 public sealed record NodeIdentity(string Name, string Ip, NodeRole Role, Guid ClusterId, string Endpoint, string? RuntimeSocket = null)
 {

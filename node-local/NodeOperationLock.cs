@@ -14,7 +14,7 @@ public sealed class NodeOperationLock : IDisposable
 
     private NodeOperationLock(NodePaths paths, FileLock held, bool madeFolder) => (_paths, _held, _madeFolder) = (paths, held, madeFolder);
 
-    /// <exception cref="CpctlException">Refused (3): another command holds the lock.</exception>
+    /// <exception cref="CpctlException">Refused (exit code 3): another command holds the lock.</exception>
     public static NodeOperationLock Take(NodePaths paths) =>
         TryTake(paths)
         ?? throw new CpctlException(

@@ -49,14 +49,14 @@ public sealed class NodePaths
     public string StateDirectory => At("var/lib/cpctl");
 
     /// <summary>
-    /// A file that marks this machine as a duplicate, such as a disk clone, of another machine that already runs as this node. It holds the
-    /// other machine's address.
+    /// A file that exists if this machine is a duplicate, such as a disk clone, of a machine that already runs as this node. It holds the
+    /// address of that first machine.
     /// </summary>
     public string FirstMachineFile => At("var/lib/cpctl/first-machine");
     public string SignersDirectory => At("var/lib/cpctl/signers");
     public string SignersFile => At("var/lib/cpctl/signers/signers.json");
 
-    /// <summary>The spare copy of the CA keys. It is beside the original, so that only one directory holds those keys.</summary>
+    /// <summary>The spare copy of the CA keys. Unlike other spares, it is beside the original, to keep the keys in one directory.</summary>
     public string SpareSignersFile => At("var/lib/cpctl/signers/signers.spare.json");
     public string SealingKeyFile => At("var/lib/cpctl/signers/sealing.key");
     public string ClusterSigningCertificate => At("var/lib/cpctl/signers/cluster-ca.crt");
@@ -67,7 +67,7 @@ public sealed class NodePaths
     /// <summary>The ControlPlane object as this node's agent last observed it.</summary>
     public string ControlPlaneFile => At("var/lib/cpctl/control-plane.json");
 
-    /// <summary>The list of evicted nodes as this node's agent last observed it.</summary>
+    /// <summary>The agent's copy of the list of nodes that <c>cpctl node remove --evict</c> has shut out of the cluster.</summary>
     public string EvictedNodesFile => At("var/lib/cpctl/evicted-nodes.json");
 
     /// <summary>The addresses of the cluster's API servers as this node's agent last observed them.</summary>
@@ -92,7 +92,7 @@ public sealed class NodePaths
     public string AdministratorsMarker => At("var/lib/cpctl/administrators-bound");
 
     /// <summary>
-    /// A marker file which records that no cluster needs this node's etcd member, as after the node has left. Only a reset removes it.
+    /// A marker file which tells <c>cpctl reset</c> that no cluster needs this node's etcd member, for example after the node's removal.
     /// </summary>
     public string LeftMarker => At("var/lib/cpctl/left");
 
@@ -129,11 +129,11 @@ public sealed class NodePaths
     public string RecoveryDirectory => At("var/lib/cpctl/recovery");
 
     /// <summary>
-    /// The directory with kubeadm's files in their layout on a node: saved when cpctl adopted the cluster, or prepared by an ejection.
+    /// The directory that mirrors kubeadm's files on this node: saved by <c>cpctl adopt</c>, or prepared by <c>cpctl eject</c>.
     /// </summary>
     public string KubeadmFilesDirectory => At("var/lib/cpctl/kubeadm");
 
-    /// <summary>The directory with the task, program and result of a running <c>cpctl adopt</c> or <c>cpctl eject</c>.</summary>
+    /// <summary>The directory of a running <c>cpctl adopt</c> or <c>cpctl eject</c>: the node's task, result and cpctl binary.</summary>
     public string NodeTaskDirectory => At("var/lib/cpctl/task");
 
     public string LocksDirectory => At("var/lib/cpctl/locks");
@@ -177,7 +177,7 @@ public sealed class NodePaths
     /// <summary>The directory with the kubelet's last known good files, kept while new ones are being verified.</summary>
     public string KubeletProvedDirectory => At("var/lib/cpctl/kubelet-proved");
 
-    /// <summary>The program that the host runs to restore the kubelet's last known good files.</summary>
+    /// <summary>The rollback script that systemd runs to restore the kubelet's last known good files.</summary>
     public string KubeletGuardFile => At("var/lib/cpctl/bin/kubelet-guard");
 
     /// <summary>The drop-in with which systemd runs the kubelet.</summary>
@@ -187,7 +187,7 @@ public sealed class NodePaths
     public string KubeletProgramsDirectory => At("var/lib/cpctl/kubelets");
 
     /// <summary>
-    /// The file that the host writes before each start of the kubelet: the binary's path, and its --version output on a second line.
+    /// The file that records which kubelet systemd last started: the binary's path, and its --version output on a second line.
     /// </summary>
     public string KubeletStartedFile => At("run/cpctl/kubelet.started");
 
@@ -208,8 +208,8 @@ public sealed class NodePaths
     public string KubeletTrialFile => At("run/cpctl/kubelet.trial");
 
     /// <summary>
-    /// A marker file which shows that the host rolled the kubelet back to its last known good files, because new files were not verified in
-    /// time. The host creates it by renaming <c>KubeletTrialFile</c>.
+    /// A marker file which shows that the rollback script restored the kubelet's last known good files, because the new ones were not
+    /// verified in time. The script creates it by renaming <c>KubeletTrialFile</c>.
     /// </summary>
     public string KubeletPutBackFile => At("run/cpctl/kubelet.put-back");
 
@@ -243,7 +243,7 @@ public sealed class NodePaths
     public string MachineUnitsMarker => At("run/cpctl/machine.units");
 
     /// <summary>
-    /// The file that lists, one per line, what the host's last repair of the node could not fix. Every run renews its modification time.
+    /// The file that lists, one per line, what the last <c>cpctl machine repair</c> could not fix. Every run renews its modification time.
     /// </summary>
     public string RepairReportFile => At("run/cpctl/repair.report");
 
@@ -257,9 +257,9 @@ public sealed class NodePaths
     public NodePaths WithRuntime(string? socket) => new(Root, socket ?? RuntimeSockets.Containerd);
 
     /// <summary>
-    /// Returns the directory layout that holds the spare copy of <paramref name="path"/>, from which a damaged file is restored. Spares of
-    /// files in the state directory are below the PKI directory; all others are below the credentials directory. <c>cpctl reset</c>
-    /// archives both directories in every release, so no spare survives a reset.
+    /// Returns the paths of the tree that holds the spare copy of <paramref name="path"/>, from which a damaged file is restored. Files in
+    /// the state directory have their spares below the PKI directory; all others below the credentials directory. Both places were chosen
+    /// because every release's <c>cpctl reset</c> archives them, so no spare survives a reset.
     /// </summary>
     public NodePaths SparesOf(string path) =>
         new(Path.Combine(path.StartsWith(StateDirectory, StringComparison.Ordinal) ? PkiDirectory : CredentialsDirectory, "spare"));
@@ -288,7 +288,7 @@ public sealed class NodePaths
     /// <summary>The manifest of the static pod <paramref name="podName"/>: its name and ".yaml".</summary>
     public string Manifest(string podName) => At($"etc/kubernetes/manifests/{podName}.yaml");
 
-    /// <summary>A path under the root; a leading slash is ignored.</summary>
+    /// <summary>Resolves a node's path against <see cref="Root"/>; a leading slash is ignored.</summary>
     public string At(string relative) => Path.Combine(Root, relative.TrimStart('/'));
 
     /// <summary>Strips the root prefix from a path. Manifests and kubeconfigs need the result, the path on a real node.</summary>

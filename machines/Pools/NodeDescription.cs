@@ -19,7 +19,7 @@ public sealed record NodeDescription(
     IReadOnlyList<string> Notes
 )
 {
-    /// <exception cref="CpctlException">Bad input (2): there is no such node.</exception>
+    /// <exception cref="CpctlException">Bad input (exit code 2): there is no such node.</exception>
     public static async Task<NodeDescription> ReadAsync(IKubernetesClient api, string name, CancellationToken cancellationToken)
     {
         var node = await new PoolAssignment(api).NodeAsync(name, cancellationToken);

@@ -10,7 +10,7 @@ namespace Cpctl.Machines.Service;
 public static class MachineConfigRevert
 {
     /// <returns>What the user should know about the machine, as a sentence; null when there is nothing to say.</returns>
-    /// <exception cref="CpctlException">Failed (1): the ledger is damaged, or a file or unit is still as the pool made it.</exception>
+    /// <exception cref="CpctlException">Failed (exit code 1): the ledger is damaged, or a file or unit was not reverted.</exception>
     public static Task<string?> RunAsync(NodePaths paths, Action<string> report, CancellationToken cancellationToken) =>
         RunAsync(paths, new HostCommandRunner(ProgramRunResult.RunAsync), report, cancellationToken);
 

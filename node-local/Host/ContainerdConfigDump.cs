@@ -30,8 +30,8 @@ public sealed class ContainerdConfigDump(string text)
         if (host.FindProgram("containerd") is not { } containerd)
             return null;
 
-        // A unit may name another config file (Flatcar's does), and a machine may run several containerds. Consider only system services,
-        // because any user can start a process of this name.
+        // Take the config file from each running containerd's flags: a unit may name a custom one (Flatcar's does), and several may run.
+        // Consider only system services, because any user can start a process named containerd.
         var services = host.FindProcesses("containerd")
             .Where(process => process.Unit?.StartsWith("user@", StringComparison.Ordinal) == false)
             .Select(process => (File: Flag(process, "config"), Socket: Flag(process, "address")));

@@ -6,8 +6,8 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.NodeLocal.Host;
 
 /// <summary>
-/// Copies this program, its loader and its libraries to the host, for the machine service and for etcd-launch, which runs in etcd's image
-/// without a libc. Every loaded library is copied: the loader would take a missing one from the host, where it may need a different libc.
+/// Copies cpctl with its dynamic loader and libraries to the host. The copy runs in systemd units, and as etcd's launcher in etcd's image,
+/// which has no libc. All loaded libraries are copied, because the host's version of a missing one might need a different libc.
 /// </summary>
 /// <param name="directory">Where the copy goes.</param>
 public sealed partial class CpctlHostInstaller(string directory)
@@ -18,7 +18,7 @@ public sealed partial class CpctlHostInstaller(string directory)
     private readonly Dictionary<(string Source, string Target), FileMetadataSnapshot> _published = [];
 
     /// <summary>
-    /// Maps each file's name under bin/ to its source. Empty unless this process is cpctl itself, rather than a test host.
+    /// Lists the files to copy, as a map from their name under bin/ to their source path. Empty when running under a test host.
     /// </summary>
     public static IReadOnlyDictionary<string, string> OfThisProcess()
     {
@@ -28,7 +28,7 @@ public sealed partial class CpctlHostInstaller(string directory)
         // Hash something, so that .NET loads OpenSSL and the library appears in the process's memory map.
         _ = SHA256.HashData([]);
 
-        // Look for cpctl beside the process's path: on the host, cpctl starts through the dynamic loader, so that path is the loader's.
+        // Find cpctl in the directory of the process's executable, because on the host that executable is the dynamic loader, not cpctl.
         return Of(Path.Combine(Path.GetDirectoryName(path)!, "cpctl"), File.ReadAllLines("/proc/self/maps"));
     }
 
@@ -52,8 +52,8 @@ public sealed partial class CpctlHostInstaller(string directory)
     }
 
     /// <summary>
-    /// Copies cpctl and its libraries to the host. A changed file is replaced by rename, so running processes are not affected. Files
-    /// untouched since the last call are not read again, which would cost each node half a second per rollout.
+    /// Copies cpctl and its libraries to the host. A changed file is replaced by rename, so running processes are not affected. Files whose
+    /// metadata is unchanged since the last call are skipped, because comparing them would cost half a second per node and rollout.
     /// </summary>
     public void Publish(IReadOnlyDictionary<string, string> files)
     {

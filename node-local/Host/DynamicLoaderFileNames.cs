@@ -1,8 +1,8 @@
 namespace Cpctl.NodeLocal.Host;
 
 /// <summary>
-/// File names, in a node's bin directory, of the dynamic loader that starts etcd-launch. Every agent writes its loader under both names,
-/// whatever its architecture.
+/// The two file names of the dynamic loader in a node's bin directory. etcd's pod needs the loader to start <c>cpctl etcd-launch</c>. Every
+/// agent writes its loader under both names, whatever its architecture.
 /// </summary>
 public static class DynamicLoaderFileNames
 {

@@ -3,8 +3,8 @@ using System.Net;
 namespace Cpctl.NodeLocal.Host;
 
 /// <summary>
-/// Reads the machine's DNS servers, which the kubelet passes to pods (by default from /etc/resolv.conf). A loopback server is unreachable
-/// from a pod, and the cluster's DNS would forward external names to itself.
+/// Checks whether pods can use the DNS servers in the machine's /etc/resolv.conf, which the kubelet passes to them by default. A loopback
+/// address means the pod itself there, so the cluster's DNS would forward external names to itself.
 /// </summary>
 public static class HostResolvConf
 {
@@ -17,7 +17,7 @@ public static class HostResolvConf
     public static string? KubeletFile(NodePaths paths) =>
         Servers(paths).Any(server => ResolvedStubs.Contains(server)) && File.Exists(paths.At(ResolvedFile)) ? ResolvedFile : null;
 
-    /// <returns>The machine's DNS servers if pods would get them and all are loopback addresses; otherwise empty.</returns>
+    /// <returns>The DNS servers that pods would get, if all are loopback addresses and thus useless; otherwise empty.</returns>
     public static IReadOnlyList<IPAddress> Unusable(NodePaths paths) =>
         KubeletFile(paths) is null && Servers(paths) is { Count: > 0 } servers && servers.All(IPAddress.IsLoopback) ? servers : [];
 

@@ -13,10 +13,10 @@ public static class KubeletPreStartHook
     /// <inheritdoc cref="Machine"/>
     public static string Repair(string bin) => $"test ! -x {bin}/cpctl || timeout 60 {Machine(bin)} repair || true";
 
-    /// <summary>The line that runs the node's repair from the script that systemd calls before the kubelet starts.</summary>
+    /// <summary>The line of the kubelet's rollback script that runs <c>cpctl machine repair</c> before the kubelet starts.</summary>
     /// <inheritdoc cref="Machine"/>
     public static string GuardLine(string bin) => $"test \"$1\" != before-start || {Repair(bin)}";
 
-    /// <summary>The line in the kubelet's systemd drop-in that runs the script which rolls back a bad configuration.</summary>
+    /// <summary>The line of the kubelet's systemd drop-in that runs the rollback script, and so the repair, before each start.</summary>
     public static string DropInLine(NodePaths paths) => $"ExecStartPre=-/bin/sh {paths.OnNode(paths.KubeletGuardFile)} before-start";
 }

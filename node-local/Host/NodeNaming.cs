@@ -14,7 +14,7 @@ public sealed record NodeNaming(string Name, string Ip)
     /// <summary>
     /// Chooses the node's name and address from the arguments or the machine. If there is no address it is empty, which preflight reports.
     /// </summary>
-    /// <param name="ip">One address, or both with a comma between them.</param>
+    /// <param name="ip">One address, or an IPv4 and an IPv6 address separated by a comma.</param>
     public static NodeNaming From(string? name, string? ip, IHost host)
     {
         var given = ip?.Split(',', 2);
@@ -24,9 +24,7 @@ public sealed record NodeNaming(string Name, string Ip)
         };
     }
 
-    /// <summary>
-    /// In a dual-stack cluster, fills in a missing second address from the machine. It stays null if the machine has none.
-    /// </summary>
+    /// <summary>In a dual-stack cluster, fills in a missing second address from the machine, if the machine has one.</summary>
     public NodeNaming In(ControlPlaneSpec spec, IHost host) =>
         SecondIp is null && Subnets.IsDualStack(spec.Networking) && IPAddress.TryParse(Ip, out var first)
             ? this with

@@ -15,16 +15,16 @@ public sealed class ImageExtractor(IImageContent content, string architecture)
     /// <summary>The size limit of a layer; about ten times the size of a kubelet.</summary>
     private const long LargestLayer = 2L << 30;
 
-    /// <summary>The limit on nested image indexes. An index may point to another index, but real images nest no deeper.</summary>
+    /// <summary>The most documents to read on the way from an image index to a manifest. Real images nest at most two indexes.</summary>
     private const int MostIndexes = 3;
 
     /// <summary>
     /// Extracts a file from an image to <paramref name="target"/>, with mode 0755. It takes the first of the candidate paths that it finds.
     /// </summary>
-    /// <param name="image">As <see cref="IImageContent.TargetAsync"/> takes it.</param>
+    /// <param name="image">The image's name as the container runtime stores it, or its id.</param>
     /// <param name="candidates">Absolute paths in the image, the preferred one first.</param>
     /// <param name="target">Created atomically. Its directory holds temporary layer files in the meantime.</param>
-    /// <exception cref="ImageContentException">The image has none of them, or is damaged.</exception>
+    /// <exception cref="ImageContentException">The image has none of the candidate paths, or is damaged.</exception>
     public async Task TakeAsync(string image, IReadOnlyList<string> candidates, string target, CancellationToken cancellationToken)
     {
         var layers = await LayersAsync(await content.TargetAsync(image, cancellationToken), cancellationToken);

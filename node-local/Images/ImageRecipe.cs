@@ -22,8 +22,8 @@ public sealed record ImageRecipe(string Name, IReadOnlyList<IReadOnlyList<ImageF
 public sealed record ImageFile(string Source, string Target);
 
 /// <summary>A processor architecture that cpctl supports, with its names in package and image formats.</summary>
-/// <param name="Name">In Debian's packages and in OCI images, which agree.</param>
-/// <param name="Rpm">In RPM packages.</param>
+/// <param name="Name">The name in Debian packages and OCI images, such as amd64.</param>
+/// <param name="Rpm">The name in RPM packages, such as x86_64.</param>
 public sealed record MachineArchitecture(string Name, string Rpm)
 {
     public static IReadOnlyList<MachineArchitecture> All { get; } = [new("amd64", "x86_64"), new("arm64", "aarch64")];

@@ -9,7 +9,7 @@ namespace Cpctl.NodeLocal.Images;
 /// image specification, "Whiteouts").
 /// </summary>
 /// <param name="candidates">Absolute paths, the preferred one first.</param>
-/// <param name="copy">Where the best one found is written.</param>
+/// <param name="copy">The path to which the most preferred candidate that was found is extracted.</param>
 internal sealed class LayerSearch(IReadOnlyList<string> candidates, string copy)
 {
     private const string Whiteout = ".wh.";

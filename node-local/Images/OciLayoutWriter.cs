@@ -4,8 +4,8 @@ using System.Text;
 namespace Cpctl.NodeLocal.Images;
 
 /// <summary>
-/// Writes the files of an OCI layout into a tar. Equal content gives an equal tar: entries have no time and are in the format ustar, as
-/// .NET puts the writer's process id into pax headers.
+/// Writes the files of an OCI image layout into a tar. The tar is reproducible: its entries have no timestamps, and use the ustar format,
+/// because .NET writes the process id into the headers of the pax format.
 /// </summary>
 public sealed class OciLayoutWriter(TarWriter tar)
 {

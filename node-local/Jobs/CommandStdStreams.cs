@@ -1,6 +1,6 @@
 namespace Cpctl.NodeLocal.Jobs;
 
-/// <summary>The standard streams of a command, on the workstation or in a job.</summary>
+/// <summary>The standard streams of a cpctl command, whether it runs on the user's workstation or remotely on a node.</summary>
 /// <param name="IsTerminal">Whether somebody can answer questions on <paramref name="In"/>.</param>
 /// <param name="OpenInput">Standard input as bytes.</param>
 /// <param name="OpenOutput">Standard output as bytes.</param>
@@ -13,6 +13,6 @@ public sealed record CommandStdStreams(
     Func<Stream> OpenOutput
 )
 {
-    /// <summary>Whether standard output is a terminal. If so, write a node's output to <see cref="Out"/>, which filters it.</summary>
+    /// <summary>Whether stdout is a terminal. If so, print remote output via <see cref="Out"/>, which strips control characters.</summary>
     public bool OutIsTerminal { get; init; }
 }

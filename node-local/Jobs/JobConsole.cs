@@ -41,8 +41,8 @@ internal sealed class JobConsole
         );
 
     /// <summary>
-    /// Returns the output after the given number of frames, the pending prompt, the exit code, and a task that completes at the next
-    /// change.
+    /// Returns what a workstation has yet to see: the output after the first <paramref name="offset"/> frames, the number of any pending
+    /// prompt, and any exit code. The returned task completes when one of these changes.
     /// </summary>
     public (RemoteJobFrame[] Output, int? Question, int? ExitCode, Task Changed) Since(int offset)
     {

@@ -4,7 +4,7 @@ using Cpctl.NodeLocal.Host;
 
 namespace Cpctl.NodeLocal.Jobs;
 
-/// <summary>Receives what the user's workstation sends before it runs a command on this node: backup queries, files and keys.</summary>
+/// <summary>Receives a remote command's files and decryption keys from the workstation, and answers its queries about backups.</summary>
 internal sealed class JobUploadReceiver(NodeServices services, RemoteJobPaths run, JobCommand command)
 {
     /// <summary>The disk space that uploaded files must leave free, because etcd stops when its disk is full.</summary>
@@ -51,8 +51,8 @@ internal sealed class JobUploadReceiver(NodeServices services, RemoteJobPaths ru
         }
     }
 
-    /// <summary>Creates the result directory, and returns the request with the backup's decryption keys as its --identity.</summary>
-    /// <exception cref="IOException">One of the run's files could not be stored.</exception>
+    /// <summary>Prepares the command to run: creates its result directory, and adds any uploaded keys as --identity.</summary>
+    /// <exception cref="IOException">One of the uploaded files could not be stored.</exception>
     public RemoteJobRequest Complete(RemoteJobRequest request)
     {
         if (_failure is not null)

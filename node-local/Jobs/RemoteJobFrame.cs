@@ -55,7 +55,7 @@ public enum FrameKind
     File = 2,
     Data = 3,
 
-    /// <summary>The command's <see cref="RemoteJobRequest"/>. It follows the workstation's files.</summary>
+    /// <summary>Starts the command in the <see cref="RemoteJobRequest"/>. The workstation sends it after uploading its files.</summary>
     Start = 4,
     Output = 5,
     Error = 6,
@@ -73,11 +73,12 @@ public enum FrameKind
     /// <summary>The workstation has received all results, so the job removes its files and exits.</summary>
     Done = 11,
 
-    /// <summary>A chunk of the standard input for the next <see cref="Query"/>, or of backup keys for <see cref="Start"/>.</summary>
+    /// <summary>Part of the stdin for the next <see cref="Query"/>, or of a backup's decryption keys for <see cref="Start"/>.</summary>
     Input = 12,
 
     /// <summary>
-    /// The <see cref="RemoteJobRequest"/> of a helper command that runs before the main one. The job answers with its output and exit code.
+    /// A <see cref="RemoteJobRequest"/> that the workstation sends before <see cref="Start"/> to inspect backups on the node, so that it
+    /// can work out which decryption keys to upload. The job runs the request and answers with its output and exit code.
     /// </summary>
     Query = 13,
 

@@ -4,7 +4,7 @@ namespace Cpctl.NodeLocal.Jobs;
 
 /// <summary>
 /// The paths of one remote command's files on its node, all in directories that only root can enter. They lie outside cpctl's usual
-/// directories, which a command may archive, and which a kubeadm node does not have.
+/// directories, because the command itself may move those to the archive, and because a kubeadm node has none.
 /// </summary>
 public sealed class RemoteJobPaths
 {
@@ -14,12 +14,12 @@ public sealed class RemoteJobPaths
     public const string InputFolder = "in";
     public const string ResultFolder = "out";
 
-    /// <summary>How long a run's directory is kept without a job, because a workstation may still be copying cpctl into it.</summary>
+    /// <summary>How long a work directory is kept although no job uses it: a workstation may still be copying cpctl into it.</summary>
     private static readonly TimeSpan MinimumAge = TimeSpan.FromHours(1);
 
     private readonly NodePaths _node;
 
-    /// <exception cref="CpctlException">Bad input (2): the text is not a valid run id.</exception>
+    /// <exception cref="CpctlException">Bad input (exit code 2): the text is not a valid run id.</exception>
     public RemoteJobPaths(NodePaths node, string id)
     {
         if (!IsId(id))
@@ -34,7 +34,7 @@ public sealed class RemoteJobPaths
 
     internal string Socket => _node.At($"{Sockets}/{Id}");
 
-    /// <summary>The directory for a remote command's files. It is created only if needed, so commands work on a full disk.</summary>
+    /// <summary>The directory for the command's files. It is created on demand, so a command without files runs on a full disk.</summary>
     internal string Work => _node.At(WorkPrefix + Id);
 
     /// <summary>The file with the keys that decrypt the command's backup. It is in /run, so that they never reach a disk.</summary>
@@ -57,7 +57,7 @@ public sealed class RemoteJobPaths
         File.Delete(Socket);
     }
 
-    /// <summary>Removes the files of other remote commands whose jobs were ended by a reboot, or never started.</summary>
+    /// <summary>Removes the files that other remote commands left behind because the machine rebooted or they never started.</summary>
     internal void RemoveLeftovers(DateTimeOffset now)
     {
         var (parent, prefix) = (new DirectoryInfo(Path.GetDirectoryName(Work)!), Path.GetFileName(WorkPrefix));

@@ -25,8 +25,8 @@ public sealed class RemoteJobRelay(NodeServices services, RemoteJobPaths run)
             "Install this version of cpctl in /usr/local/bin there and use --cluster-file, or remount the file system with exec."
         );
 
-    /// <param name="isInPod">Whether this process runs in a pod, which it then leaves for the host's file system.</param>
-    /// <exception cref="CpctlException">Failed (1): the job does not start.</exception>
+    /// <param name="isInPod">Whether this process runs in a pod. If so, it first chroots into the host's file system.</param>
+    /// <exception cref="CpctlException">Failed (exit code 1): the job does not start.</exception>
     public async Task RunAsync(bool isInPod, Stream input, Stream output, CancellationToken cancellationToken)
     {
         using var host = isInPod ? new HostChroot(CpctlHostInstaller.OfThisProcess()) : null;
@@ -74,8 +74,8 @@ public sealed class RemoteJobRelay(NodeServices services, RemoteJobPaths run)
         }
     }
 
-    /// <summary>Starts the job in a transient unit, which depends on no connection, kubelet or container runtime.</summary>
-    /// <param name="image">The files of the pod's program, which the host needs a copy of; null outside a pod.</param>
+    /// <summary>Starts the job as a transient systemd unit, so that it survives the connection, the kubelet and containerd.</summary>
+    /// <param name="image">cpctl's binary and libraries in the pod's image, to be copied to the host; null outside a pod.</param>
     internal async Task StartUnitAsync(IReadOnlyDictionary<string, string>? image, CancellationToken cancellationToken)
     {
         var bin = Path.Combine(run.Work, "bin");
@@ -90,8 +90,8 @@ public sealed class RemoteJobRelay(NodeServices services, RemoteJobPaths run)
             }
         }
 
-        // Load /etc/environment for its proxies, but unset KUBECONFIG, which may name another cluster. ExecStopPost cleans up after a
-        // killed job. A shell starts cpctl, because SELinux does not let systemd itself start a program in /var/lib.
+        // The unit gets proxy settings from /etc/environment, but not KUBECONFIG, which may name another cluster. ExecStopPost cleans up if
+        // the job is killed. A shell starts cpctl, because SELinux does not let systemd itself start a program in /var/lib.
         var machine = image is null ? $"'{Environment.ProcessPath}' machine" : KubeletPreStartHook.Machine(bin);
         string[] arguments =
         [

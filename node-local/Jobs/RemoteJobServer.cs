@@ -119,7 +119,7 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
         }
     }
 
-    /// <summary>Lets only the newest connected workstation upload the command's files, because all would use the same paths.</summary>
+    /// <summary>Lets only the most recent connection upload the command's files, because all would write to the same paths.</summary>
     private JobGreeting Admit(JobUploadReceiver setup)
     {
         lock (_gate)

@@ -3,8 +3,8 @@ using Cpctl.NodeLocal.Host;
 namespace Cpctl.NodeLocal.Kubelets;
 
 /// <summary>
-/// The systemd units through which the agent acts on the host. One runs the agent's requests, one hands the node's work to other nodes
-/// before a shutdown, and one repairs the node. All run the agent's copy of cpctl, so they are upgraded with it.
+/// Generates the systemd units that act on the host for the containerized agent: one configures and reboots the machine, one stops the
+/// control plane gracefully at shutdown, and one repairs the node. All run the cpctl that the agent copies to the host and upgrades.
 /// </summary>
 internal static class HostSystemdUnits
 {
@@ -19,8 +19,8 @@ internal static class HostSystemdUnits
     private const string Containers = "cri-containerd-.scope.d/20-cpctl.conf";
 
     /// <summary>
-    /// The text of the drop-in that keeps containers running until cpctl's shutdown unit has stopped. From a machine's second boot on, the
-    /// kubelet's slices conflict with shutdown.target, so systemd would stop every container at once, the agent's too.
+    /// The drop-in that keeps containers running at shutdown until cpctl-shutdown.service has finished. Without it, systemd would stop all
+    /// containers at once, including the agent: from a machine's second boot on, the kubelet's slices conflict with shutdown.target.
     /// </summary>
     private const string KeepContainers = $"""
         {KubeletUnits.Mark}
@@ -46,9 +46,9 @@ internal static class HostSystemdUnits
     }
 
     /// <summary>
-    /// The text of the systemd unit that periodically repairs what the agent's pod needs to start. It runs a loop, because a timer would
-    /// write three journal lines each time. The loop recreates the state directory with mkdir, because the agent needs it to start. cpctl
-    /// could not do that, because the host keeps its copy of cpctl in that directory.
+    /// The text of the systemd unit that periodically repairs what the agent's pod needs to start. It loops instead of using a timer, which
+    /// would log three journal lines on each run. The shell, not cpctl, recreates a deleted state directory, which the agent needs to
+    /// start: the host's copy of cpctl is in that directory, and so would be gone too.
     /// </summary>
     private static string Repairing(NodePaths paths, string bin) =>
         $"""
@@ -101,8 +101,8 @@ internal static class HostSystemdUnits
             """;
 
     /// <summary>
-    /// The text of the unit that hands the node's work to other nodes before a shutdown. systemd stops units in reverse start order, so
-    /// this unit stops after the kubelet, while containerd and the network still work.
+    /// The text of the unit that drains the API server and moves the virtual IP and etcd's leadership at shutdown. systemd stops units in
+    /// reverse start order, so this unit's ExecStop runs after the kubelet has stopped, while containerd and the network still work.
     /// </summary>
     private static string HandOver(NodePaths paths, string machine) =>
         $"""

@@ -7,16 +7,15 @@ using Cpctl.NodeLocal.Registries;
 namespace Cpctl.NodeLocal.Kubelets;
 
 /// <summary>
-/// Pulls the images that a node needs before its kubelet starts, which reveals pull errors early. A sandbox image in a private registry can
-/// be pulled only this way, because containerd's own pull of that image has no credentials from the kubelet.
+/// Pulls the images that a node needs before its kubelet starts, which reveals pull errors early. This is also the only way to get the
+/// sandbox (pause) image from a private registry, because containerd pulls that image without the kubelet's credentials.
 /// </summary>
 public sealed class ImagePrePull(IHost host, ICri cri, NodePaths paths)
 {
-    /// <param name="pause">The configured sandbox image, used when the runtime does not report its own; null when none is
-    /// configured.</param>
+    /// <param name="pause">The configured sandbox image, used if the runtime reports none; null if none is configured.</param>
     /// <param name="images">Images of the first pods.</param>
     /// <returns>Pull errors by image name.</returns>
-    /// <exception cref="CpctlException">Failed (1): there can be no pods, as the sandbox image can't be pulled.</exception>
+    /// <exception cref="CpctlException">Failed (exit code 1): there can be no pods, as the sandbox image can't be pulled.</exception>
     public async Task<IReadOnlyDictionary<string, string>> PullAsync(
         string? pause,
         IEnumerable<string> images,

@@ -22,7 +22,7 @@ internal sealed class KubeletCrashWatch(NodeServices services)
     private string? _problem;
 
     /// <returns>What is wrong with the kubelet; null while it runs.</returns>
-    /// <exception cref="CpctlException">Failed (1): the kubelet is in a crash loop that nothing on the node will end.</exception>
+    /// <exception cref="CpctlException">Failed (exit code 1): the kubelet crash-loops, and no automatic rollback is pending.</exception>
     public async Task<string?> ProblemAsync(CancellationToken cancellationToken)
     {
         if (_observedAt is { } at && services.Time.GetElapsedTime(at) < Interval)

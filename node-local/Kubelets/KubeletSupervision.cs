@@ -6,12 +6,12 @@ using Cpctl.NodeLocal.Host;
 namespace Cpctl.NodeLocal.Kubelets;
 
 /// <summary>
-/// Runs the kubelet with the configuration and arguments on disk. Under systemd it configures, enables and starts the unit; otherwise the
-/// user's supervisor starts the kubelet as soon as both files exist.
+/// Starts and stops the kubelet service. Under systemd, it writes, enables and starts the units. Without systemd, the user's own process
+/// supervisor is expected to start the kubelet as soon as its configuration file and its arguments file exist.
 /// </summary>
 public sealed partial class KubeletSupervision(IHost host, NodePaths paths)
 {
-    /// <summary>The systemd units that react to the agent's requests or to a shutdown, or that repair the node.</summary>
+    /// <summary>The units to enable besides the kubelet: they watch for the agent's requests or a shutdown, or repair the node.</summary>
     private static readonly string[] Watches =
     [
         KubeletUnits.RestartPath,
@@ -32,9 +32,9 @@ public sealed partial class KubeletSupervision(IHost host, NodePaths paths)
         (arguments, token) => ProgramRunResult.RunAsync("systemctl", arguments, token);
 
     /// <summary>
-    /// Stops a kubelet that a distribution package has started, and deletes its CPU and memory manager state. Call it before cpctl's files
-    /// are written. Under kubeadm's drop-in, that kubelet restarts until a configuration file appears, and would then run cpctl's pods with
-    /// the wrong arguments. Without the drop-in, it has saved state for default policies, which may conflict with cpctl's.
+    /// Stops a kubelet that its OS package has started, and deletes its CPU and memory manager state. Call it before writing cpctl's files:
+    /// with kubeadm's drop-in, that kubelet restarts until a configuration file appears, and would then run cpctl's pods with the wrong
+    /// arguments. Without that drop-in, it has saved manager state for the default policies, which may conflict with cpctl's.
     /// </summary>
     /// <exception cref="CpctlException">A systemctl call failed.</exception>
     public async Task StopPackagedAsync(CancellationToken cancellationToken)
@@ -110,7 +110,7 @@ public sealed partial class KubeletSupervision(IHost host, NodePaths paths)
     {
         if (!host.HasSystemd)
         {
-            // Stop the kubelet by requesting a restart: its configuration is gone, so the supervisor stops it and can't start it again.
+            // Without systemd, request a restart instead: the kubelet's configuration is gone, so its supervisor can't start it again.
             KubeletRestart.Request(paths);
             return;
         }
@@ -119,7 +119,7 @@ public sealed partial class KubeletSupervision(IHost host, NodePaths paths)
     }
 
     /// <summary>
-    /// Stops and deletes cpctl's units and drop-ins. A kubelet that keeps running gets its package's arguments at a restart.
+    /// Stops and deletes cpctl's units and drop-ins. If the kubelet is left running, its next restart uses its OS package's arguments.
     /// </summary>
     public async Task RemoveUnitsAsync(bool stopsKubelet, CancellationToken cancellationToken)
     {
@@ -165,8 +165,8 @@ public sealed partial class KubeletSupervision(IHost host, NodePaths paths)
         new FileInfo(KubeletUnits.FileOf(paths, $"multi-user.target.wants/{unit}")).LinkTarget is not null;
 
     /// <summary>
-    /// Returns the kubelet's path as recorded in cpctl's systemd drop-in or rollback script. PATH is only the fallback, because it may lack
-    /// the kubelet's directory when cpctl runs in a systemd unit.
+    /// Returns the kubelet's path as recorded in cpctl's systemd drop-in or rollback script. It searches $PATH only if neither has it,
+    /// because $PATH may lack the kubelet's directory when cpctl runs in a systemd unit.
     /// </summary>
     private string InstalledProgram() =>
         new[] { paths.KubeletDropInFile, paths.KubeletGuardFile }

@@ -94,8 +94,8 @@ public static class KubeletUnits
         File.Exists(file) && File.ReadLines(file).FirstOrDefault()?.StartsWith(Mark, StringComparison.Ordinal) == true;
 
     /// <summary>
-    /// The text of the drop-in for kubelet.service. CPCTL_KUBELET names a kubelet extracted from an image. If it is unset or the file is
-    /// gone, the installed kubelet starts.
+    /// The text of the drop-in for kubelet.service. It starts the binary in $CPCTL_KUBELET, a kubelet extracted from an image. If that
+    /// variable is unset or the binary is gone, it starts the kubelet that is installed on the machine.
     /// </summary>
     private static string DropIn(NodePaths paths, string kubelet) =>
         $"""

@@ -4,7 +4,7 @@ using Cpctl.NodeLocal.Cri;
 namespace Cpctl.NodeLocal.Kubelets;
 
 /// <summary>
-/// Stops static pods whose manifests have been removed, without waiting for the kubelet's grace period: they have no clients.
+/// Stops static pods whose manifests have been removed. It does not wait out their termination grace period, as they have no clients.
 /// </summary>
 public sealed class StaticPodStop(ICri cri, string nodeName, Polling polling)
 {

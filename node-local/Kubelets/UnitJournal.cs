@@ -12,8 +12,8 @@ internal sealed class UnitJournal(IHost host, string unit)
     private const int LongestLine = 600;
 
     /// <summary>
-    /// Phrases with which the kubelet logs why it exits or can't start a pod. Its last lines rarely show that: before 1.23 it dumps every
-    /// goroutine on exit, and without an API server it logs several failed requests each second.
+    /// Phrases with which the kubelet logs why it exits or can't start a pod. The end of its log rarely shows the cause: before 1.23 the
+    /// kubelet dumps every goroutine on exit, and without an API server it logs several failed requests each second.
     /// </summary>
     private static readonly string[] Errors =
     [
@@ -27,7 +27,7 @@ internal sealed class UnitJournal(IHost host, string unit)
         "Failed to admit pod",
     ];
 
-    /// <param name="since">Older errors belong to another run, such as the crash loop of the kubelet's package.</param>
+    /// <param name="since">Errors before this time are ignored: they are from an earlier run, such as before cpctl's install.</param>
     /// <returns>The last errors and the last lines, each under a heading; empty without a journal.</returns>
     public async Task<IReadOnlyList<string>> QuoteAsync(DateTimeOffset since, CancellationToken cancellationToken)
     {

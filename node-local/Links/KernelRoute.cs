@@ -4,7 +4,7 @@ using static Cpctl.NodeLocal.Links.RtnetlinkMessage;
 
 namespace Cpctl.NodeLocal.Links;
 
-/// <summary>A route of cpctl in the kernel's main table.</summary>
+/// <summary>A route that cpctl manages in the kernel's main routing table.</summary>
 /// <param name="Gateway">The next hop. It need not be in a subnet of the interface.</param>
 /// <param name="Link">The kernel's index of the interface.</param>
 public sealed record KernelRoute(IPNetwork Destination, IPAddress Gateway, int Link)
@@ -33,7 +33,7 @@ public sealed record KernelRoute(IPNetwork Destination, IPAddress Gateway, int L
     private const ushort LinkAttribute = 4;
     private const ushort ViaAttribute = 5;
 
-    /// <summary>Lists cpctl's routes of both families. The kernel's copies of them for a path's MTU are left out.</summary>
+    /// <summary>Lists cpctl's IPv4 and IPv6 routes, without the clones in which the kernel caches a path MTU.</summary>
     public static IReadOnlyList<KernelRoute> List() =>
         [
             .. from reply in NetlinkSocket.Exchange(Message(GetRoutes, Dump, new byte[AttributesAt - HeaderLength])).SkipLast(1)

@@ -13,11 +13,11 @@ internal static partial class NetlinkSocket
     private const int Ethtool = 0x8946;
     private const int SetTransmitChecksum = 0x17;
 
-    // The types of the last reply. It holds the negated errno, which is 0 on success.
+    // The message types that end a reply (NLMSG_ERROR, NLMSG_DONE). Such a message holds the negated errno, or 0 on success.
     private const ushort Error = 2;
     private const ushort Done = 3;
 
-    /// <summary>The most that the kernel sends at once to a reader that has never asked for more.</summary>
+    /// <summary>The largest reply that the kernel sends at once, as long as the reader never offers a larger buffer.</summary>
     private const int BufferSize = 8192;
 
     /// <summary>EADDRNOTAVAIL: there is no such address to remove.</summary>

@@ -38,7 +38,7 @@ public sealed record NetworkLink(string Name, int Index, PhysicalAddress Mac, IR
     public bool IsNeighbour(IPAddress address) => Networks.Any(network => network.Contains(address));
 
     /// <summary>Finds the interface for a virtual IP, which must be in one of the interface's subnets.</summary>
-    /// <param name="address">This machine must not have it, except as an address that cpctl added temporarily.</param>
+    /// <param name="address">The virtual IP. It is refused if this machine already has it, unless as a /32 or /128 like cpctl's.</param>
     /// <param name="name">The configured interface; null for any.</param>
     /// <param name="links">This machine's interfaces.</param>
     /// <returns>The interface, or why there is none.</returns>

@@ -72,7 +72,7 @@ public static class VxlanLink
     public static void Remove(string name) =>
         NetlinkSocket.Change(RtnetlinkMessage.Message(DeleteLink, 0, Link(name, 0)), $"remove the interface {name}", Remedy, NoSuchDevice);
 
-    /// <summary>Makes the interface send packets for a next hop to a MAC address, and frames for that MAC address to a machine.</summary>
+    /// <summary>Adds a peer: a neighbour entry maps its gateway IP to its MAC, and a forwarding entry that MAC to its machine.</summary>
     public static void AddPeer(int link, IPAddress gateway, PhysicalAddress mac, IPAddress machine)
     {
         Add(BridgeFamily, Self, machine);
