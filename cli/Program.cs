@@ -13,11 +13,11 @@ if (args is ["etcd-launch", ..])
 if (args is ["verify-pod", ..])
     return await TestPodProgram.RunAsync(args[1..], Console.Out, TimeProvider.System);
 
-// systemd starts the machine commands with the loader and the libraries of cpctl's image, so ignore the host's OpenSSL configuration.
+// systemd runs `cpctl machine` on the host, but with the libraries of cpctl's image, so ignore the host's OpenSSL configuration.
 if (args is ["machine", ..])
     HostOpenSslConfiguration.Ignore();
 
-// Disable the default trust store only on Linux: as a .NET tool, cpctl's workstation commands also run on macOS and Windows.
+// Disable .NET's default trust store, which is slow to load. Do so only on Linux; the CLI also runs on macOS and Windows.
 if (OperatingSystem.IsLinux())
     DefaultTrustStore.Disable();
 

@@ -9,8 +9,8 @@ using Cpctl.Workstation.Files;
 namespace Cpctl.Cli;
 
 /// <summary>
-/// Makes every command that changes something (each one with --dry-run) print its target cluster first. A command that uses a kubeconfig
-/// prints it when <see cref="ClusterConnection"/> reads that file. The others print it here, before they run.
+/// Makes every command that changes something (recognized by having a --dry-run option) first print which cluster it targets. A command
+/// that uses a kubeconfig does so when <see cref="ClusterConnection"/> reads that file; for the others, this class prints it.
 /// </summary>
 internal static class TargetClusterNotice
 {

@@ -44,10 +44,8 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cli.Operator;
 
-/// <summary>
-/// Composes every controller of the operator, and gives each the caches that it reads. The controllers live with their features.
-/// </summary>
-/// <param name="administrate">Runs work with a short-lived administrator client. The given user name appears in audit logs.</param>
+/// <summary>Creates the operator's controllers, which each feature's project defines, and gives each the caches it reads.</summary>
+/// <param name="administrate">Runs work with a short-lived admin client. Its string argument names the user in audit logs.</param>
 internal sealed class OperatorControllers(
     IKubernetesClient client,
     Func<string, Func<KubernetesClient, Task>, Task> administrate,
@@ -80,7 +78,8 @@ internal sealed class OperatorControllers(
         var caches = new ClusterCaches(client, new NodeClocks(time), _signers.Current, time, loggers);
         var recorder = new EventRecorder(client, ComponentNames.Operator, identity.Name, time, Log<EventRecorder>());
 
-        // etcd maintenance runs on the node of etcd's leader, not on the Lease holder: a full database also rejects Lease renewals.
+        // Every operator instance runs this controller, and the one on the node of etcd's leader acts. It can't depend on the operators'
+        // Lease, because a full etcd database also rejects Lease renewals.
         var maintenance = new MaintenanceController(
             caches.ControlPlanes,
             caches.Nodes,
@@ -182,7 +181,7 @@ internal sealed class OperatorControllers(
         var meter = metrics.Meter;
         var leads = metrics.Leads;
 
-        // Leave cpctl's image name empty here, because bootstrap writes it into the ControlPlane object.
+        // No fallback for cpctl's image is needed here, because bootstrap writes the image name into the ControlPlane object.
         var facts = new ClusterFacts(identity.ClusterId, identity.Endpoint, CpctlImage: "");
         var ofSpec = new SpecRevisionComparison(facts, caches.Nodes.List, time);
         _ = new ClusterMetrics(meter, caches.ControlPlanes, caches.Nodes, caches.Clocks, caches.Revisions, leads);

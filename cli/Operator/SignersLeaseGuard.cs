@@ -39,7 +39,7 @@ internal sealed class SignersLeaseGuard(LocalSignerSetCache signers, OperatorSta
                 continue;
             }
 
-            // Return only if the election itself ended or the operator is stopping: cancelled controllers may also return normally.
+            // An election cancelled for lost keys may also end without an exception. In that case, keep looping and wait for the keys.
             if (ended == competing || cancellationToken.IsCancellationRequested)
                 return;
         }

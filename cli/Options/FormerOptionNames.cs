@@ -4,8 +4,8 @@ using System.CommandLine.Parsing;
 namespace Cpctl.Cli.Options;
 
 /// <summary>
-/// The names that options had in earlier releases. They still work. The parser has no hidden aliases, so they are aliases only while it
-/// parses, and help and completion never see them.
+/// The names that options had in earlier releases, which still work. System.CommandLine can't hide an alias, so these names are added as
+/// aliases only during parsing; help and completion never show them.
 /// </summary>
 internal static class FormerOptionNames
 {

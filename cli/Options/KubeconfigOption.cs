@@ -16,7 +16,7 @@ internal sealed class KubeconfigOption : Option<string?>
     public Option<string?> Context { get; } =
         new("--context") { Description = "Context of the kubeconfig. [default: its current context]", HelpName = "NAME" };
 
-    /// <summary>The kubeconfig that <c>cpctl apply</c> wrote beside the user's cluster file. It replaces the default one.</summary>
+    /// <summary>The kubeconfig that <c>cpctl apply</c> wrote beside the cluster file; used when --kubeconfig is not given.</summary>
     public string? OfClusterFile { get; set; }
 
     public static void AddContexts(Command command)

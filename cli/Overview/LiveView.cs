@@ -18,8 +18,8 @@ internal static class LiveView
             var cluster = new LiveClusterOverview(api, services.Time);
             var following = cluster.RunAsync(end.Token);
 
-            // Wait for the first result before drawing, so that an RBAC denial ends the command, and a credential plugin can prompt for a
-            // login.
+            // Wait for the API's first answer before taking over the screen, so that an RBAC denial can end the command with an error, and
+            // a credential plugin can prompt for a login.
             await Task.WhenAny(following, cluster.NextAsync(LiveClusterOverview.Connecting, end.Token));
             var showing = following.IsCompleted ? following : show(cluster, end.Token);
             var ended = await Task.WhenAny(following, showing);

@@ -10,7 +10,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cli.Overview;
 
-/// <summary>Lays out a cluster view for a terminal window. If it does not fit, the longest section is shortened first. Pure.</summary>
+/// <summary>Lays out a cluster view as lines for a terminal window. If they don't fit, the longest section is shortened first.</summary>
 internal static class StatusScreen
 {
     /// <summary>The number of screen lines taken by the "connection lost" message.</summary>

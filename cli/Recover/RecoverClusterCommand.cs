@@ -10,7 +10,7 @@ using Cpctl.Workstation.Recover;
 
 namespace Cpctl.Cli.Recover;
 
-/// <summary><c>cpctl recover -f</c>: recovers a cluster from the workstation.</summary>
+/// <summary><c>cpctl recover -f</c>: runs on the user's workstation and recovers the cluster that a cluster file describes.</summary>
 internal static class RecoverClusterCommand
 {
     public static DetailedCommand Create(CliServices services)

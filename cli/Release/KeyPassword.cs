@@ -4,7 +4,7 @@ using Cpctl.Cli.Services;
 
 namespace Cpctl.Cli.Release;
 
-/// <summary>Reads the password of the key that signs releases. It is never an argument, which any local user could read.</summary>
+/// <summary>Reads the release signing key's password. It is never taken from the command line, which any local user can read.</summary>
 internal static class KeyPassword
 {
     public const string Variable = "CPCTL_KEY_PASSWORD";

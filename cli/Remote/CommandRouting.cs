@@ -1,12 +1,12 @@
 namespace Cpctl.Cli.Remote;
 
-/// <summary>Decides whether a command runs locally or is forwarded to a node. Pure.</summary>
+/// <summary>Decides whether a command runs locally or is forwarded to a node. It does no I/O.</summary>
 internal static class CommandRouting
 {
     /// <param name="namesNode">Whether --node is given.</param>
-    /// <param name="namesCluster">Whether an option that is used only for forwarding names a cluster.</param>
-    /// <param name="hasFile">Whether the cluster file is known.</param>
-    /// <param name="isOnNode">Whether this machine is or was a node. A command then stays on it unless an option says otherwise.</param>
+    /// <param name="namesCluster">Whether a kubeconfig, context or cluster file is given that the command itself would not use.</param>
+    /// <param name="hasFile">Whether a cluster file (cluster.yaml) is given by an option or by the environment.</param>
+    /// <param name="isOnNode">Whether this machine is or was a node. The command then runs locally unless an option forwards it.</param>
     public static Route Of(CommandLocation place, bool namesNode, bool namesCluster, bool hasFile, bool isOnNode) =>
         place switch
         {

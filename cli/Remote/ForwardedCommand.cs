@@ -21,7 +21,8 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
     private const string Identity = "--identity";
 
     /// <summary>
-    /// Whether the API is known to be down. The kubeconfig then only identifies the cluster that the hosts must belong to.
+    /// Whether the API is known to be down. The command then goes over ssh, and the kubeconfig only serves to check that the hosts belong
+    /// to the intended cluster.
     /// </summary>
     public bool IsApiDown { get; init; }
 
@@ -92,8 +93,8 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
         }
         catch (CpctlException e) when (hosts is null && e.InnerException is KubernetesApiException)
         {
-            // Add advice to use ssh instead: Pod Security or a webhook may refuse the pod that runs the command, and this command may be
-            // the one that repairs RBAC.
+            // Advise ssh when the API refuses the pod that would run the command: Pod Security, a webhook or RBAC may be the cause, and the
+            // forwarded command may be the very one that repairs RBAC.
             throw new CpctlException(e.Code, e.What, e.Why, $"{e.Remedy}\n{PodTransport.SshRemedy}", e);
         }
     }
@@ -123,7 +124,7 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
 
     /// <summary>Asks the cluster for its default backup location, and for the nodes whose backup directory has a backup.</summary>
     /// <returns>
-    /// The backup, or else why there is no default. That is not an error yet, because the command may already be running.
+    /// The backup, or else the error. It is not thrown yet, because a command that already runs on the node does not need the backup.
     /// </returns>
     private async Task<(BackupLocation? Backup, CpctlException? Failure)> FindBackupAsync(
         BackupOpenServices? access,

@@ -15,7 +15,7 @@ internal sealed class HostOption : Option<string?>
         HelpName = "[USER@]ADDRESS";
     }
 
-    /// <param name="result">The name of the option for a file that the command creates. The file is brought to this machine.</param>
+    /// <param name="result">The name of the option that gives the command's output file, which is copied back from the host.</param>
     public Task<int> RunAsync(
         ParseResult parsed,
         CliServices services,

@@ -31,7 +31,7 @@ internal sealed class NodeTargetOptions
     private readonly KubeconfigOption _kubeconfig;
     private readonly SshOptionSet? _ssh;
 
-    /// <summary>Whether the command itself reads --kubeconfig, so that the option alone does not send it to a node.</summary>
+    /// <summary>Whether the command itself uses --kubeconfig. If so, that option does not forward the command to a node.</summary>
     private readonly bool _usesKubeconfig;
 
     private NodeTargetOptions(Command command, Placement placement, CommandLineAction local, CliServices services)
@@ -88,7 +88,8 @@ internal sealed class NodeTargetOptions
         var (node, file, given) = (parsed.GetValue(_node), parsed.GetValue(_file), _kubeconfig.Of(parsed));
         var namesCluster = !_usesKubeconfig && (file is not null || !given.IsDefault);
 
-        // Ignore the cluster file from the environment on a node, and never combine its hosts with another cluster's kubeconfig.
+        // Use the cluster file that the environment names only if this machine is not a node and the user selected no kubeconfig or
+        // context. Otherwise the file's hosts could be combined with another cluster's kubeconfig.
         var isOnNode = Directory.Exists(paths.StateDirectory) || File.Exists(paths.KubeletKubeconfig) || File.Exists(paths.AdminKubeconfig);
         if (file is null && given.IsDefault && !isOnNode)
             file = FileOfVariable(parsed.CommandResult.Command);
@@ -115,7 +116,7 @@ internal sealed class NodeTargetOptions
         return await carried.RunAsync(node, cluster, file, _ssh.Of(parsed), cancellationToken);
     }
 
-    /// <exception cref="CpctlException">Bad input (2): the command changes something, and $KUBECONFIG names another kubeconfig.</exception>
+    /// <exception cref="CpctlException">Bad input (2): the command writes, and $KUBECONFIG is not the cluster file's.</exception>
     private string? FileOfVariable(Command command)
     {
         if (_services.Host.Variable(FileVariable) is not { Length: > 0 } file)

@@ -4,13 +4,13 @@ namespace Cpctl.Cli.Remote;
 /// <param name="Reason">Why the command runs there. It completes a sentence whose subject is the command.</param>
 internal sealed record Placement(CommandLocation Place, string Reason)
 {
-    /// <summary>The flag that this placement requires, and where the command runs if the user omits that flag.</summary>
+    /// <summary>If set, <see cref="Place"/> applies only when the user gives Flag; without it, the command runs at Otherwise.</summary>
     public (string Flag, CommandLocation Otherwise)? OnlyWith { get; init; }
 
     /// <summary>Whether the command continues on the node when the connection is lost.</summary>
     public bool Continues { get; init; }
 
-    /// <summary>The options and arguments that name input files. With --identity, the first one names the backup to decrypt.</summary>
+    /// <summary>The options and arguments that name input files. If the command takes --identity, the first input is the backup.</summary>
     public IReadOnlyList<string> Inputs { get; init; } = [];
 
     /// <summary>Whether the command's input can be a cluster file, whose Hosts object lists further files to read.</summary>
@@ -39,9 +39,7 @@ internal enum CommandLocation
     /// <summary>The command runs locally, unless the user sends it to a node.</summary>
     HereOrNode,
 
-    /// <summary>
-    /// The command runs locally while the API answers, and otherwise over ssh on a control-plane node of the cluster file.
-    /// </summary>
+    /// <summary>The command runs locally while the API answers; otherwise over ssh on a control-plane host from the cluster file.</summary>
     Api,
 
     /// <summary>The command runs on any control-plane node.</summary>

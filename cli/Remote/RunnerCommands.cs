@@ -5,7 +5,7 @@ using Cpctl.NodeLocal.Jobs;
 
 namespace Cpctl.Cli.Remote;
 
-/// <summary>The hidden subcommands of <c>cpctl machine</c> that run a workstation's command on a node.</summary>
+/// <summary>The hidden subcommands of <c>cpctl machine</c> that run, on a node, a command forwarded from a user's workstation.</summary>
 internal static class RunnerCommands
 {
     /// <param name="runLine">Parses and runs a command line.</param>
@@ -41,8 +41,8 @@ internal static class RunnerCommands
     }
 
     /// <summary>
-    /// Returns the services for a command that runs as a job. Its output is plain text even for a terminal, because the workstation accepts
-    /// no control characters from a node. It does not print its cluster's name, because the workstation has already printed it.
+    /// Returns the services for a command that a workstation forwarded to this node. The command prints plain text even for a terminal,
+    /// because the workstation filters out control characters. It omits the target cluster, which the workstation has already printed.
     /// </summary>
     internal static CliServices ServicesFor(CliServices node, RemoteJobRequest request, CommandStdStreams streams)
     {

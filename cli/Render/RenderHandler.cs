@@ -57,8 +57,8 @@ internal sealed class RenderHandler(CliServices services)
     }
 
     /// <summary>
-    /// Whether a rendered file is listed in the output. The "..data" links and versioned directories behind a key pair are not, because
-    /// each file would appear three times.
+    /// Whether a rendered file is listed in the output. A key pair is stored like a Secret volume, behind a "..data" link to a versioned
+    /// directory; those two paths are not listed, or each file would appear three times.
     /// </summary>
     private static bool IsListed(string file) => !file.Contains("/..", StringComparison.Ordinal);
 

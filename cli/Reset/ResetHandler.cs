@@ -10,7 +10,7 @@ using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Cli.Reset;
 
-/// <summary><c>cpctl reset</c>: removes this node from its cluster and archives its files, or does so on all hosts of a file.</summary>
+/// <summary><c>cpctl reset</c>: removes this node from its cluster and archives its files; with -f, every host in a cluster file.</summary>
 internal sealed class ResetHandler(CliServices services, bool yes, bool dryRun)
 {
     public async Task<int> NodeAsync(string? socket, CancellationToken cancellationToken)

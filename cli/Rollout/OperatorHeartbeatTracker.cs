@@ -12,8 +12,8 @@ internal sealed class OperatorHeartbeatTracker(StaleStatusGuard check, TimeProvi
     private OperatorHeartbeat? _last;
     private long _since = time.GetTimestamp();
 
-    /// <returns>The report, Stalled after <see cref="StatusHeartbeatPolicy.Limit"/> without a renewal, or to Pending while it is unknown
-    /// whether an operator is alive.</returns>
+    /// <returns>The given report. Its phase becomes Stalled once no operator has renewed the status for
+    /// <see cref="StatusHeartbeatPolicy.Limit"/>, and Pending while it is unknown whether an operator is alive.</returns>
     public async Task<RolloutReport> JudgeAsync(ControlPlane seen, RolloutReport report, CancellationToken cancellationToken)
     {
         var renewal = await check.RenewalAsync(seen, cancellationToken);

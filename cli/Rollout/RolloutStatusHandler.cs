@@ -14,7 +14,7 @@ internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole con
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
-    /// <returns>Failed (1) when the latest revision failed, or no operator is working.</returns>
+    /// <returns>The exit code: 1 when the latest revision failed, or no operator is working.</returns>
     public async Task<int> ShowAsync(OutputFormat format, CancellationToken cancellationToken)
     {
         var (controlPlane, report) = await ReportAsync(cancellationToken);
@@ -26,9 +26,7 @@ internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole con
     }
 
     /// <summary>Prints progress to stderr until the rollout ends, then prints the same report as <see cref="ShowAsync"/>.</summary>
-    /// <returns>
-    /// Done (0) only when every node runs the latest revision; failed (1) when it failed, is paused or takes longer than the limit.
-    /// </returns>
+    /// <returns>Exit code 0 once every node runs the latest revision; 1 if the rollout failed, is paused or timed out.</returns>
     public async Task<int> WatchAsync(OutputFormat format, TimeSpan? limit, CancellationToken cancellationToken)
     {
         var started = time.GetTimestamp();

@@ -23,7 +23,7 @@ internal sealed record OperatorHeartbeat(string Subject, DateTimeOffset? At, str
         new("the status", controlPlane.Status?.RenewedAt, controlPlane.Status?.RenewedBy);
 
     /// <summary>
-    /// The latest renewal of the operators' Lease. Its holderIdentity is NODE_RANDOM, or empty once the Lease was released.
+    /// The last renewal of the operators' Lease. holderIdentity is the node's name, "_" and a random suffix; empty after a release.
     /// </summary>
     public static OperatorHeartbeat OfLease(LeaseSpec? lease) =>
         lease is { HolderIdentity: { Length: > 0 } holder }

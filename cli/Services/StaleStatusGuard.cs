@@ -31,7 +31,7 @@ internal sealed class StaleStatusGuard(IKubernetesClient api, CliConsole console
         if (renewal.IsFresh(time.GetUtcNow()))
             return null;
 
-        // Skip the wait if an agent has already reported, by its own clock, that the operator stopped updating the status.
+        // Don't wait for a new status update if an agent has already set a condition that says the operator stopped updating it.
         if (
             !FirstReleaseOperator.Manages(seen)
             && seen.Status?.Conditions.Any(one => one.Reason == ConditionReasons.OperatorSilent) == true

@@ -23,7 +23,7 @@ internal sealed class SupportHandler(CliServices services)
     /// <param name="output">The archive's path; "-" is stdout, and null generates a name in the current directory.</param>
     /// <param name="thisNode">Collects only from this node, without contacting the API or other nodes.</param>
     /// <param name="logMegabytes">How much of the end of each file to keep, in MiB.</param>
-    /// <returns>1 when some data could not be collected.</returns>
+    /// <returns>The exit code: 1 when some data could not be collected.</returns>
     public async Task<int> RunAsync(
         string? output,
         ClusterChoice kubeconfig,

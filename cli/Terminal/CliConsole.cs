@@ -24,7 +24,7 @@ internal sealed record CliConsole(
     /// <summary>The size that is assumed for a terminal that does not report one.</summary>
     public static (int Width, int Height) UsualWindow => (80, 24);
 
-    /// <summary>The current size of standard output's window; null if the cursor can't be moved there.</summary>
+    /// <summary>The current size of the terminal on standard output; null if output is redirected or the terminal is "dumb".</summary>
     public Func<(int Width, int Height)?> Window { get; init; } = () => null;
 
     public static CliConsole OfProcess() =>

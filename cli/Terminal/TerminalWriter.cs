@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Cli.Terminal;
 
 /// <summary>
-/// Filters all output so that no control or invisible character reaches the terminal, whatever the text's source. Interpolated values can't
-/// break the line that they are written to (<see cref="TerminalLine"/>).
+/// Filters all output so that no control or invisible character reaches the terminal, whatever the text's source. A value in an
+/// interpolated string can't add a line break either (<see cref="TerminalLine"/>).
 /// </summary>
 internal sealed class TerminalWriter : TextWriter
 {

@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cluster.AddOns;
 
 /// <summary>
-/// Drives the rollouts of kube-proxy and DNS: it replaces kube-proxy's pods in batches, reports the progress, and makes the manifests
-/// controller apply each change of the workloads. Runs in the leading operator.
+/// Drives the rollouts of kube-proxy and DNS: replaces kube-proxy's pods in batches and reports the progress. The changes to the DaemonSet
+/// and Deployment are applied by the manifests controller, which this one triggers. Runs in the leading operator.
 /// </summary>
 public sealed class AddOnController : ControlPlaneController
 {
@@ -65,7 +65,7 @@ public sealed class AddOnController : ControlPlaneController
         BatchRolloutSummary[] lines = [.. decisions.Select(decision => decision.Line).OfType<BatchRolloutSummary>()];
         _board.Publish(BatchRolloutSource.AddOns, lines);
 
-        // Trigger the manifests controller only once for each rollout state. It retries a rejected object with its own back-off.
+        // Trigger the manifests controller only when the state to apply changes; that controller retries rejected objects itself.
         var request = string.Join('\n', decisions.Select(decision => $"{decision.Unapplied} {decision.Sets is [{ Set: null }]}"));
         if (request != _requested)
             _apply();

@@ -4,11 +4,11 @@ using Cpctl.Cluster.KubeProxy;
 
 namespace Cpctl.Cluster.AddOns;
 
-/// <summary>A workload that cpctl renders from the spec and rolls out.</summary>
+/// <summary>Describes an add-on (kube-proxy or CoreDNS): a workload that cpctl renders from the spec and rolls out.</summary>
 /// <param name="Name">The name of its line in <c>cpctl rollout status</c>.</param>
 /// <param name="Set">The name of its manifest set.</param>
 /// <param name="Workload">The workload's name.</param>
-/// <param name="ConfigMap">The ConfigMap that shows its configuration. Pods of earlier releases and of kubeadm mount it.</param>
+/// <param name="ConfigMap">The ConfigMap with a copy of its configuration. Pods from kubeadm or older cpctl releases mount it.</param>
 /// <param name="Selector">Selects its pods.</param>
 internal sealed record AddOnDefinition(string Name, string Set, string Kind, string Workload, string ConfigMap, string Selector)
 {
@@ -21,7 +21,8 @@ internal sealed record AddOnDefinition(string Name, string Set, string Kind, str
         new(BatchRolloutSummary.Dns, ManifestsReference.Dns, "Deployment", "coredns", "cpctl-coredns", "k8s-app=kube-dns");
 
     /// <summary>
-    /// Whether the add-on is a DaemonSet, whose pods the operator replaces itself. A Deployment starts a new pod before it stops one.
+    /// Whether the add-on is a DaemonSet, whose pods the operator replaces during a rollout. A Deployment needs no such help, because it
+    /// starts a new pod before it stops an old one.
     /// </summary>
     public bool IsDaemonSet => Kind == "DaemonSet";
 

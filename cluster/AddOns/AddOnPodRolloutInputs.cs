@@ -3,12 +3,10 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cluster.AddOns;
 
-/// <summary>
-/// Describes an add-on's pods as input to <see cref="BatchRolloutPlan"/>. A pod counts as working when it is ready. Pure.
-/// </summary>
+/// <summary>Converts an add-on's pods to the input of <see cref="BatchRolloutPlan"/>. A ready pod counts as working.</summary>
 internal static class AddOnPodRolloutInputs
 {
-    /// <summary>The restart count at which an unready pod counts as failed. One or two restarts can have other causes.</summary>
+    /// <summary>The restart count at which an unready pod counts as failed. Fewer restarts may not be the rollout's fault.</summary>
     private const int MostRestarts = 3;
 
     private static readonly string[] Hopeless = ["ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError"];
@@ -61,7 +59,7 @@ internal static class AddOnPodRolloutInputs
             let failure = now - node.Value >= limit ? "its pod is not created or not scheduled; the DaemonSet's events say why" : null
             select new BatchRolloutNode(node.Key, IsControlPlane: false, wanted, null, IsReady: false, Answers: true, failure);
 
-        // Check whether the new pod works on any node. Until it does, a node that went offline after starting it blocks the rollout.
+        // Until the new template works on some node, a node that went offline after starting it blocks the rollout; later it is ignored.
         var isProved = Array.Exists(members, member => member.Has(wanted));
         return [.. members.Where(member => member.Answers || !isProved), .. waiting];
     }

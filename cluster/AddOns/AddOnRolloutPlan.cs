@@ -6,9 +6,9 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Cluster.AddOns;
 
 /// <summary>
-/// Decides which pod template an add-on (kube-proxy or DNS) should have, according to <see cref="BatchRolloutPlan"/>. Invariants: the pod
-/// template does not change while the rollout is held back; a template that fails on one node is replaced by the previous one, and is not
-/// tried again until a user asks. Pure.
+/// Decides, without I/O, which pod template an add-on (kube-proxy or DNS) should have, according to <see cref="BatchRolloutPlan"/>.
+/// Invariants: the template does not change while the rollout is on hold, as during a pause; a template that fails on one node is replaced
+/// by the previous one, and is not tried again until a user asks.
 /// </summary>
 internal static class AddOnRolloutPlan
 {
@@ -31,7 +31,7 @@ internal static class AddOnRolloutPlan
         if (present.FailedAttempt == attempt)
             return (present, Stopped(present.Failure));
 
-        // Roll back without a canary, so that Kubernetes replaces all broken pods at once instead of one after the other.
+        // If the spec returns to the previous template, skip the canary, so that Kubernetes replaces all broken pods at once.
         if (hold is null && present.Id != wanted.Id && present.Previous is { } previous && new AddOnRolloutState(previous).Id == wanted.Id)
             return (wanted, new BatchRolloutStep.Settled());
 

@@ -5,8 +5,8 @@ using Cpctl.Cluster.Manifests;
 namespace Cpctl.Cluster.AddOns;
 
 /// <summary>
-/// The state of an add-on's rollout. It is stored in annotations of the workload, so it changes together with the pod template, and only
-/// those who may change the pods can change what they fall back to.
+/// The state of an add-on's rollout. It is stored in the workload's annotations, so it is written together with the pod template, and
+/// changing the fallback template takes the same permission as changing the workload.
 /// </summary>
 /// <param name="Template">The pod template.</param>
 /// <param name="Previous">The template to fall back to; null unless <paramref name="Template"/> is still being rolled out.</param>
@@ -75,7 +75,7 @@ internal sealed record AddOnRolloutState(
         if (FailedAttempt is not null)
             (notes[AttemptAnnotation], notes[FailureAnnotation]) = (FailedAttempt, Failure);
 
-        // Use OnDelete only in a canary rollout. Otherwise the DaemonSet replaces pods, as rollbacks and `kubectl rollout restart` need.
+        // Use OnDelete only while the operator replaces the pods. Rollbacks and `kubectl rollout restart` need the DaemonSet to do it.
         if (addOn.IsDaemonSet && Previous is not null)
             spec["updateStrategy"]!["type"] = "OnDelete";
         if (IsPaused)

@@ -45,7 +45,8 @@ public sealed class AddOnRollouts(
         var live = await client.TryGetAsync(addOn.Reference, cancellationToken);
         if (set is { Objects.Count: 0 })
         {
-            // An invalid spec or a pause delays the removal of kube-proxy. DNS needs no delay: it stays until a user deletes its ConfigMap.
+            // The spec disables the add-on. Delay kube-proxy's removal while the spec is invalid or rollouts are paused. DNS needs no such
+            // delay, because it is not removed until a user deletes its ConfigMap.
             var isOwn = addOn == AddOnDefinition.KubeProxy && (string?)live?["metadata"]?["labels"]?[ManifestForApply.Label] == addOn.Set;
             return isOwn && BatchRolloutHold.OfSpec(cluster) is { } hold
                 ? new([new(addOn.Set, null, $"{addOn.Set} is not removed yet: {hold.Reason}")], Line(hold, 0, 0))

@@ -6,8 +6,8 @@ using Cpctl.KubeClient.Runtime;
 namespace Cpctl.Cluster.Admission;
 
 /// <summary>
-/// Re-enables the webhooks and admission policies that a restore or a recovery relaxed. A webhook that does not answer stays relaxed, and
-/// is reported as a notice. Runs in the leading operator.
+/// Re-enables the webhooks and admission policies that a restore or recovery relaxed (made fail open or only warn). A webhook that does not
+/// answer stays relaxed, and is reported as a notice in the status. Runs in the leading operator.
 /// </summary>
 /// <param name="client">A client with the operator's permissions, used for reads.</param>
 /// <param name="administrate">Runs work with a short-lived client that may change admission.</param>
@@ -17,9 +17,9 @@ public sealed class AdmissionController(IKubernetesClient client, Func<Func<IKub
     private const string Activity = "enforcing relaxed admission";
 
     /// <summary>
-    /// How long an object's webhooks must keep answering before they are enforced again. An early answer may come from a pod that the
-    /// restored data lacks, because kubelets and kube-proxy can take two minutes to relist. A policy binding waits equally long, so that
-    /// the node can register and start its pods.
+    /// How long a relaxed webhook must keep answering before it is enforced again. Kubelets and kube-proxy can take two minutes to notice a
+    /// restore, so an earlier answer may come from a pod that is not in the restored data and is about to go. A relaxed policy binding
+    /// waits equally long, so that the node can register and start its pods.
     /// </summary>
     private static readonly TimeSpan Hold = TimeSpan.FromMinutes(2);
 
@@ -59,7 +59,7 @@ public sealed class AdmissionController(IKubernetesClient client, Func<Func<IKub
     /// <returns>The delay before the relaxed webhooks and policies are checked again.</returns>
     internal async Task<TimeSpan> RoundAsync(CancellationToken cancellationToken)
     {
-        // Reset the timers of how long each webhook has answered if this pass fails, because their state is then unknown.
+        // Clear the timers now and store them again at the end: if this pass throws, it is unknown whether the webhooks kept answering.
         var (before, answering, problems) = (_answering, new Dictionary<string, long>(), new List<string>());
         _answering = [];
         foreach (var kind in AdmissionRelaxation.Kinds)

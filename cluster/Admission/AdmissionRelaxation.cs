@@ -18,7 +18,7 @@ public static class AdmissionRelaxation
     internal static ResourceType<AdmissionWebhookOrPolicy> Bindings { get; } =
         new(Group, "v1", "ValidatingAdmissionPolicyBinding", "validatingadmissionpolicybindings", false);
 
-    /// <summary>The admission kinds that a recovery relaxes. Policy bindings come first: a policy can refuse a webhook's change.</summary>
+    /// <summary>The kinds that a recovery relaxes. Policy bindings come first, since a policy could deny a webhook's patch.</summary>
     internal static IReadOnlyList<ResourceType<AdmissionWebhookOrPolicy>> Kinds { get; } =
     [
         Bindings,

@@ -4,13 +4,11 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Cluster.Admission;
 
 /// <summary>
-/// Decides whether a webhook or an admission policy sees the writes that a cluster needs before a webhook's pod can run. Match conditions
-/// are not evaluated, and count as true. Pure. Source: k8s.io/apiserver, pkg/admission/plugin/webhook/predicates.
+/// Decides, without I/O, whether a webhook or admission policy intercepts writes that a starting cluster needs before any webhook's pod can
+/// run. matchConditions are assumed true. The matching follows k8s.io/apiserver, pkg/admission/plugin/webhook/predicates.
 /// </summary>
 /// <param name="namespaces">All namespaces.</param>
-/// <param name="daemonSets">
-/// The list of all DaemonSets. Those with node-critical priority, such as a network plugin, must start too.
-/// </param>
+/// <param name="daemonSets">All DaemonSets. The pods of node-critical ones, such as a network plugin, are needed for the start.</param>
 internal sealed class StartupWriteMatcher(IReadOnlyList<Namespace> namespaces, JsonObject daemonSets)
 {
     private static readonly string[] Groups =
@@ -51,7 +49,8 @@ internal sealed class StartupWriteMatcher(IReadOnlyList<Namespace> namespaces, J
     ];
 
     /// <summary>
-    /// The writes that a starting cluster needs only in namespaces where pods must run. Static pods run without their mirror pods.
+    /// The resources that a starting cluster must write only in the namespaces where pods have to start. The namespaces of static pods
+    /// don't count, because a static pod runs even if its mirror pod is rejected.
     /// </summary>
     private static readonly string[] OfWorkloads =
     [

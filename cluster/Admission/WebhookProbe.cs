@@ -31,7 +31,7 @@ internal static class WebhookProbe
             using var http = new HttpClient(handler) { Timeout = Limit };
             using var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
 
-            // Of all status codes, only these mean a dead webhook: a load balancer without a backend sends them; a live webhook does not.
+            // Only 502, 503 and 504 count as a dead webhook: they come from a load balancer without a backend, not from a live webhook.
             return response.StatusCode is HttpStatusCode.BadGateway or HttpStatusCode.ServiceUnavailable or HttpStatusCode.GatewayTimeout
                 ? $"it answers with {(int)response.StatusCode}"
                 : null;

@@ -24,7 +24,7 @@ internal static class Corefile
         // A terminating pod keeps answering until kube-proxy has removed it from the Service.
         string[] health = ["health :8080 {", "    lameduck 5s", "}"];
 
-        // CoreDNS gives a query to the most specific block, so a stub domain that overlaps the cluster's zones must serve those too.
+        // CoreDNS routes a query to the most specific block, so an overlapping stub domain's block must also serve the cluster's zones.
         bool Overlaps(string domain) =>
             HostNames.IsWithin(clusterDomain, domain)
             || zones[1..].Any(zone => HostNames.IsWithin(domain, zone) || HostNames.IsWithin(zone, domain));
@@ -34,8 +34,8 @@ internal static class Corefile
     }
 
     /// <summary>
-    /// Renders one server block. If the node's resolver is on loopback, CoreDNS forwards to itself inside the pod. The <c>loop</c> plugin
-    /// would then exit the process and break Service names too; refusing loopback clients fails only the looping query.
+    /// Renders one server block. It refuses queries from loopback, which occur when the node's resolver is on loopback and CoreDNS forwards
+    /// to itself. That fails only the looping query, whereas the <c>loop</c> plugin would exit and break Service names too.
     /// </summary>
     private static string Block(string zone, string[] plugins, IReadOnlyList<string> servers)
     {

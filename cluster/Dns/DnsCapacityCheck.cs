@@ -9,8 +9,8 @@ using Cpctl.StaticPods.Reservations;
 namespace Cpctl.Cluster.Dns;
 
 /// <summary>
-/// Checks that new CoreDNS pods fit beside the old ones, each on a node of its own. The scheduler would otherwise preempt users' pods, and
-/// admission refuses preemptionPolicy Never for a pod of a system priority class.
+/// Checks that new CoreDNS pods fit beside the old ones, each on a different node; otherwise the scheduler would preempt users' pods.
+/// preemptionPolicy: Never can't prevent that, because the API rejects it for pods of a system priority class.
 /// </summary>
 internal static class DnsCapacityCheck
 {
@@ -29,7 +29,7 @@ internal static class DnsCapacityCheck
         CancellationToken cancellationToken
     )
     {
-        // Skip the capacity check if waiting would leave no DNS: no pod is available, or a key rotation will end their API access.
+        // Don't wait for capacity if DNS would be down meanwhile: no pod is available, or a CA rotation will cut the old pods off the API.
         if (WorkloadPodCounts.Of(live)!.Available == 0 || (Authorities(live) is { } trusted && trusted != Authorities(wanted)))
             return null;
 

@@ -6,7 +6,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Cluster.Dns;
 
-/// <summary>The objects that run CoreDNS: coredns.yaml, completed from the spec and the state of the cluster. Pure.</summary>
+/// <summary>Renders the objects that run CoreDNS from the template coredns.yaml, the spec and the cluster's state.</summary>
 internal static class DnsManifests
 {
     /// <summary>
@@ -21,8 +21,8 @@ internal static class DnsManifests
     private const int User = 65532;
 
     /// <summary>
-    /// The Kubernetes minor from which CoreDNS runs as non-root. Every supported kubelet is then at least v1.22, which lets a pod open low
-    /// ports to non-root users.
+    /// The Kubernetes minor version from which CoreDNS runs as non-root. At 1.24, version skew allows no kubelet older than 1.22, the first
+    /// that lets a pod set the sysctl with which a non-root user can bind port 53.
     /// </summary>
     private const int NonRootSince = 24;
 
@@ -70,8 +70,8 @@ internal static class DnsManifests
     }
 
     /// <summary>
-    /// Whether CoreDNS can be scheduled on the node. Kubernetes' own taints (cordoned, not ready) are ignored, because the disruption
-    /// budget must keep holding while they are set.
+    /// Whether CoreDNS can be scheduled on the node. Kubernetes' own taints (cordoned, not ready) are ignored: otherwise a drain would
+    /// lower the replica count, and the PodDisruptionBudget would stop protecting DNS.
     /// </summary>
     public static bool CanRunPod(KubeNode node) =>
         node.Metadata.Labels?.GetValueOrDefault("kubernetes.io/os") is null or "linux"

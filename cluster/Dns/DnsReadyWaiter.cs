@@ -12,7 +12,7 @@ public sealed class DnsReadyWaiter(IKubernetesClient api, TimeProvider time, Tex
     private const string Selector = "k8s-app=kube-dns";
 
     /// <summary>
-    /// The wait for DNS. A removed node's pods are deleted after about a minute, and a new pod may have to pull its image.
+    /// The timeout for DNS to serve. A removed node's pods are deleted after about a minute, and a new pod may have to pull its image.
     /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
@@ -38,8 +38,8 @@ public sealed class DnsReadyWaiter(IKubernetesClient api, TimeProvider time, Tex
         var pods = await api.ListAllAsync(ResourceTypes.Pods, "kube-system", Selector, cancellationToken);
         foreach (var pod in pods.Where(Serves))
         {
-            // Wait for a removed node's pod to go. It looks ready until Kubernetes deletes it, and a scale-down may keep it over a live
-            // pod.
+            // Wait until a removed node's pod is deleted. It looks ready until then, so a scale-down might keep it and delete a working pod
+            // instead.
             if (pod.Spec?.NodeName is { } node && await api.TryGetAsync(ResourceTypes.Nodes, null, node, cancellationToken) is null)
                 return $"pod {pod.Metadata.Name} is still listed on the removed node {node}";
         }

@@ -2,14 +2,14 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Cluster.Drains;
 
-/// <summary>Decides which pods a drain evicts, and when the drain is complete. Pure.</summary>
+/// <summary>Decides which pods a drain evicts, and when the drain is complete. It does no I/O.</summary>
 internal static class PodEvictionPlan
 {
     private const int MostNamed = 3;
 
     /// <summary>
-    /// The pods still to evict. Like `kubectl drain`, considers only pods that existed at the cordon, because one that tolerates cordons
-    /// would return forever. Skips static pods, DaemonSet pods, and pods without a controller to recreate them.
+    /// The pods still to evict. Like `kubectl drain`, it considers only pods that existed at the cordon, or a pod that tolerates the cordon
+    /// would be recreated and evicted endlessly. It skips static pods, DaemonSet pods, and pods without a controller.
     /// </summary>
     public static IReadOnlyList<Pod> Remaining(NodeDrain drain, IEnumerable<Pod> onNode) =>
         [

@@ -19,8 +19,8 @@ public sealed class ApiEndpointMonitor(
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long probes of the API endpoint must keep failing before that is reported; a virtual IP has failed over by then. It is measured
-    /// between the starts of two probes, and is just under two intervals, because a timer may fire early.
+    /// How long the API endpoint's probes must keep failing before that is reported; a virtual IP has failed over by then. The time runs
+    /// from one probe's start to another's, and is just under twice <see cref="Interval"/>, because a timer may fire early.
     /// </summary>
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(9);
 
@@ -59,7 +59,8 @@ public sealed class ApiEndpointMonitor(
     {
         if (controlPlane() is not { } cluster || cluster.Endpoint is not { } endpoint)
         {
-            // There is no endpoint to probe, so mark the probe results as fresh instead of overdue.
+            // There is no endpoint to probe yet. Count this as a completed probe, so that the node's status does not call the results
+            // stale.
             Age = Age.Renewed();
             return;
         }

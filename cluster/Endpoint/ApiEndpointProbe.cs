@@ -14,7 +14,8 @@ namespace Cpctl.Cluster.Endpoint;
 internal static class ApiEndpointProbe
 {
     /// <summary>
-    /// The problem reported when the server's certificate is from this cluster but lacks the host; an endpoint move fixes this.
+    /// The problem reported when this cluster's CA signed the server's certificate, but its SANs lack the probed host. Moving the endpoint
+    /// to that host adds it.
     /// </summary>
     public const string NameMissing = "the server's certificate does not include this host";
 

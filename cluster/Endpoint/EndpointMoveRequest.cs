@@ -130,7 +130,7 @@ public sealed class EndpointMoveRequest(IKubernetesClient api, TimeProvider time
         if (controlPlane.Status is not { } status || RolloutReportBuilder.PendingGeneration(controlPlane) is not null)
             return "waiting for the operator";
 
-        // Wait until all ready nodes run the latest revision. The Ready condition can't tell that: it also waits for lost nodes.
+        // Wait until all ready nodes run the latest revision. The Ready condition is no substitute: it would also wait for lost nodes.
         if (
             status.Endpoint != to
             || status.Nodes.Any(node => node.Ready && node.CurrentRevision != status.LatestRevision)

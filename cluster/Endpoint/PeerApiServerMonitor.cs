@@ -6,8 +6,8 @@ using Cpctl.KubeClient.Runtime;
 namespace Cpctl.Cluster.Endpoint;
 
 /// <summary>
-/// Runs in the agent of every control-plane node and probes the API servers of the other ones. Each probe opens a connection, because a
-/// firewall lets established ones pass. The operator decides which failures are faults.
+/// Runs in the agent of every control-plane node and probes the other nodes' API servers. Each probe opens a new connection, because an
+/// established one would hide a firewall that blocks new ones. The operator decides which failures to report.
 /// </summary>
 /// <param name="node">The name of this node.</param>
 /// <param name="controlPlane">Returns the last observed ControlPlane; null until one is observed.</param>

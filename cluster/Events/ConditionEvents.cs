@@ -4,7 +4,8 @@ using Cpctl.Api.Contract.Status;
 namespace Cpctl.Cluster.Events;
 
 /// <summary>
-/// Derives Events from condition transitions. Progressing is covered by rollout Events, and Upgradeable only summarizes the others.
+/// Derives Events from condition transitions. It skips the condition Progressing, which the rollout's Events cover, and Upgradeable, which
+/// only summarizes the other conditions.
 /// </summary>
 internal static class ConditionEvents
 {

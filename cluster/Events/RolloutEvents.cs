@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cluster.Events;
 
-/// <summary>Derives Events from changes of the rollout decision. Each agent reports its own node's steps.</summary>
+/// <summary>Derives Events from changes of the operator's rollout decision. Events for steps on a node come from its agent.</summary>
 internal static class RolloutEvents
 {
     /// <param name="before">The previous decision; null for the first one after this operator became leader.</param>

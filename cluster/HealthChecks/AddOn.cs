@@ -20,8 +20,8 @@ internal sealed record AddOn(string Set, Workload Workload, IReadOnlyList<Pod>? 
     public int Desired => Workload.Spec.Replicas ?? Workload.Status.DesiredNumberScheduled ?? 0;
 
     /// <summary>
-    /// The pods that occupy one of the workload's replicas. A DaemonSet replaces an ending pod only after it is gone; a Deployment does so
-    /// at once.
+    /// The pods that count toward the workload's replicas. Terminating pods count only for a DaemonSet, which waits until they are gone
+    /// before it replaces them; a Deployment replaces them at once.
     /// </summary>
     public IEnumerable<Pod> Current =>
         (Pods ?? []).Where(pod => IsDaemonSet || pod is { Metadata.DeletionTimestamp: null, Status.Phase: not ("Failed" or "Succeeded") });
@@ -30,8 +30,8 @@ internal sealed record AddOn(string Set, Workload Workload, IReadOnlyList<Pod>? 
     public bool LacksPods => Pods is not null && Current.Count() < Math.Max(Desired, Workload.IsUnobserved && Refusal is not null ? 1 : 0);
 
     /// <summary>
-    /// The workload's newest FailedCreate Event, which says why a pod could not be created. A Deployment's ReplicaSets have its name and a
-    /// suffix.
+    /// The newest FailedCreate Event of the workload, which says why a pod could not be created. A Deployment's Events of that kind are on
+    /// its ReplicaSets, so the workload's name with a suffix matches too.
     /// </summary>
     public KubeEvent? Refusal =>
         Warnings

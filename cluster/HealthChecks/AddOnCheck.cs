@@ -22,7 +22,7 @@ internal static class AddOnCheck
     private const int RepeatedWarning = 3;
 
     /// <summary>Finds the add-ons (kube-proxy, DNS) that the spec asks for, but whose DaemonSet or Deployment does not exist.</summary>
-    /// <param name="seen">The add-ons whose workload has existed before. Others count as missing only if rollouts are not paused.</param>
+    /// <param name="seen">The add-ons whose workload has existed before. The others are not reported while rollouts are paused.</param>
     public static IEnumerable<TimedFinding> Missing(ObservedCluster cluster, IReadOnlyList<AddOn> addOns, IReadOnlySet<string> seen) =>
         from wanted in new[]
         {
@@ -40,7 +40,7 @@ internal static class AddOnCheck
 
     public static IEnumerable<TimedFinding> Of(ObservedCluster cluster, AddOn addOn)
     {
-        // Skip the add-on's check while every control-plane node is being changed: controller manager and scheduler may be down.
+        // Skip the check while no control-plane node is in a steady state, because the controller manager and scheduler may be down.
         if (addOn.Pods is null || cluster.Settled.Count == 0)
             yield break;
 
@@ -73,8 +73,8 @@ internal static class AddOnCheck
     }
 
     /// <summary>
-    /// Whether an add-on's pod should be ready now. A pod that is unscheduled or on an unready node is excused as a fault of the node,
-    /// unless the workload has no other pod.
+    /// Whether an add-on's pod should be ready now. A pod that is unscheduled or on an unready node need not be, because the fault is then
+    /// the node's. The exception is a workload that has no other pod.
     /// </summary>
     private static bool IsExpected(Pod pod, ObservedCluster cluster, bool isNeeded)
     {
@@ -90,8 +90,8 @@ internal static class AddOnCheck
     }
 
     /// <summary>
-    /// Whether a pod has a reason to be starting: its node is being changed, has just joined or booted, or the pod is new and others serve
-    /// meanwhile, as in a rollout.
+    /// Whether it is normal that this pod is still starting: cpctl is changing its node, the node has just joined or booted, or the pod is
+    /// new and other pods serve meanwhile, as in a rollout.
     /// </summary>
     private static bool IsOrdinaryStart(Pod pod, ObservedCluster cluster, bool isNeeded)
     {

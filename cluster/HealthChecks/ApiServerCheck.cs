@@ -5,14 +5,14 @@ using Cpctl.Cluster.Endpoint;
 namespace Cpctl.Cluster.HealthChecks;
 
 /// <summary>
-/// Finds API servers that other control-plane nodes do not reach. A server that its own agent reports as unready is skipped unless its node
-/// is being changed, because another status rule reports it. Pure.
+/// Finds API servers that other control-plane nodes can't reach. A server that its node's agent reports as unready is left to another
+/// status rule, except while cpctl is changing that node. It does no I/O.
 /// </summary>
 internal static class ApiServerCheck
 {
     /// <summary>
-    /// How long an API server must be unreachable before that is reported. It is longer than the other nodes need to withdraw their reports
-    /// about a server that has returned.
+    /// How long an API server must be unreachable before that is reported. After a server comes back, the other nodes need less than this
+    /// to stop listing it as unreachable.
     /// </summary>
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(20);
 

@@ -98,7 +98,7 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
         }
     }
 
-    /// <summary>Restarts the age of the last health check, so that a newly elected operator has time for its first one.</summary>
+    /// <summary>Resets the time since the last health check, so that a newly elected operator's first check is not overdue.</summary>
     internal void BeginTerm() => _checked = _checked.Renewed();
 
     /// <summary>Runs every health check once. Node checks need no API request, so their results count even if this method throws.</summary>
@@ -113,7 +113,8 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
     {
         var reported = string.Join('\n', (controlPlane.Status?.Conditions ?? []).Select(condition => condition.Message));
 
-        // Remember that there was a network plugin, so that its loss is a fault. A newly elected operator learns that from the status.
+        // Remember whether the cluster ever had a network plugin: only then is a missing one a fault. A newly elected operator also infers
+        // that from a status message that already reports the loss.
         _hadNetwork |= kubeNodes.Any(node => node.IsReady()) || reported.Contains(NodeCheck.NetworkRemedy, StringComparison.Ordinal);
         var cluster = new ObservedCluster(controlPlane, nodes, kubeNodes, time.GetUtcNow())
         {

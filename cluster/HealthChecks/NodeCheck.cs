@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Status;
 
 namespace Cpctl.Cluster.HealthChecks;
 
-/// <summary>Finds Nodes with bad conditions, kubelets that fail during a change, and silent workers. Pure.</summary>
+/// <summary>Finds Nodes with bad conditions, kubelets that fail while cpctl changes their node, and workers without a heartbeat.</summary>
 internal static class NodeCheck
 {
     public const string NetworkRemedy = "check the network plugin on this node";
@@ -44,7 +44,7 @@ internal static class NodeCheck
             TimeSpan.Zero
         );
 
-    /// <summary>Finds kubelets that do not work during a change. With a bad setting, the Node can stay Ready while no pod starts.</summary>
+    /// <summary>Finds kubelets that fail while cpctl changes their node. A misconfigured Node can be Ready but start no pods.</summary>
     private static IEnumerable<TimedFinding> ChangedKubelets(ObservedCluster cluster) =>
         from node in cluster.Serving
         let name = node.Metadata.Name
@@ -59,7 +59,7 @@ internal static class NodeCheck
             KubeletTrial
         );
 
-    /// <summary>A Ready Node under pressure gives only a warning, because its kubelet usually ends that by evicting pods.</summary>
+    /// <summary>Reports a Node's bad condition. Pressure on a Ready Node is only a warning: evictions usually relieve it.</summary>
     private static TimedFinding? Of(KubeNode node, string reason, ObservedCluster cluster)
     {
         var name = node.Metadata.Name;

@@ -8,8 +8,8 @@ namespace Cpctl.Cluster.HealthChecks;
 internal sealed class ObservedCluster
 {
     /// <summary>
-    /// How long a control-plane node counts as under maintenance while it holds the cluster's single permission to be down. A worker that
-    /// cpctl has drained may be silent for equally long.
+    /// The longest time for which a control-plane node counts as under maintenance after it was allowed to go down (only one at a time is).
+    /// A worker that cpctl has drained may send no heartbeat for equally long.
     /// </summary>
     private static readonly TimeSpan LongestDisruption = TimeSpan.FromMinutes(10);
 
@@ -82,7 +82,7 @@ internal sealed class ObservedCluster
     public IReadOnlyList<ControlPlaneNode> Reporting { get; }
 
     /// <summary>
-    /// The live control-plane nodes, except joining, leaving or stopping ones. They must serve even in a rollout or restart.
+    /// The reporting control-plane nodes that are not joining, leaving or stopping. They must serve even during a rollout or restart.
     /// </summary>
     public IReadOnlyList<ControlPlaneNode> Serving { get; }
 

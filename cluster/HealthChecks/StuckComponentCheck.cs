@@ -7,9 +7,9 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Cluster.HealthChecks;
 
 /// <summary>
-/// Finds a scheduler or controller manager that answers its probes but does no work. Each finding is keyed by a value that a working
-/// component soon changes, such as the next pod to schedule. A finding therefore lasts only while the component is stuck, and no clocks of
-/// different machines are compared. Pure.
+/// Finds a scheduler or controller manager that answers its probes but does no work. Each finding's key is a value that a working component
+/// soon changes, such as the next pod to schedule, so only a stuck component keeps one finding long enough to be reported. This needs no
+/// comparison of different machines' clocks, and no I/O.
 /// </summary>
 internal static class StuckComponentCheck
 {
@@ -30,7 +30,7 @@ internal static class StuckComponentCheck
     /// </summary>
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(40);
 
-    /// <summary>The components that hold a Lease of their own name in kube-system, unless the spec overrides leader election.</summary>
+    /// <summary>The components with default leader election, whose Lease is in kube-system and named after the component.</summary>
     public static IEnumerable<string> WithLease(ControlPlaneSpec spec)
     {
         if (!MovesLease(spec.ControllerManager))

@@ -32,8 +32,8 @@ internal sealed class StuckDeploymentSampler(IKubernetesClient client)
     }
 
     /// <summary>
-    /// Whether the controller manager has not observed the Deployment's last change. A Deployment whose ReplicaSet is refused does not
-    /// count: it gets a false Progressing condition, but no observed generation.
+    /// Whether the controller manager has not observed the Deployment's last change. A Deployment whose ReplicaSet the API rejected does
+    /// not count: the controller manager did process it and set Progressing=False, but left observedGeneration behind.
     /// </summary>
     private static bool Lags(Workload deployment) =>
         deployment is { IsUnobserved: true, Metadata.DeletionTimestamp: null }
