@@ -6,8 +6,8 @@ using Cpctl.Pki.Leaves;
 namespace Cpctl.Pki.Users;
 
 /// <summary>
-/// Decides which user and group names a user's certificate may contain. Certificates cannot be revoked, so groups whose permissions cannot
-/// be removed for one user are forbidden, as are the names of components. Pure.
+/// Decides which user and group names a user's certificate may contain. Component names are forbidden. So are groups whose permissions
+/// could never be taken from a single user, since certificates cannot be revoked. Does no I/O.
 /// </summary>
 internal static partial class UserRequestPolicy
 {

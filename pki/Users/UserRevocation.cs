@@ -4,12 +4,12 @@ using Cpctl.KubeClient;
 namespace Cpctl.Pki.Users;
 
 /// <summary>
-/// Removes the bindings that cpctl created with a user's kubeconfig. Kubernetes cannot revoke certificates, so the user authenticates until
-/// expiry; other bindings of the user or its groups are therefore reported.
+/// Removes the role bindings that cpctl created when it issued a user's kubeconfig. The certificate stays valid, because Kubernetes cannot
+/// revoke it, so the result lists the other bindings that still give the user access.
 /// </summary>
 public sealed class UserRevocation(IKubernetesClient client, TimeProvider time)
 {
-    /// <exception cref="CpctlException">Bad input (2): the user has neither a valid certificate nor a binding.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the user has neither a valid certificate nor a binding.</exception>
     public async Task<UserRevocationResult> RevokeAsync(string user, bool dryRun, CancellationToken cancellationToken)
     {
         var certificates = (await new IssuedKubeconfigs(client, time).ListAsync(cancellationToken))

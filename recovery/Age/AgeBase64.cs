@@ -1,6 +1,6 @@
 namespace Cpctl.Recovery.Age;
 
-/// <summary>Base64 without padding, in its one canonical form.</summary>
+/// <summary>Base64 as the age encryption format requires it: no padding, and only one valid encoding for any data.</summary>
 internal static class AgeBase64
 {
     public static string Encode(ReadOnlySpan<byte> bytes) => Convert.ToBase64String(bytes).TrimEnd('=');

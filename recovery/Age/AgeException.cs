@@ -9,7 +9,7 @@ internal sealed class AgeException : Exception
     public AgeFailure Failure { get; }
 }
 
-/// <summary>Why a file can't be opened.</summary>
+/// <summary>Why an age-encrypted file can't be opened.</summary>
 internal enum AgeFailure
 {
     /// <summary>The file is not an age file, or uses another version of the format.</summary>

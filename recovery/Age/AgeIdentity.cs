@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>The private half of a recovery key, "AGE-SECRET-KEY-1…". It decrypts files encrypted to its recipient.</summary>
+/// <summary>An age private key, "AGE-SECRET-KEY-1…", used as the recovery key. It decrypts backups made for its public key.</summary>
 public sealed class AgeIdentity : IAgeIdentity
 {
     private const string Prefix = "age-secret-key-";

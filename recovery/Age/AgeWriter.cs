@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>Encrypts the data written to it. A file that was not completed is truncated and can't be opened.</summary>
+/// <summary>Encrypts the data written to it with age. Unless Complete is called, the file counts as truncated and won't open.</summary>
 internal sealed class AgeWriter : ChunkWriter
 {
     private readonly Stream _output;
@@ -22,7 +22,7 @@ internal sealed class AgeWriter : ChunkWriter
         _chunks = new AgeChunks(fileKey, salt);
     }
 
-    /// <summary>Reserves whole chunks at the start of a seekable output, which <see cref="FillGap"/> writes later.</summary>
+    /// <summary>Skips whole chunks at the start of a seekable output, so that <see cref="FillGap"/> can write them later.</summary>
     public void LeaveGap(int bytes)
     {
         if (Position != 0 || bytes % AgeChunks.PlainSize != 0)
@@ -33,7 +33,7 @@ internal sealed class AgeWriter : ChunkWriter
     }
 
     /// <summary>
-    /// Writes the reserved chunks at the start of a completed file. Call it only once: encrypting a chunk again reuses its nonce.
+    /// Writes the chunks that <see cref="LeaveGap"/> skipped. Call it only once: encrypting a chunk again would reuse its nonce.
     /// </summary>
     public void FillGap(ReadOnlySpan<byte> content)
     {

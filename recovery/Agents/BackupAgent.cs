@@ -18,8 +18,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Recovery.Agents;
 
 /// <summary>
-/// Runs the backups that the operator assigns to this node, and between them copies the other nodes' bundles. A backup interrupted by an
-/// agent restart is cleaned up and started again.
+/// Runs the backups that the operator assigns to this node, and when idle copies the backup files (bundles) that other nodes made. A backup
+/// interrupted by an agent restart is cleaned up and started again.
 /// </summary>
 public sealed partial class BackupAgent : KeyedController<string>
 {
@@ -36,8 +36,8 @@ public sealed partial class BackupAgent : KeyedController<string>
     private static readonly TimeSpan MountPollInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How often the agent looks for files that drills left behind. A killed command leaves the backup's keys on disk, and a kubelet that
-    /// starts a container late recreates its directory after the clean-up.
+    /// How often the agent looks for files that test restores left behind. A test restore that is killed leaves the backup's keys on disk,
+    /// and a kubelet that starts one of its containers late recreates the directory after the clean-up.
     /// </summary>
     private static readonly TimeSpan LeftoversInterval = TimeSpan.FromMinutes(1);
 
@@ -52,7 +52,7 @@ public sealed partial class BackupAgent : KeyedController<string>
     private readonly NodeBackupPruner _retention;
     private readonly BundleReplication _replication;
 
-    /// <param name="reaches">Whether writes to a directory reach the host's file system.</param>
+    /// <param name="reaches">Whether a directory is mounted from the host, so that files in it outlive the agent's container.</param>
     /// <param name="version">The cpctl version, recorded in bundle manifests.</param>
     /// <param name="cri">The node's container runtime. The caller keeps ownership.</param>
     /// <param name="continuous">The continuous backup, whose segments let a drill restore a point in time after the bundle.</param>
@@ -115,7 +115,7 @@ public sealed partial class BackupAgent : KeyedController<string>
     {
         _retention.UpdateNotice(_backups.List());
 
-        // Report interrupted test restores. They can't be resumed: only the previous agent process knew the bundle's file key.
+        // Report interrupted test restores. They can't be resumed: only the previous agent process could decrypt the backup.
         foreach (
             var lost in _backups
                 .List()
@@ -132,7 +132,7 @@ public sealed partial class BackupAgent : KeyedController<string>
                 backup.Status is { Phase: BackupPhases.Assigned or BackupPhases.Running } status && status.Node == _context.Node.Name
             );
 
-        // Never delay a pre-upgrade backup for its directory's mount: the rollout that adds the mount waits for this backup.
+        // Wait until the agent's pod mounts the backup directory, unless the rollout that adds that mount is waiting for this backup.
         var waited = _time.GetUtcNow() - given?.Status!.StartedAt ?? TimeSpan.Zero;
         if (
             given is not null

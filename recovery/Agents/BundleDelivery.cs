@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Agents;
 /// <summary>Tracks the delivery of one bundle to one destination. A failure skips the remaining steps for this destination only.</summary>
 internal sealed class BundleDelivery(BackupDestination destination) : IDisposable
 {
-    /// <summary>How long a backup awaits its first destination's mount if it has others. The operator allows 5 minutes to start.</summary>
+    /// <summary>How long to wait for the first of several destinations to be mounted; below the operator's 5-minute start limit.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(3);
 
     private BundleStore? _store;
@@ -24,9 +24,9 @@ internal sealed class BundleDelivery(BackupDestination destination) : IDisposabl
     public string? Failure { get; private set; }
 
     /// <summary>
-    /// The backup directory that a rollout must mount in the agent's pod before the backup starts; null if it can start now. The backup
-    /// waits only for its first destination, which decides whether it succeeds, and only briefly if another destination could take the
-    /// bundle.
+    /// Returns the backup directory that a rollout must mount in the agent's pod before the backup starts; null if it can start now. Only
+    /// the first destination is awaited, because it decides whether the backup succeeds. If another destination is usable, the wait ends
+    /// after <see cref="LongestWait"/>.
     /// </summary>
     public static string? Awaited(BackupSpec spec, Func<string, bool> reaches, TimeSpan waited) =>
         spec.Destination.Directory is { } first
@@ -42,7 +42,7 @@ internal sealed class BundleDelivery(BackupDestination destination) : IDisposabl
         CancellationToken cancellationToken
     ) => Task.WhenAll(deliveries.Where(one => one.Failure is null).Select(one => one.TryAsync(step, cancellationToken)));
 
-    /// <param name="reaches">Whether writes to a directory reach the host's file system.</param>
+    /// <param name="reaches">Whether a directory is mounted from the host, so that files in it outlive the agent's container.</param>
     public async Task OpenAsync(
         IKubernetesClient client,
         Func<string, bool> reaches,

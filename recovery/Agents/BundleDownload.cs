@@ -14,7 +14,7 @@ internal sealed class BundleDownload(ReadFromNode readFromNode, NodePaths paths,
 
     /// <exception cref="IOException">The transfer failed, or the bundle does not fit. Nothing was stored.</exception>
     /// <exception cref="Api.Contract.CpctlException">The disk ran short of space meanwhile. Nothing was stored.</exception>
-    /// <exception cref="BundleException">The other node's bundle or record is damaged. Nothing was stored.</exception>
+    /// <exception cref="BundleException">The other node's bundle or its metadata file is damaged. Nothing was stored.</exception>
     public async Task RunAsync(EtcdBackupStatus wanted, string address, BundleStore target, CancellationToken cancellationToken)
     {
         var (name, size, directory) = (wanted.File!, wanted.SizeBytes ?? 0, target.Location);

@@ -13,7 +13,7 @@ namespace Cpctl.Recovery.Agents;
 /// Keeps every verified bundle in this node's backup directories: it copies missing ones from nodes that have them, and reports in each
 /// EtcdBackup whether this node has it. Each node pulls, so one that was off or has just joined catches up by itself.
 /// </summary>
-/// <param name="reaches">Whether writes to a directory reach the host's file system.</param>
+/// <param name="reaches">Whether a directory is mounted from the host, so that files in it outlive the agent's container.</param>
 /// <param name="isShare">Whether a directory is on a network file system, which gets no copies.</param>
 internal sealed partial class BundleReplication(
     AgentControllerContext context,
@@ -99,7 +99,7 @@ internal sealed partial class BundleReplication(
         status.Location == Path.GetFullPath(directory) || status.Copies?.Any(copy => copy.Location == directory) == true;
 
     /// <summary>
-    /// Whether this node has the bundle. A file that the node neither created nor reported, as on shared storage, is hashed first.
+    /// Whether this node has the bundle. If the EtcdBackup does not list this node (as on shared storage), the file's hash is checked.
     /// </summary>
     private async Task<bool> HasAsync(EtcdBackupStatus status, string directory, CancellationToken cancellationToken)
     {
@@ -155,8 +155,8 @@ internal sealed partial class BundleReplication(
     }
 
     /// <summary>
-    /// The other nodes from which a bundle can be downloaded, healthy ones first. Agents of earlier releases can't send bundles and report
-    /// none. Without spec.metrics, the transfer port is closed on all nodes.
+    /// Lists the other nodes that report having the bundle, healthy ones first. Older agents can't send bundles, and so report none. The
+    /// list is empty if spec.metrics is off, because the port that serves bundles is then closed on all nodes.
     /// </summary>
     private IEnumerable<(string Node, string Address)> Sources(EtcdBackupStatus status) =>
         from member in context.ControlPlane is { Spec.Metrics.Enabled: true, Status.Etcd.Members: var members } ? members : []

@@ -9,8 +9,8 @@ using Cpctl.Recovery.PointsInTime;
 namespace Cpctl.Recovery.Agents;
 
 /// <summary>
-/// Advances a tested bundle to a random point in time in the segments that this node wrote after it. A node can decrypt only those
-/// segments: it has no recovery key, and remembers only the file keys of its newest files.
+/// Lets a test restore cover the continuous backup: applies segments (files of later etcd changes) to a bundle, up to a random time. It
+/// uses only segments that this node wrote recently, because a node has no recovery key and remembers only its newest files' keys.
 /// </summary>
 /// <param name="writer">Null if this node writes no segments.</param>
 internal sealed class DrillPointInTime(SegmentWriter? writer, NodePaths paths, TimeProvider time)
@@ -21,7 +21,7 @@ internal sealed class DrillPointInTime(SegmentWriter? writer, NodePaths paths, T
     /// <summary>Why the test restore used the bundle alone, not a later point in time; null if it used a later one.</summary>
     public string? Omission { get; private set; }
 
-    /// <exception cref="CpctlException">Failed (1): a segment is damaged.</exception>
+    /// <exception cref="CpctlException">Exit code 1: a segment is damaged.</exception>
     /// <exception cref="IOException">The destination can't be read.</exception>
     public async Task AdvanceAsync(OpenedBundle bundle, BundleStore store, BundleRecord record, CancellationToken cancellationToken)
     {

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Recovery.Agents;
 
 /// <summary>Test-restores a backup bundle that this node has just created.</summary>
-/// <param name="moments">Returns null if the cluster has no continuous backup.</param>
+/// <param name="moments">Creates the step that restores to a later point in time; returns null without a continuous backup.</param>
 internal sealed partial class NewBundleTestRestore(Drill drill, ReportDrill reportAsync, Func<DrillPointInTime?> moments, ILogger logger)
 {
     /// <summary>

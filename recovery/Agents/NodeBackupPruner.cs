@@ -13,8 +13,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Recovery.Agents;
 
 /// <summary>
-/// Deletes the old backups that the retention rules no longer keep, after this node has made or copied one. A failure only wastes space:
-/// it is reported in the EtcdBackup and as the node's notice, and does not fail the backup.
+/// Deletes the old backups that the retention rules no longer keep, after this node has made or copied one. A failure only wastes space: it
+/// is reported in the EtcdBackup and as a notice in the node's status, and does not fail the backup.
 /// </summary>
 internal sealed partial class NodeBackupPruner(AgentControllerContext context, NodePaths paths, ILogger logger)
 {
@@ -24,8 +24,8 @@ internal sealed partial class NodeBackupPruner(AgentControllerContext context, N
     private DateTimeOffset? _pruned;
 
     /// <summary>
-    /// Updates this node's notice that old backups could not be deleted, which only the node that made the newest backup shows. A restarted
-    /// agent reads the error from that backup's status.
+    /// Sets or clears the notice in this node's status that old backups could not be deleted. Only the node that made the newest backup
+    /// shows that notice. A restarted agent recovers the error from that backup's status.
     /// </summary>
     public void UpdateNotice(IEnumerable<EtcdBackup> backups)
     {
@@ -93,7 +93,7 @@ internal sealed partial class NodeBackupPruner(AgentControllerContext context, N
         CancellationToken cancellationToken
     )
     {
-        // Mark no EtcdBackup as Pruned if continuous backup is on, because the node that runs it keeps bundles longer than the others.
+        // With a continuous backup, mark no EtcdBackup as Pruned: the node that runs it may still keep a bundle that is deleted here.
         var described = directory == spec.Destination.Directory && spec.Continuous is null ? backups : [];
         using var store = new BundleStore(new DirectoryDestination(directory));
         try

@@ -21,8 +21,8 @@ public sealed class BackupApiServer(BackupOpenServices access, BackupTrustPolicy
     /// <summary><c>cpctl backup open</c>: serves the backup until the time is up or the user cancels.</summary>
     /// <param name="ready">Receives a description of the backup and the kubeconfig's path, once the API server answers.</param>
     /// <exception cref="CpctlException">
-    /// Failed (1): the backup is damaged. Bad input (2): no key, or not a control-plane node. Refused (3): its origin is not trusted, or
-    /// the node has no room.
+    /// Exit code 1: the backup is damaged. Exit code 2: there is no key, or this is not a control-plane node. Exit code 3: the backup's CA
+    /// is not trusted, or the node has no room.
     /// </exception>
     public Task OpenAsync(BackupSource source, TimeSpan servesFor, Action<string, string> ready, CancellationToken cancellationToken) =>
         ServeAsync(
@@ -88,5 +88,5 @@ public sealed class BackupApiServer(BackupOpenServices access, BackupTrustPolicy
 /// <param name="Client">The client that reads the backup's objects.</param>
 /// <param name="Display">Describes the backup and the point in time.</param>
 /// <param name="OtherCluster">The cluster that the backup comes from; null if that is this cluster.</param>
-/// <param name="Snapshot">The source of the APIServices, which the API server does not serve. Valid only while that server runs.</param>
+/// <param name="Snapshot">The etcd snapshot, to read APIServices, which the temporary API server lacks. Valid while it runs.</param>
 internal sealed record ServedBackup(IKubernetesClient Client, string Display, string? OtherCluster, IByteSource? Snapshot = null);

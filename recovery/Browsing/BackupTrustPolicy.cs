@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Browsing;
 /// <summary>
 /// Decides whether a node may open a backup. Even reading needs trust, because the node runs the images that the backup's spec names.
 /// </summary>
-/// <param name="Pin">The pin of the CA that signed the backup, if that is a former CA or another cluster's.</param>
+/// <param name="Pin">The public key hash of the CA that signed the backup; needed if that is a former CA or another cluster's.</param>
 /// <param name="AllowUnsigned">The user vouches for an unsigned bundle.</param>
 public sealed record BackupTrustPolicy(AuthorityPin? Pin, bool AllowUnsigned)
 {

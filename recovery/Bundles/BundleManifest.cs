@@ -37,16 +37,16 @@ public sealed record BundleManifest
     public required IReadOnlyList<BundleFile> Files { get; init; }
 }
 
-/// <param name="Id">The cluster's GUID, as in its signers.</param>
+/// <param name="Id">The id that cpctl gave the cluster, as stored with its CAs and keys.</param>
 /// <param name="Endpoint">Its control-plane endpoint, host:port.</param>
-/// <param name="EtcdClusterId">Hexadecimal; changes with every restore.</param>
+/// <param name="EtcdClusterId">etcd's cluster id in hexadecimal, which changes with every restore.</param>
 /// <param name="Node">The node that made the bundle.</param>
-/// <param name="Revision">The revision that node ran; null when it ran none yet.</param>
+/// <param name="Revision">The static pod revision that this node ran; null if it ran none yet.</param>
 /// <param name="Epoch">Counts bootstraps, restores and recoveries of the cluster; null in cpctl 0.1 bundles that lack it.</param>
 public sealed record BundleClusterIdentity(Guid Id, string Endpoint, string EtcdClusterId, string Node, long? Revision, long? Epoch = null);
 
 /// <summary>The manifest fields that only a bundle of a kubeadm cluster has.</summary>
-/// <param name="LeftOut">The node's settings that the bundle's ControlPlane lacks, each with the reason.</param>
+/// <param name="LeftOut">The kubeadm settings that could not be translated into the bundle's ControlPlane, each with the reason.</param>
 public sealed record KubeadmDetails(IReadOnlyList<string> LeftOut);
 
 /// <param name="Path">The path in the archive, with forward slashes.</param>
@@ -71,8 +71,8 @@ internal sealed record BundleInputFile(string Path, string Source)
 /// <param name="Member">The member that sent it.</param>
 /// <param name="EtcdVersion">That member's etcd version.</param>
 /// <param name="Revision">The revision of the last write in the snapshot.</param>
-/// <param name="Hash">As `etcdutl snapshot status` prints it.</param>
-/// <param name="TotalKeys">As `etcdutl snapshot status` prints it.</param>
+/// <param name="Hash">The snapshot's hash, as `etcdutl snapshot status` prints it.</param>
+/// <param name="TotalKeys">The number of keys, as `etcdutl snapshot status` prints it.</param>
 /// <param name="Members">Names of etcd's members.</param>
 public sealed record BundleSnapshot(
     string Member,

@@ -4,8 +4,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>
-/// Identifies which cluster CA created a backup bundle. The CA signs the bundle's manifest, which lists the SHA-256 of every other file.
-/// Bundles of earlier releases are unsigned, and anyone can create an unsigned bundle.
+/// Identifies a backup bundle's cluster by its CA. The CA signs the bundle's manifest, which lists the SHA-256 of every other file. Bundles
+/// of earlier releases are unsigned, and anyone can create an unsigned bundle.
 /// </summary>
 public sealed class BundleOrigin
 {

@@ -7,8 +7,8 @@ using Cpctl.Recovery.Age;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>
-/// The part of a bundle's archive before the snapshot's content: the manifest, the small files and the snapshot's tar header. It describes
-/// the snapshot, so it is written last, into a gap. A pax comment, which tar ignores, pads it to the gap's size.
+/// The start of a bundle's tar archive: the manifest, the small files and the etcd snapshot's tar header. It depends on the snapshot's size
+/// and hash, so it is written last, into space reserved for it (the gap). A pax comment, which tar ignores, pads it to that size.
 /// </summary>
 internal static class BundlePreamble
 {
@@ -23,8 +23,8 @@ internal static class BundlePreamble
     public static int GapFor(IEnumerable<string> files) =>
         checked((int)((files.Sum(file => new FileInfo(file).Length + BytesPerFile) / AgeChunks.PlainSize) + 2) * AgeChunks.PlainSize);
 
-    /// <param name="parts">The manifest's files in their order, without the snapshot, which is its last.</param>
-    /// <param name="signers">The keys that sign the manifest, whose hashes cover all other files.</param>
+    /// <param name="parts">The files that the manifest lists, in that order, except the last one: the etcd snapshot.</param>
+    /// <param name="signers">The keys that sign the manifest. The manifest has the hashes of all other files.</param>
     /// <exception cref="IOException">A file can't be read, or the files do not fit into the gap.</exception>
     public static byte[] Of(BundleManifest manifest, IReadOnlyList<BundleInputFile> parts, SignerSet signers, int gap)
     {

@@ -20,7 +20,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     private const int LargestManifest = 1 << 20;
     private const int LargestSigners = 1 << 22;
 
-    /// <summary>The size limit of a bundle's files that are kept in memory. Static pod revisions, stored in Secrets, fit.</summary>
+    /// <summary>The size limit for a bundle's file to be kept in memory. Any static pod revision fits, as it fits in a Secret.</summary>
     private const int LargestKept = 1 << 22;
     private readonly Dictionary<string, byte[]> _kept = new(StringComparer.Ordinal);
     private readonly List<string> _problems = [];

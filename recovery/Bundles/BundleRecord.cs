@@ -8,8 +8,8 @@ using Cpctl.Recovery.Age;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>
-/// The unencrypted metadata file, NAME.json, beside a backup bundle. It is written after the bundle was read back, so a bundle with a
-/// record was intact when stored; the SHA-256 shows whether it still is.
+/// The unencrypted metadata file, NAME.json, beside a backup bundle. It is written after the bundle was read back, so a bundle that has
+/// this file was intact when stored; the SHA-256 shows whether it still is.
 /// </summary>
 public sealed record BundleRecord
 {
@@ -97,7 +97,7 @@ public sealed record BundleRecord
 
     internal byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, BundleJson.Default.BundleRecord);
 
-    /// <returns>Null if the JSON is not a record.</returns>
+    /// <returns>Null if the JSON is not a bundle's metadata.</returns>
     public static BundleRecord? TryParse(ReadOnlySpan<byte> json)
     {
         try

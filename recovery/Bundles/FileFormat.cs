@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Cpctl.Recovery.Bundles;
 
-/// <summary>A file format that users may pass as a backup, detected from the first bytes.</summary>
+/// <summary>A format, such as zip or gzip, that a user may pass in place of a backup file. Detected from the first bytes.</summary>
 /// <param name="Name">The name used in messages.</param>
 /// <param name="Remedy">How to get a backup out of such a file; null if cpctl does that itself.</param>
 internal sealed record FileFormat(string Name, string? Remedy)
@@ -28,7 +28,7 @@ internal sealed record FileFormat(string Name, string? Remedy)
         ([.. "7z"u8, 0xBC, 0xAF, 0x27, 0x1C], new FileFormat("a 7z archive", Unpack)),
     ];
 
-    /// <returns>Null if no known format matches, so the file may be a backup.</returns>
+    /// <returns>Null if no known format matches, so the file may be a plain bundle or snapshot.</returns>
     public static FileFormat? Of(ReadOnlySpan<byte> head)
     {
         foreach (var (magic, format) in Known)

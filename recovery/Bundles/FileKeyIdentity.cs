@@ -4,12 +4,12 @@ using Cpctl.Recovery.Age;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>
-/// The age identity that a node gets instead of the recovery key: the file keys of one backup. It also records what the workstation saw
-/// when it chose that backup, so that the node makes the same choice although time passes and new files arrive.
+/// The decryption keys of one backup's files, which the user's workstation sends to a node so that the node never sees the recovery key. It
+/// also records how the workstation chose that backup, so that the node makes the same choice even if new files have arrived since.
 /// </summary>
 /// <param name="Keys">The file keys, each by the <see cref="AgeStanza.Id"/> of the stanza in its file's header.</param>
-/// <param name="Moments">The resolved value of each point in time on the workstation, keyed by the text that the user wrote.</param>
-/// <param name="Listed">The names of the bundles that the location had.</param>
+/// <param name="Moments">Maps each point in time as the user wrote it to the value that the workstation resolved it to.</param>
+/// <param name="Listed">The names of the bundles that the workstation found at the backup location.</param>
 /// <param name="Chosen">The names of the bundles that the node is to open.</param>
 /// <param name="Rejected">The bundles that the workstation tried and rejected, by name.</param>
 /// <param name="LastSegments">The name of the last segment that each folder had.</param>
@@ -46,7 +46,7 @@ internal sealed record FileKeyIdentity(
 
     public byte[]? Unwrap(AgeStanza stanza) => Keys.GetValueOrDefault(stanza.Id);
 
-    /// <summary>Whether a path at the backup location names a segment that is newer than the listing made on the user's machine.</summary>
+    /// <summary>Whether a path at the backup location names a segment that was stored after the user's workstation listed them.</summary>
     public bool IsLaterSegment(string path) =>
         path.Split('/') is [var folder, var name] && string.CompareOrdinal(name, LastSegments.GetValueOrDefault(folder)) > 0;
 }

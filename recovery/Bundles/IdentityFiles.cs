@@ -15,15 +15,15 @@ public static class IdentityFiles
     private static readonly Lazy<string> Piped = new(() => File.ReadAllText(StandardInput));
 
     /// <summary>Reads private keys.</summary>
-    /// <exception cref="CpctlException">Bad input (2): a file is missing or contains no identity.</exception>
+    /// <exception cref="CpctlException">Exit code 2: a file is missing or contains no key.</exception>
     public static IReadOnlyList<AgeIdentity> Read(IEnumerable<string> files) =>
         [.. files.SelectMany(file => Parse(file, AgeIdentity.ParseFile))];
 
     /// <summary>Reads private keys, and the per-file decryption keys that the user's workstation sent to this node.</summary>
-    /// <exception cref="CpctlException">Bad input (2): a file is missing or contains no identity.</exception>
+    /// <exception cref="CpctlException">Exit code 2: a file is missing or contains no key.</exception>
     internal static IReadOnlyList<IAgeIdentity> ReadAny(IEnumerable<string> files) => [.. files.SelectMany(file => Parse(file, ParseAny))];
 
-    /// <exception cref="CpctlException">Bad input (2): a recipient is invalid.</exception>
+    /// <exception cref="CpctlException">Exit code 2: a recipient (age public key) is invalid.</exception>
     public static IReadOnlyList<AgeRecipient> Recipients(IEnumerable<string> texts) =>
         [
             .. texts.Select(text =>

@@ -50,7 +50,7 @@ internal sealed class OpenedBundle : IDisposable
     /// <summary>An upper bound of the restored database's size.</summary>
     public long DataBytes => Snapshot.Length + (Snapshot.Later?.Bytes ?? 0);
 
-    /// <summary>Text that identifies the backup's data. A point in time has the same text whichever bundle it builds on.</summary>
+    /// <summary>Names the data to restore. For a point in time, the text does not depend on the bundle from which it was reached.</summary>
     public string Display =>
         Report.Manifest is var made && Moment is null
             ? string.Create(
@@ -60,7 +60,7 @@ internal sealed class OpenedBundle : IDisposable
             )
             : string.Create(CultureInfo.InvariantCulture, $"revision {Revision} of cluster {made.Cluster.Id}, epoch {made.Cluster.Epoch}");
 
-    /// <summary>The <see cref="Display"/> text with the time added, which the text for a point in time lacks.</summary>
+    /// <summary>The <see cref="Display"/> text, plus the timestamp if it names a point in time.</summary>
     public string DisplayWithTime => Moment is null ? Display : $"{Display}, written at {Rfc3339.Milliseconds(Time)}";
 
     /// <param name="identities">The keys to try on an encrypted bundle.</param>
@@ -98,7 +98,7 @@ internal sealed class OpenedBundle : IDisposable
         }
     }
 
-    /// <summary>The content of the bundle's revision, ControlPlane or EncryptionConfiguration; null if it has none.</summary>
+    /// <summary>Returns a small file of the bundle, such as its ControlPlane or EncryptionConfiguration; null if it is absent.</summary>
     public byte[]? File(string path) => _files.GetValueOrDefault(path);
 
     /// <summary>Takes ownership of a resource that is needed to read the backup, and disposes it together with the bundle.</summary>

@@ -18,7 +18,7 @@ internal sealed class UnfinishedBundle : IDisposable
     private AgePayload? _payload;
     private AgePayload? _beside;
 
-    /// <param name="age">Encrypts into <paramref name="file"/>; null for an unencrypted bundle. The draft disposes it.</param>
+    /// <param name="age">Encrypts into <paramref name="file"/>; null for an unencrypted bundle. This object disposes it.</param>
     public UnfinishedBundle(WritebackStream file, AgeWriter? age, Func<IReadOnlyList<AgeStanza>, byte[]?>? unwrap, int gap)
     {
         (_file, _age, _unwrap, _gap) = (file, age, unwrap, gap);

@@ -3,7 +3,7 @@ using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Continuous;
 
-/// <summary>What the continuous backup's writer knows about its chain of segments at the destination. Pure.</summary>
+/// <summary>The state of the continuous backup's chain: its gap-free series of stored segments (files of etcd changes).</summary>
 /// <param name="Head">The newest stored segment; null if there is none.</param>
 /// <param name="Bundle">The newest bundle on which the chain builds; null if there is none, so that nothing can be restored.</param>
 /// <param name="Bytes">The size of the segments since that bundle.</param>

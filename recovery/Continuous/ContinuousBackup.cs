@@ -18,9 +18,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Recovery.Continuous;
 
 /// <summary>
-/// Runs and reports a <see cref="SegmentWriter"/> for each destination while this node is assigned the continuous backup.
+/// Runs a <see cref="SegmentWriter"/> per destination and reports their status, while this node is assigned the continuous backup.
 /// </summary>
-/// <param name="reaches">Whether writes to a directory reach the host's file system.</param>
+/// <param name="reaches">Whether a directory is mounted from the host, so that files in it outlive the agent's container.</param>
 public sealed partial class ContinuousBackup(
     AgentControllerContext context,
     Func<string, bool> reaches,
@@ -61,7 +61,7 @@ public sealed partial class ContinuousBackup(
         }
     }
 
-    /// <summary>The etcd key prefixes that the continuous backup omits, such as the virtual IP's, which is renewed every second.</summary>
+    /// <summary>The etcd key prefixes that the continuous backup omits, such as the virtual IP's key, renewed every second.</summary>
     internal static IReadOnlyList<string> LeftOut(ContinuousBackupSpec spec) =>
         [
             RegistryKeys.VirtualAddress,

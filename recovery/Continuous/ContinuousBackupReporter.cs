@@ -8,8 +8,8 @@ using Cpctl.Recovery.Status;
 namespace Cpctl.Recovery.Continuous;
 
 /// <summary>
-/// Writes status.continuousBackup: immediately when something starts or ends, and otherwise rarely, because each status write is itself
-/// backed up.
+/// Writes status.continuousBackup. A destination that starts working, fails, recovers or needs a bundle is reported without delay. Mere
+/// progress is reported rarely, because each status write is itself an etcd change that gets backed up.
 /// </summary>
 internal sealed class ContinuousBackupReporter(AgentControllerContext context, TimeProvider time)
 {

@@ -10,8 +10,8 @@ internal static class RestorableRangeTracker
     private const int Most = 5;
 
     /// <param name="earlier">The destination's previous status, which may come from another writer.</param>
-    /// <param name="node">The writer.</param>
-    /// <param name="window">The start of spec.backup.continuous.keepFor. Retention may have deleted what is older.</param>
+    /// <param name="node">The name of the node that writes the segments.</param>
+    /// <param name="window">The current time minus spec.backup.continuous.keepFor. Older files may have been deleted.</param>
     public static IReadOnlyList<RestorableRangeStatus> Next(
         BackupSegmentsStatus? earlier,
         SegmentWriterState state,
@@ -33,7 +33,7 @@ internal static class RestorableRangeTracker
                 }
             );
 
-            // A node that resumes backing up to its own disk stamps missed changes with the resume time, so its range starts then.
+            // Each node has its own directory. Changes that this node missed are dated at its takeover, so a new range starts then.
             if (last is not null && last.Node != node && !BundleStoreOpener.IsBucket(earlier!.Location))
             {
                 if (until > last.Until && until >= from)

@@ -15,8 +15,8 @@ internal sealed class SegmentBuilder(SegmentWriterOptions setup, SegmentSpool sp
     private const int KeptKeys = 64;
 
     /// <summary>
-    /// The maximum time between segments, even if only ignored keys and status heartbeats change. A node that takes over the continuous
-    /// backup can then resume before etcd compacts those revisions.
+    /// The maximum time between segments, even if only ignored keys and status heartbeats change. This keeps the last stored revision
+    /// recent, so that a node which takes over the continuous backup can resume from it before etcd compacts it.
     /// </summary>
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
 
@@ -35,7 +35,7 @@ internal sealed class SegmentBuilder(SegmentWriterOptions setup, SegmentSpool sp
     public byte[]? FileKeyOf(SegmentName name) => _fileKeys.FirstOrDefault(kept => kept.Name == name).Key;
 
     /// <summary>Starts a new chain of segments after an etcd revision, and discards the collected changes.</summary>
-    /// <param name="notBefore">The earliest time that a change gets.</param>
+    /// <param name="notBefore">The lower bound for the timestamps of the changes that follow.</param>
     public void Restart(long revision, DateTimeOffset notBefore) =>
         (_previous, _carried, Draft) = (null, null, new SegmentDraft(revision, notBefore, setup.LeftOut));
 
@@ -57,7 +57,7 @@ internal sealed class SegmentBuilder(SegmentWriterOptions setup, SegmentSpool sp
 
     private void Seal(SegmentDraft draft, SignerSet signers)
     {
-        // Start a new chain if every CA was replaced since the previous segment, because a reader could not verify the new segment.
+        // Start a new chain if no currently trusted CA signed the previous segment, because a reader could not verify the new one.
         var continued = _carried == signers.Generation || _previous?.IsSignedBy(signers) == true ? _previous : null;
         var header = new SegmentHeader
         {
@@ -74,7 +74,7 @@ internal sealed class SegmentBuilder(SegmentWriterOptions setup, SegmentSpool sp
         if (_carried != signers.Generation)
             SegmentBody.Add(body, signers);
 
-        // Reset the buffer of collected etcd changes first, so that it stays empty if the upload queue rejects the segment.
+        // Empty the draft first, so that the changes are dropped if the spool rejects the segment. They are then read from etcd again.
         Draft = new SegmentDraft(header.After, header.Until, setup.LeftOut);
         var segment = Segment.Seal(header, body.Written, signers, setup.Recipients, key);
         spool.Add(segment);

@@ -19,7 +19,7 @@ internal sealed class SegmentSpool(string directory, long limit, Action<string> 
 
     public SegmentName? Oldest => _waiting.TryPeek(out var oldest) ? oldest.Name : null;
 
-    /// <summary>Keeps the segments of an earlier process that continue the stored chain, and deletes all other files.</summary>
+    /// <summary>Keeps the segments queued before an agent restart, if they follow those at the destination. Deletes the rest.</summary>
     /// <param name="stored">The newest segment at the destination; null if there is none.</param>
     /// <returns>The last one that is kept; null for none.</returns>
     public Segment? Recover(SegmentName? stored)

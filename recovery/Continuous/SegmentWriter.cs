@@ -95,8 +95,8 @@ internal sealed class SegmentWriter : IAsyncDisposable
         e is KubernetesApiException or KubernetesTransportException or CryptographicException ? e.Message : BackupFailureText.Why(e);
 
     /// <summary>
-    /// Resumes the stored chain of segments. If there is none, starts a chain at the newest bundle, or else at the current etcd revision,
-    /// and then requests a bundle.
+    /// Resumes the stored chain of segments. If there is none, a new chain starts at the newest bundle. Without a bundle, it starts at the
+    /// current etcd revision, and the status then asks the operator for a bundle.
     /// </summary>
     private async Task<SegmentBuilder> BeginAsync(CancellationToken cancellationToken)
     {
@@ -114,7 +114,7 @@ internal sealed class SegmentWriter : IAsyncDisposable
 
         if (sealer.Draft.Until > _setup.Time.GetUtcNow() + ClockTolerance)
         {
-            // Start a new chain, because a clock was ahead. Times in a chain never decrease, so every change would be dated in the future.
+            // The last timestamp is in the future, so a clock was ahead. Start a new chain, because timestamps in a chain never decrease.
             Seal(sealer);
             sealer.Restart(sealer.Draft.After, notBefore: default);
             await _feed.CloseAsync();

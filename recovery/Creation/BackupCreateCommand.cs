@@ -20,12 +20,12 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
     public bool Compress { get; init; }
 
     /// <param name="output">Null for a generated name in the current directory.</param>
-    /// <param name="recipients">The age recipients to encrypt to; none for those of spec.backup.</param>
+    /// <param name="recipients">The age recipients to encrypt to; if empty, spec.backup.recipients are used.</param>
     /// <param name="plaintext">Creates an unencrypted bundle.</param>
     /// <param name="dryRun">Only says what would be done.</param>
     /// <param name="cancellationToken">Cancellation leaves no files behind.</param>
     /// <returns>The bundle's file.</returns>
-    /// <exception cref="CpctlException">Bad input (2), refused (3), no member answers (4), or verification failed (1).</exception>
+    /// <exception cref="CpctlException">Exit code 1: verification failed; 2: bad input; 3: refused; 4: no etcd member answers.</exception>
     public async Task<string> RunAsync(
         string? output,
         IReadOnlyList<string> recipients,

@@ -71,7 +71,7 @@ internal static class BackupDiskSpace
     /// Creates a callback for one <see cref="ObservedStream"/> that stops a backup when the disk runs short of the space reserved for etcd.
     /// The callback checks at the first write, and then at intervals.
     /// </summary>
-    /// <returns>An observer that throws <see cref="CpctlException"/>, refused (3), when the reserve is gone.</returns>
+    /// <returns>An observer that throws <see cref="CpctlException"/> with exit code 3 when the reserve is gone.</returns>
     public static Action<ReadOnlySpan<byte>> Watch(string directory, IReadOnlyList<string> node, Func<string, FileSystemSpace> spaceOf)
     {
         long since = BytesBetweenChecks;

@@ -11,9 +11,9 @@ using Cpctl.Recovery.Bundles;
 namespace Cpctl.Recovery.Creation;
 
 /// <summary>
-/// Creates a backup bundle on a control-plane node from an etcd snapshot and the node's files. The bundle is encrypted, read back, and only
-/// then renamed into place, so a killed run leaves no file under the final name. An unfinished bundle (.NAME.*.tmp) can't
-/// be opened, because its manifest is written last. Only a compressed bundle is staged; the next run deletes what a killed one left.
+/// Creates a backup bundle on a control-plane node from an etcd snapshot and the node's files. It is encrypted, read back, and only then
+/// renamed from .NAME.*.tmp, so a killed run leaves nothing under the final name; an unfinished file has no manifest and can't be opened.
+/// Only compression needs an unencrypted temporary archive; if the run is killed, the next run deletes that archive.
 /// </summary>
 internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpctlVersion)
 {
@@ -23,7 +23,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
     internal Func<string, FileSystemSpace> SpaceOf { get; init; } = FileSystemSpace.Of;
 
     /// <exception cref="CpctlException">
-    /// Refused (3): another backup is running here, or space is short. Failed (1): the snapshot or the bundle fails verification.
+    /// Exit code 3: another backup is running here, or space is short. Exit code 1: the snapshot or the bundle fails verification.
     /// </exception>
     /// <exception cref="Cpctl.Etcd.Client.EtcdException">The member did not send the snapshot.</exception>
     /// <exception cref="IOException">Something can't be read or written.</exception>
@@ -100,7 +100,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
     }
 
     /// <summary>
-    /// Writes a compressed bundle. The archive is staged first, because the compressed size of its manifest is not known in advance.
+    /// Compresses a bundle from a temporary archive. The manifest comes first but is written last, and its compressed size is unknown.
     /// </summary>
     private async Task<CachedSnapshotCheckResults> CompressAsync(
         BackupRequest request,

@@ -16,7 +16,7 @@ internal sealed record BundleContent(BundleClusterIdentity Cluster, SignerSet Si
     public KubeadmDetails? Kubeadm { get; init; }
 
     /// <summary>Collects the cluster's keys and the static pod revision from a control-plane node that cpctl manages.</summary>
-    /// <exception cref="CpctlException">Bad input (2): the node's identity and keys do not belong together.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the node's identity and keys do not belong together.</exception>
     public static BundleContent OfOwnNode(NodePaths paths, ClusterView view)
     {
         if (

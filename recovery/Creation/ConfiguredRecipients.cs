@@ -13,8 +13,8 @@ internal static class ConfiguredRecipients
     private static readonly TimeSpan ApiLimit = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Returns spec.backup.recipients from the agent's cached copy of the ControlPlane. If that copy is stale, it may name a replaced
-    /// recipient, so the API server is asked first.
+    /// Returns spec.backup.recipients from the agent's cached copy of the ControlPlane, if that is recent. An older copy may name a
+    /// replaced key, so it is used only if the API server does not answer.
     /// </summary>
     /// <returns>The recipients, which may be none, and a phrase that says where they come from.</returns>
     public static async Task<(IReadOnlyList<string> Recipients, string Source)> ReadAsync(

@@ -47,7 +47,7 @@ internal sealed class KubeadmBackup
     /// <summary>Why <c>cpctl restore</c> would refuse the bundle; known once <see cref="Content"/> has run.</summary>
     public IReadOnlyList<string> Obstacles { get; private set; } = [];
 
-    /// <exception cref="CpctlException">Refused (3): the node lacks keys or manifests that a bundle needs.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the node lacks keys or manifests that a bundle needs.</exception>
     public static KubeadmBackup Read(KubeadmNode node, TimeProvider time)
     {
         if (node.HasExternalEtcd)

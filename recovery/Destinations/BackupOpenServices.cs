@@ -8,6 +8,6 @@ namespace Cpctl.Recovery.Destinations;
 /// <param name="OpenInput">Standard input as bytes; null when it is a terminal.</param>
 public sealed record BackupOpenServices(NodeServices Services, Func<KubernetesClient> Connect, Func<Stream>? OpenInput)
 {
-    /// <summary>Opens s3://BUCKET[/PREFIX]; null to use the settings of this machine or of the cluster.</summary>
+    /// <summary>Overrides how s3://BUCKET[/PREFIX] is opened; null to use this machine's or the cluster's S3 settings.</summary>
     public Func<string, CancellationToken, Task<BundleStore>>? OpenBucket { get; init; }
 }

@@ -8,12 +8,12 @@ namespace Cpctl.Recovery.Destinations;
 /// </summary>
 public sealed class BundleCopyCommand(BackupOpenServices access)
 {
-    /// <param name="file">A bundle with its record beside it.</param>
+    /// <param name="file">A bundle with its metadata file beside it.</param>
     /// <param name="place">Where the copy goes.</param>
     /// <param name="dryRun">Copies nothing.</param>
     /// <returns>The bundle's name, and where the copy is.</returns>
     /// <exception cref="CpctlException">
-    /// Bad input (2): the bundle does not exist. Refused (3): the destination already has that name. Unreachable (4).
+    /// Exit code 2: the bundle does not exist; 3: the destination already has a file of that name; 4: the destination is unreachable.
     /// </exception>
     public Task<(string Name, string Location)> RunAsync(string file, string place, bool dryRun, CancellationToken cancellationToken) =>
         BackupErrors.ExplainAsync(file, () => CopyAsync(file, place, dryRun, cancellationToken));

@@ -135,7 +135,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         // Copy the record verbatim, to keep its signatures and any fields from a newer cpctl.
         await RecordAsync(record.File, bundle.RecordJson ?? record.ToJson(), cancellationToken);
 
-        // Throws after the last byte if the copy is corrupt, before it is committed: S3 Object Lock would prevent its deletion.
+        // Fails the transfer at its last byte if the copy is corrupt. Once stored, S3 Object Lock could keep it from being deleted.
         void Check(ReadOnlySpan<byte> read)
         {
             hash.AppendData(read);

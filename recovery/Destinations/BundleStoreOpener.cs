@@ -23,7 +23,7 @@ public sealed class BundleStoreOpener(BackupOpenServices access)
     /// Opens the backup store in a directory or S3 bucket. The bucket in the cluster's spec.backup is opened with the cluster's
     /// credentials, unless AWS_ACCESS_KEY_ID is set. Any other bucket is opened with this machine's AWS settings.
     /// </summary>
-    /// <exception cref="CpctlException">Bad input (2): there are no settings for the bucket.</exception>
+    /// <exception cref="CpctlException">Exit code 2: there are no settings for the bucket.</exception>
     public async Task<BundleStore> OpenAsync(string place, CancellationToken cancellationToken)
     {
         if (!IsBucket(place))
@@ -49,7 +49,7 @@ public sealed class BundleStoreOpener(BackupOpenServices access)
             return await OpenAsync(destination with { S3 = destination.S3 with { Prefix = prefix } }, cancellationToken);
         var why = failure is null ? "spec.backup.destination names another place" : $"the cluster can't be asked: {failure.Why}";
 
-        // Do not default to AWS: the cluster may use a private store, and a stranger may own the AWS bucket of that name.
+        // Without settings, do not guess AWS: the cluster may use a private S3 server, and a stranger may own that bucket name on AWS.
         if (failure is { Code: not ExitCode.BadInput } && !S3Environment.NamesStore)
         {
             throw new CpctlException(

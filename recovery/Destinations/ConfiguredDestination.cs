@@ -17,7 +17,7 @@ internal static class ConfiguredDestination
     /// next use.
     /// </summary>
     /// <exception cref="InvalidDataException">The spec has no destination.</exception>
-    /// <exception cref="CpctlException">Bad input (2): the credentials are missing or incomplete.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the credentials are missing or incomplete.</exception>
     public static Task<IBackupDestination> OpenAsync(
         BackupDestination spec,
         IKubernetesClient client,

@@ -4,7 +4,7 @@ namespace Cpctl.Recovery.Destinations;
 
 /// <summary>A backup destination that is a local directory, created with mode 0700 on the first write.</summary>
 /// <param name="isFolder">
-/// Whether this is a folder of segments, which may be missing and gets many thousands of files, each with a new name.
+/// Whether this is a subfolder for the continuous backup's segments. It may not exist yet, and its many files are never overwritten.
 /// </param>
 internal sealed class DirectoryDestination(string directory, bool isFolder = false) : IBackupDestination
 {

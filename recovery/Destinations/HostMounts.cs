@@ -18,7 +18,7 @@ public static class HostMounts
     internal static bool IsShare(string directory) =>
         Directory.Exists(directory) && new DriveInfo(directory).DriveType == DriveType.Network;
 
-    /// <param name="reaches">Whether writes to a directory reach the host's file system (<see cref="Reach"/>).</param>
+    /// <param name="reaches">Whether a directory is mounted from the host (<see cref="Reach"/>).</param>
     /// <exception cref="IOException">The destination is a directory that the agent's pod does not mount yet.</exception>
     internal static void Require(BackupDestination destination, Func<string, bool> reaches)
     {

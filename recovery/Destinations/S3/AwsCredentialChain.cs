@@ -9,13 +9,13 @@ using Amazon.SSOOIDC;
 
 namespace Cpctl.Recovery.Destinations.S3;
 
-/// <summary>Finds credentials in the SDK's order: variables, web identity, profile, the container's role, the instance's role.</summary>
-/// <param name="authorities">PEM that verifies STS and SSO; null for those of this system.</param>
+/// <summary>Finds AWS credentials in the SDK's order: environment, web identity, profile, container role, EC2 instance role.</summary>
+/// <param name="authorities">The CAs (PEM) to trust for AWS's STS and SSO endpoints; null for the system's.</param>
 internal sealed class AwsCredentialChain(string? authorities)
 {
     private const string InstanceRole = "the role of this instance";
 
-    /// <summary>Fetches the credentials once up front, so that a credential failure is not reported as a failure of the store.</summary>
+    /// <summary>Fetches the credentials up front, so that a credential failure is not reported as a failure of the S3 server.</summary>
     /// <param name="regionOf">Chooses the region; its argument is true if the credentials come from the instance's metadata.</param>
     public async Task<(S3Credentials Credentials, string Region)> ResolveAsync(
         Func<bool, string> regionOf,

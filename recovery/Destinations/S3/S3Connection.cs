@@ -38,7 +38,7 @@ internal sealed class S3Connection : IDisposable
                 // A fixed mode keeps the SDK from querying the EC2 metadata address, which only exists on AWS.
                 DefaultConfigurationMode = DefaultConfigurationMode.Standard,
 
-                // Avoid Amazon's newer checksums, which some stores lack. Each part is signed with its SHA-256, and uploads are read back.
+                // Avoid Amazon's newer checksums, which some S3 servers lack. Uploads are signed with their SHA-256 and read back anyway.
                 RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
                 ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
             }

@@ -12,7 +12,7 @@ internal sealed class S3Deletion(S3Connection connection, string name)
 
     public async Task<Deletion> RunAsync(CancellationToken cancellationToken)
     {
-        // Delete the versions first, so that a locked object stays visible: it can be restored, and a later prune finds it again.
+        // Delete versions before adding a delete marker, so that a locked object stays listed, for restores and for a later prune.
         var versions = await TryListAsync(cancellationToken);
         var isVersioned = versions.Any(version => version.VersionId is not (null or Unversioned));
         if (isVersioned && await TryDeleteAsync(versions, cancellationToken) is { } outcome)
