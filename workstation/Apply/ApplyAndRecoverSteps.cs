@@ -9,10 +9,7 @@ using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Workstation.Apply;
 
-/// <summary>
-/// The steps that <c>cpctl apply</c> and <c>cpctl recover</c> share once the API answers: they make every listed host a node of the
-/// cluster.
-/// </summary>
+/// <summary>The steps that <c>cpctl apply</c> and <c>cpctl recover</c> share to make all listed hosts nodes of a running cluster.</summary>
 internal sealed class ApplyAndRecoverSteps : IDisposable
 {
     private readonly ClusterFile _file;
@@ -40,13 +37,13 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
     public List<string> Notes { get; } = [];
 
-    /// <summary>Whether the endpoint and the nodes' roles follow the cluster file. A recovery and a reset leave them.</summary>
+    /// <summary>Whether to change the API endpoint and the nodes' roles to match the cluster file. False in a recovery or reset.</summary>
     public bool FollowsFile { get; init; }
 
     /// <summary>The public key hash of the cluster's CA, as given by the user; null if none was given.</summary>
     public string? GivenPin { get; init; }
 
-    /// <summary>How long the cluster's components may need to reconnect to the API, and may therefore fail the verification.</summary>
+    /// <summary>How long a failed verification is retried, because the cluster's components may still be reconnecting to the API.</summary>
     public TimeSpan ReconnectLimit { get; init; }
 
     /// <summary>Waits for the rollout before a verification, which would otherwise judge the old settings.</summary>
@@ -56,7 +53,8 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     public bool Drains { get; init; }
 
     /// <summary>
-    /// The control-plane nodes. Promoted workers come last, because one may have been demoted while offline and still hold the keys.
+    /// The control-plane nodes, in the order in which to try them. Those that the file lists as workers come last: such a node may have
+    /// been demoted again while it was offline, and still hold control-plane keys.
     /// </summary>
     public IEnumerable<RemoteHost> ControlPlaneNodes =>
         Fleet
@@ -72,7 +70,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         await Fleet.OpenAsync(locks: !_isDryRun, cancellationToken);
         NodeAddressChoice.Make(Fleet.Hosts, _file.Spec);
 
-        // Another endpoint may mean another cluster, unless the nodes have the CA of the kubeconfig beside the file.
+        // Allow a changed API endpoint only if the nodes have a CA that the workstation knows. Otherwise they may be another cluster.
         var movesEndpoint =
             FollowsFile && ControlPlaneNodes.SelectMany(host => host.Facts!.Authorities).Select(AuthorityPin.Of).Intersect(KnownPins).Any();
         if (HostCompatibility.Objection(Fleet.Hosts, _file.Spec, movesEndpoint) is { } objection)
@@ -90,7 +88,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         await Fleet.EachAsync(ControlPlaneNodes, host => Setup.InstallCpctlAsync(host, cancellationToken), cancellationToken);
     }
 
-    /// <summary>Checks hosts concurrently, then installs those that pass, unless a new cluster would lack a first node.</summary>
+    /// <summary>Checks the hosts, then sets up those that pass. For a new cluster, a control-plane host must pass first.</summary>
     /// <param name="configuration">The configuration of a new cluster; null if there is a cluster, or will be one from a backup.</param>
     public async Task PrepareAsync(IEnumerable<RemoteHost> hosts, string? configuration, CancellationToken cancellationToken)
     {
@@ -105,8 +103,8 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     }
 
     /// <summary>
-    /// Builds the request that applies these objects and the cluster file's pools and zones. A node whose role differs from the file's
-    /// keeps its pool.
+    /// Builds the request that applies these objects and the cluster file's pools and zones. If a node's role differs from its role in the
+    /// file, its pool is not changed.
     /// </summary>
     public ClusterRequest Request(string? objects, bool isDryRun) =>
         new(
@@ -137,7 +135,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         );
         await PrepareAsync(plan.Joins.Select(join => join.Host), configuration: null, cancellationToken);
 
-        // With spares, the operator chooses the roles, and the file may describe the time before a promotion.
+        // With spares, keep the roles: the operator promotes workers by itself, so the roles in the file may be out of date.
         var changesRoles = FollowsFile && !found.HasSpares && _file.Spec.ControlPlane is null;
         var following = found.Members.Where(member => changesRoles && member.FollowsRole).ToList();
         var removed = await ChangeMembersAsync(apiHost, plan, following, cancellationToken);
@@ -154,7 +152,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         if (_isDryRun)
             return;
 
-        // Store the kubeconfig only now, because a load balancer shows a new API server late.
+        // Store the kubeconfig only now: that tests the endpoint, and a load balancer takes a while to route to a new API server.
         await StoreKubeconfigAsync(apiHost, cancellationToken);
         var answer = await apiHost.AskAsync(Request(objects: null, isDryRun: false), cancellationToken);
         Changes.AddRange(answer.Changes);
@@ -241,7 +239,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         void Say(string text) => Warn(apiHost.Host, text);
     }
 
-    /// <param name="following">The nodes that may get another role.</param>
+    /// <param name="following">The nodes whose role is changed if the cluster file gives them another.</param>
     /// <returns>The nodes that were removed because the cluster file does not list them.</returns>
     private async Task<List<Member>> ChangeMembersAsync(
         ApiHost apiHost,
@@ -261,7 +259,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
             cancellationToken
         );
 
-        // Demote and remove healthy nodes only if no host has failed, so that all their replacements are there.
+        // Demote or remove healthy nodes only if no host has failed, because a failed host may be meant to replace one of them.
         foreach (var host in MembershipChanges.InOtherRole(Fleet.Working))
         {
             var isSafe = !host.IsControlPlane || Fleet.Hosts.All(other => other.Failure is null);

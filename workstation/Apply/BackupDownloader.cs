@@ -10,8 +10,8 @@ using Cpctl.Workstation.Ssh;
 namespace Cpctl.Workstation.Apply;
 
 /// <summary>
-/// Downloads the cluster's newest bundle and its metadata file to the workstation, replacing earlier bundles of the same etcd history. The
-/// last bundle from before a restore is kept, because it may have writes that no other has.
+/// Downloads the cluster's newest backup bundle and its metadata file to the workstation, replacing earlier downloads. If the cluster has
+/// been restored since, the last bundle from before the restore is kept, because it may have writes that no other has.
 /// </summary>
 internal sealed class BackupDownloader(string folder, TimeProvider time)
 {

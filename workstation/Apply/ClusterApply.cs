@@ -13,7 +13,9 @@ namespace Cpctl.Workstation.Apply;
 /// </summary>
 public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider time, IHostProgress progress)
 {
-    /// <summary>The script that passes bootstrap the configuration ($1) on standard input and the credentials ($2) on a pipe.</summary>
+    /// <summary>
+    /// The script that runs <c>cpctl bootstrap</c>: the configuration ($1) goes to stdin, the credentials ($2) to a pipe.
+    /// </summary>
     private const string BootstrapWithCredentials = """
         configuration=$1 credentials=$2
         shift 2
@@ -56,7 +58,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
         });
     }
 
-    /// <summary>Returns an error if creating a cluster is unsafe, although no host runs a control plane; otherwise null. Pure.</summary>
+    /// <summary>Returns an error if the cluster may already exist, although no control plane was found; otherwise null. Pure.</summary>
     internal static CpctlException? ObjectionToCreate(IReadOnlyList<RemoteHost> hosts, string? existingKubeconfig)
     {
         const string what = "no new cluster is created";

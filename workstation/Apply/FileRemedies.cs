@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Cpctl.Workstation.Apply;
 
-/// <summary>Rewords the advice of a node's commands for the user of a cluster file, who can't give their options. Pure.</summary>
+/// <summary>Rewords a node's error advice for <c>cpctl apply</c>, whose user sets cluster file fields instead of options. Pure.</summary>
 internal static class FileRemedies
 {
     private static readonly (string OnNode, string InFile)[] Phrases =
@@ -24,7 +24,7 @@ internal static class FileRemedies
         ),
     ];
 
-    /// <param name="hasChanged">Whether the run has changed something, which the node's command can't know.</param>
+    /// <param name="hasChanged">Whether <c>cpctl apply</c> has changed something, which the command on the node can't know.</param>
     public static string Of(string text, bool hasChanged)
     {
         var reworded = new StringBuilder(text);

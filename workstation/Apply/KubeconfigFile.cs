@@ -10,7 +10,7 @@ using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Workstation.Apply;
 
-/// <summary>The workstation's kubeconfig, built from a node's admin.conf. Backups must be signed by the CA in it.</summary>
+/// <summary>The workstation's kubeconfig, built from a node's admin.conf. A recovery also verifies backups against its CA.</summary>
 internal static class KubeconfigFile
 {
     /// <summary>The fields of a kubeconfig's cluster that cpctl keeps current. The user may add others.</summary>
@@ -61,9 +61,7 @@ internal static class KubeconfigFile
         return server with { IsEdited = server.IsProxied || !text.Contains(server.Mark, StringComparison.Ordinal) };
     }
 
-    /// <summary>
-    /// Writes the kubeconfig, unless it already has the server and the CAs. A different existing file is kept under a new name.
-    /// </summary>
+    /// <summary>Writes the kubeconfig, unless its server and CAs are current. A different existing file is kept under a new name.</summary>
     /// <param name="received">The node's admin.conf.</param>
     /// <param name="trusted">The cluster's CAs. No other CA is written to the file.</param>
     /// <param name="warn">Receives a warning if the node's file is refused, or if the CA changes.</param>

@@ -9,7 +9,7 @@ using Cpctl.Pki.Joining;
 
 namespace Cpctl.Workstation.Apply;
 
-/// <summary>An address of the API in the workstation's kubeconfig. The cluster's endpoint may be a private one.</summary>
+/// <summary>An API server address for the workstation's kubeconfig, which needs one even if the cluster's endpoint is private.</summary>
 /// <param name="TlsName">The name to expect in the server's certificate; null for the URL's host.</param>
 internal sealed record KubeconfigServer(string Url, string? TlsName = null)
 {
@@ -24,15 +24,15 @@ internal sealed record KubeconfigServer(string Url, string? TlsName = null)
     /// <summary>Whether the kubeconfig reaches the server through a proxy, so that a direct connection proves nothing.</summary>
     public bool IsProxied { get; init; }
 
-    /// <summary>The comment that tells cpctl's own choice from the user's. It has a hash, so that no edit of the URL changes it.</summary>
+    /// <summary>The kubeconfig comment that marks the URL as cpctl's choice. Its hash of the URL reveals a user's later edit.</summary>
     public string Mark =>
         $"# cpctl apply chose this server ({Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Url)))[..8]}), "
         + "and keeps another one that you set.\n";
 
-    /// <summary>Chooses the first that answers of: the user's own server, the endpoint, the earlier choice, and the given hosts.</summary>
+    /// <summary>Chooses the first server that answers, in this order: the user's, the endpoint, the stored one, the given hosts.</summary>
     /// <param name="stored">The server of the existing kubeconfig; null if there is none.</param>
     /// <param name="hosts">Addresses of control-plane hosts.</param>
-    /// <returns>If none answers, the user's own or else the endpoint.</returns>
+    /// <returns>If none answers, the server that the user has set, or else the endpoint.</returns>
     public static async Task<(KubeconfigServer Server, bool Answers)> ChooseAsync(
         KubeconfigServer endpoint,
         KubeconfigServer? stored,

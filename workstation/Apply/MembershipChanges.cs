@@ -15,15 +15,15 @@ internal sealed record MembershipChanges(
     IReadOnlyList<Member> Unlisted
 )
 {
-    /// <summary>Nodes missing from the cluster file, removed before hosts join because they occupy a name or block an etcd join.</summary>
+    /// <summary>Nodes not in the cluster file that are removed before hosts join: they occupy a name or block a new etcd member.</summary>
     public IReadOnlyList<Member> RemovedFirst { get; private init; } = [];
 
     /// <summary>Working nodes missing from the cluster file. They are removed after their replacements have joined.</summary>
     public IReadOnlyList<Member> RemovedLast { get; private init; } = [];
 
     /// <summary>
-    /// Gives each wiped host the name and the address of the node that it was. An earlier cpctl named a node after the first label of
-    /// the host name, and always took the address of the default route.
+    /// Gives each wiped host the node name and address that it had before. They may differ from today's defaults, because an earlier cpctl
+    /// named a node after the first label of the host name, and always took the address of the default route.
     /// </summary>
     public static void RecognizeWiped(IReadOnlyList<RemoteHost> hosts, IEnumerable<NodeNaming> members)
     {
@@ -66,7 +66,7 @@ internal sealed record MembershipChanges(
         };
     }
 
-    /// <summary>The nodes whose role differs from the file's. Promotions come first, so that a successor is there in time.</summary>
+    /// <summary>The nodes whose role differs from the file's. Promotions come first, so that demoted nodes have a replacement.</summary>
     public static List<RemoteHost> InOtherRole(IEnumerable<RemoteHost> hosts) =>
         [.. hosts.Where(host => host.IsNode && host.Role != host.Entry.Role).OrderBy(host => host.IsControlPlane)];
 
@@ -82,7 +82,8 @@ internal sealed record MembershipChanges(
         };
 
     /// <summary>
-    /// Finds the nodes that a wiped host replaces. A worker that reports a healthy control-plane node's address does not replace it.
+    /// Finds the nodes that a wiped host replaces. A host that is listed as a worker never replaces a healthy control-plane node, even if
+    /// it reports that node's address.
     /// </summary>
     private static IReadOnlyList<Member> Wiped(RemoteHost host, IReadOnlyList<Member> members) =>
         [

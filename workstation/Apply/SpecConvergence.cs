@@ -11,7 +11,7 @@ using Cpctl.Workstation.OnNode;
 
 namespace Cpctl.Workstation.Apply;
 
-/// <summary>Gives a running cluster the file's images, kubelet, objects and endpoint, and follows their rollout.</summary>
+/// <summary>Applies the cluster file's images, kubelet, objects and endpoint to a running cluster, and waits for the rollout.</summary>
 /// <param name="limit">How long to follow the rollout; null not to wait for it.</param>
 internal sealed class SpecConvergence(
     ClusterFile file,
@@ -23,12 +23,12 @@ internal sealed class SpecConvergence(
 )
 {
     /// <summary>
-    /// How long the status may still describe the rollout from before a kubelet was staged. An annotation changes no generation, so the
-    /// status can't tell.
+    /// How long the rollout status is treated as stale after a new kubelet was copied to the hosts (staged). Its rollout is requested by an
+    /// annotation, which does not change metadata.generation, so observedGeneration can't show that the operator has seen it.
     /// </summary>
     private static readonly TimeSpan NoticedWithin = TimeSpan.FromSeconds(20);
 
-    /// <summary>The timestamp at which this run asked for a staged kubelet; null if it has not.</summary>
+    /// <summary>The timestamp at which this run requested the rollout of a kubelet that it uploaded; null if it has not.</summary>
     private long? _stagedAt;
 
     private bool _hasWaited;
@@ -42,13 +42,13 @@ internal sealed class SpecConvergence(
             : spec.Version;
 
     /// <summary>
-    /// Whether the endpoint must first move to the node's own address, because the operator keeps a virtual address while it is the
-    /// endpoint. Only a cluster of one node does this by itself: with more, the address works, and clients may depend on it. Pure.
+    /// Whether the API endpoint must first move to the node's own address, so that the operator can drop a virtual IP that the file no
+    /// longer has. This is automatic only with one node: with more, clients may depend on the virtual IP. Pure.
     /// </summary>
     public static bool LeavesVirtualAddress(ClusterResponse found, ControlPlaneSpec spec) =>
         found is { Members.Count: 1, VirtualEndpoint: { } address } && !spec.VirtualAddresses.Contains(address, StringComparer.Ordinal);
 
-    /// <param name="found">The API host's answer to a dry run of the file's objects.</param>
+    /// <param name="found">The cluster's answer to a dry run of applying the file's objects.</param>
     /// <returns>The cluster's state afterwards.</returns>
     public async Task<ClusterResponse> ApplyAsync(ClusterResponse found, CancellationToken cancellationToken)
     {
@@ -69,7 +69,7 @@ internal sealed class SpecConvergence(
         // Open firewalls first, because a rollout or a promotion may need further ports.
         await Fleet.EachAsync(run.Fleet.Working, host => run.Setup.OpenFirewallAsync(host, cancellationToken), cancellationToken);
 
-        // Set the proxy before a rollout pulls images. One runtime restarts at a time, so that only one kubelet is without it.
+        // Set the proxy before a rollout pulls images. That restarts the container runtime, so change one node at a time.
         foreach (var node in run.Fleet.Working.Where(host => host.IsNode).ToList())
             await Fleet.EachAsync([node], host => run.Setup.SetProxyAsync(host, cancellationToken), cancellationToken);
         var version = VersionOf(file.Spec, found.Version);
@@ -90,7 +90,7 @@ internal sealed class SpecConvergence(
     }
 
     /// <summary>Follows the rollout to its end, and notes what still differs from the file.</summary>
-    /// <exception cref="CpctlException">Failed (1): the rollout failed, or did not end in time.</exception>
+    /// <exception cref="CpctlException">The rollout failed, or did not end in time (exit code 1).</exception>
     public async Task FinishAsync(CancellationToken cancellationToken)
     {
         var report = await FollowAsync(cancellationToken);

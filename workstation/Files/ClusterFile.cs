@@ -24,7 +24,7 @@ public sealed class ClusterFile
         Spec.ControlPlaneEndpoint
         ?? (Spec.VirtualAddresses is [var shared, ..] ? shared : Hosts.Hosts.First(host => host.Role == NodeRole.ControlPlane).Address);
 
-    /// <summary>What <see cref="ReadObjectsAsync"/> has returned.</summary>
+    /// <summary>The file's API objects as YAML. <see cref="ReadObjectsAsync"/> must have been called.</summary>
     internal string Objects => _objects ?? throw new InvalidOperationException($"{nameof(ReadObjectsAsync)} was not called");
 
     /// <summary>The program that renders charts.</summary>
@@ -47,7 +47,7 @@ public sealed class ClusterFile
     /// <summary>The URL from which hosts download the kubelet; null if the cluster file gives a local binary or none.</summary>
     internal string? KubeletUrl => Hosts.Kubelet is { } text && text.Contains("://", StringComparison.Ordinal) ? text : null;
 
-    /// <exception cref="CpctlException">Bad input (2), with every problem.</exception>
+    /// <exception cref="CpctlException">The file is invalid (exit code 2). The message lists every problem.</exception>
     public static async Task<ClusterFile> ReadAsync(string path, CancellationToken cancellationToken)
     {
         if (path == ConfigFile.StandardInput)
@@ -75,10 +75,10 @@ public sealed class ClusterFile
     }
 
     /// <summary>
-    /// Returns the file's API objects as YAML documents, plus a ConfigMap and a set for each manifest that Hosts lists. Only commands that
-    /// need them call this, so that a recovery depends on no download.
+    /// Returns the file's API objects as YAML documents, plus a ConfigMap and an entry in spec.manifests for each manifest that Hosts
+    /// lists. This may download manifests, so it is a separate step, which a recovery skips.
     /// </summary>
-    /// <exception cref="CpctlException">Bad input (2), with every problem. Unreachable (4): a download failed.</exception>
+    /// <exception cref="CpctlException">Manifests are invalid (exit code 2, listing every problem), or a download failed (4).</exception>
     public async Task<string> ReadObjectsAsync(CancellationToken cancellationToken)
     {
         var manifests = await ManifestFiles.ReadAsync(
@@ -95,7 +95,7 @@ public sealed class ClusterFile
     /// <summary>
     /// The configuration for <c>cpctl bootstrap</c>. Manifest sets and their ConfigMaps are applied later, once the API is up.
     /// </summary>
-    /// <param name="recipient">The key of the backups, if the file has no backup settings; otherwise null.</param>
+    /// <param name="recipient">The public key for encrypting the default backups; null if the file has its own backup settings.</param>
     internal string FirstConfiguration(string? recipient)
     {
         var spec = _written.DeepClone().AsObject();

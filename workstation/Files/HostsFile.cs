@@ -5,9 +5,7 @@ using Cpctl.Bootstrap.Install;
 
 namespace Cpctl.Workstation.Files;
 
-/// <summary>
-/// The Hosts object of a cluster file. The file needs no ControlPlane, so it can also list the hosts of a kubeadm cluster.
-/// </summary>
+/// <summary>The Hosts object of a cluster file. The file needs no ControlPlane, so it can also list a kubeadm cluster's hosts.</summary>
 public sealed class HostsFile
 {
     private HostsFile(string path, HostsSpec spec)
@@ -24,7 +22,7 @@ public sealed class HostsFile
     /// <summary>Where <c>cpctl apply</c> writes the kubeconfig of a file's cluster.</summary>
     public static string KubeconfigOf(string path) => Path.ChangeExtension(Path.GetFullPath(path), ".kubeconfig");
 
-    /// <exception cref="CpctlException">Bad input (2): the file is missing or invalid, or has no Hosts.</exception>
+    /// <exception cref="CpctlException">The file is missing or invalid, or has no Hosts (exit code 2).</exception>
     public static async Task<HostsFile> ReadAsync(string path, CancellationToken cancellationToken) =>
         (await ConfigFile.ReadChangesAsync(path, cancellationToken)).Hosts is { } hosts
             ? new HostsFile(path, Parse(hosts))

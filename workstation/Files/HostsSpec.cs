@@ -7,10 +7,10 @@ namespace Cpctl.Workstation.Files;
 
 /// <summary>The spec of the kind Hosts. Paths are relative to the file's folder.</summary>
 /// <param name="User">The ssh user of hosts that name none.</param>
-/// <param name="Cpctl">The cpctl for the hosts: a program, or a folder with the files of a release. Null for this program.</param>
+/// <param name="Cpctl">The cpctl for the hosts: a program, or a folder with the files of a release. Null for the running one.</param>
 /// <param name="Kubelet">The kubelet for hosts that have none: a program or a URL. Null for Kubernetes' own download.</param>
 /// <param name="Images">Archives of images that new hosts load.</param>
-/// <param name="Manifests">The files, URLs and charts that become sets of spec.manifests.</param>
+/// <param name="Manifests">The files, URLs and charts that become entries in spec.manifests.</param>
 /// <param name="RegistryCredentials">Docker's config.json, for a new cluster.</param>
 /// <param name="Ignore">Preflight checks whose errors are only warnings.</param>
 internal sealed record HostsSpec(
@@ -27,7 +27,7 @@ internal sealed record HostsSpec(
 
 /// <summary>The proxy through which hosts reach registries, package sources and downloads.</summary>
 /// <param name="Url">Null for each host's own setting; empty for no proxy.</param>
-/// <param name="NoProxy">Exceptions besides the host's own and the cluster's addresses.</param>
+/// <param name="NoProxy">Further NO_PROXY entries, besides those set on the host and the cluster's addresses.</param>
 internal sealed record ProxySpec(string? Url = null, IReadOnlyList<string>? NoProxy = null);
 
 /// <summary>One machine in the cluster file.</summary>

@@ -9,8 +9,8 @@ using Cpctl.NodeLocal;
 
 namespace Cpctl.Workstation.Files;
 
-/// <summary>One item of <c>manifests</c> in the kind Hosts: a file, a URL or a Helm chart, which becomes a set of spec.manifests.</summary>
-/// <param name="Name">The name of the set, and of a chart's release. A file's set is named after the file.</param>
+/// <summary>One item of <c>manifests</c> in the kind Hosts: a file, URL or Helm chart. It becomes an entry in spec.manifests.</summary>
+/// <param name="Name">The name of that entry, and of a chart's release. A file's entry is named after the file.</param>
 /// <param name="Chart">A path, an OCI reference, or the name of a chart in <paramref name="Repo"/>.</param>
 /// <param name="Values">The path of a chart's values.</param>
 internal sealed record ManifestSource(
@@ -25,7 +25,7 @@ internal sealed record ManifestSource(
     string? Values = null
 )
 {
-    /// <summary>The most that is downloaded. A set can hold less, which is reported with its size.</summary>
+    /// <summary>The download limit in bytes. The cluster can store less, but a later check reports that with the actual size.</summary>
     private const int LargestDownload = 16 << 20;
 
     /// <summary>Returns why the item can't be used; null if it can.</summary>
@@ -47,7 +47,7 @@ internal sealed record ManifestSource(
     /// <summary>Reads, downloads or renders the manifests.</summary>
     /// <param name="kubernetes">The version of Kubernetes for which a chart is rendered.</param>
     /// <exception cref="FormatException">The checksum differs, or the chart can't be rendered.</exception>
-    /// <exception cref="CpctlException">Unreachable (4): the download failed.</exception>
+    /// <exception cref="CpctlException">The download failed (exit code 4).</exception>
     public Task<string> ReadAsync(Func<string, string> beside, string kubernetes, string helm, CancellationToken cancellationToken) =>
         File is not null ? System.IO.File.ReadAllTextAsync(beside(File), cancellationToken)
         : Url is not null ? DownloadAsync(new Uri(Url), cancellationToken)
@@ -92,12 +92,12 @@ internal sealed record ManifestSource(
             arguments.Add($"--values={beside(Values)}");
         arguments.AddRange(["--", Name!, IsLocal(beside) ? beside(Chart!) : Chart!]);
 
-        // Render twice: the lines that differ are generated, and are no reason to replace the stored rendering.
+        // Render twice to find random values, such as generated passwords. The hash omits them, so they don't count as a change.
         var (text, again) = (await RunAsync(), await RunAsync());
         var repeated = again.Split('\n').ToHashSet(StringComparer.Ordinal);
         var stable = Encoding.UTF8.GetBytes(string.Join('\n', text.Split('\n').Where(repeated.Contains).Append(ns)));
 
-        // `helm install` gives objects without a namespace that of the release. The operator removes it where a kind has none.
+        // Default to the release's namespace, as `helm install` does. The operator removes it from cluster-scoped objects.
         var objects = ManifestParser.Read($"chart {Chart}", text);
         foreach (var obj in objects)
             obj["metadata"]!["namespace"] ??= ns;

@@ -8,14 +8,10 @@ using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Workstation.Hosts;
 
-/// <summary>
-/// The hosts of a cluster file, with one ssh connection to each. A host that fails is skipped from then on; the others continue.
-/// </summary>
+/// <summary>The hosts of a cluster file, with one ssh connection to each. A host that fails is skipped; the others continue.</summary>
 internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, TimeProvider time, IHostProgress progress) : IDisposable
 {
-    /// <summary>
-    /// The limit of concurrent logins. By default, a jump host's sshd starts to refuse connections when ten are unauthenticated.
-    /// </summary>
+    /// <summary>The limit of concurrent logins. By default, a jump host's sshd starts refusing connections at ten pending logins.</summary>
     private const int LoginsAtOnce = 10;
 
     private const int HostsAtOnce = 30;
@@ -23,7 +19,8 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
     private const string LockFile = "/run/cpctl-apply.lock";
 
     /// <summary>
-    /// The script that takes a host's lock, or prints its holder. If this command already holds it, the machine is listed twice.
+    /// The script that takes a host's lock, or prints who holds it. It also succeeds if this command already holds the lock, which happens
+    /// when the file lists a machine twice.
     /// </summary>
     private const string TakeLock = $"""
         if flock -n 9; then
@@ -35,7 +32,7 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
 
     private static readonly TimeSpan LockLimit = TimeSpan.FromMinutes(10);
 
-    /// <summary>How long a new machine may take for its first boot. One whose services never settle is used afterwards anyway.</summary>
+    /// <summary>How long to wait for a new machine to finish its first boot. After that, the command uses the machine anyway.</summary>
     private static readonly TimeSpan BootLimit = TimeSpan.FromMinutes(10);
 
     private readonly string _run = RandomNumberGenerator.GetHexString(16);
@@ -91,7 +88,7 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
         }
     }
 
-    /// <summary>Logs in and locks a host again whose connection has dropped, as in a reboot, and waits until a script succeeds.</summary>
+    /// <summary>Logs in to a host again after its connection dropped, as in a reboot, retakes its lock, and waits for the probe.</summary>
     public Task ReconnectAsync(RemoteHost host, RemoteScript probe, CancellationToken cancellationToken) =>
         new Polling(time, TimeSpan.FromSeconds(2)).UntilAsync(
             $"{host.Label} to return",

@@ -6,7 +6,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Workstation.Hosts;
 
 /// <summary>
-/// Decides which CAs belong to the cluster, which hosts lack them, and which listed workers provably became control-plane nodes.
+/// Decides which CAs belong to the cluster, which hosts lack them, and which hosts that the cluster file lists as workers can prove that
+/// they were promoted to control-plane nodes.
 /// </summary>
 internal static class HostCATrustRules
 {
@@ -18,8 +19,8 @@ internal static class HostCATrustRules
         return [.. known, .. held.Where(pin => pin.Value * 2 > nodes.Count).Select(pin => pin.Key)];
     }
 
-    /// <summary>Checks each listed worker that claims to be a control-plane node, and marks it as promoted or as failed.</summary>
-    /// <exception cref="CpctlException">Refused (3): such a host may have the cluster's only data, and nothing can confirm it.</exception>
+    /// <summary>Checks each host that is listed as a worker but reports the control-plane role, and marks it promoted or failed.</summary>
+    /// <exception cref="CpctlException">Such a host has no known CA, but may hold the only copy of the data (exit code 3).</exception>
     public static void VerifyPromotions(IReadOnlyList<RemoteHost> hosts, IEnumerable<AuthorityPin> known)
     {
         var trusted = Authorities(hosts, known);
@@ -35,7 +36,7 @@ internal static class HostCATrustRules
         var hasControlPlane = hosts.Any(host => host is { IsNode: true, IsControlPlane: true });
         foreach (var host in claimants.Where(host => !host.IsPromoted))
         {
-            // Refuse: after a CA rotation that the workstation missed, this may be the last real node. A restore would fork the cluster.
+            // Stop: if the workstation missed a CA rotation, this may be the last real node, and a restore would create a second cluster.
             if (!hasControlPlane && HasIdentity(host, _ => true))
                 throw Unproven(host.Label, "its certificate is from a CA that neither the kubeconfig nor a control-plane host has");
             host.Fail(Unproven("the host", "it has no finished installation with a control-plane certificate from the cluster's CA"));
@@ -47,8 +48,8 @@ internal static class HostCATrustRules
     /// </summary>
     /// <param name="apiHost">A working control-plane node. The first of its CAs is the signing CA.</param>
     /// <param name="isRestored">
-    /// Whether the cluster was just restored. A worker's certificate may then be from a CA that only the worker has; otherwise such a CA is
-    /// one that a rotation is dropping.
+    /// Whether the cluster was just restored. If so, a worker also counts if it has a CA that the cluster lacks, because that CA may have
+    /// issued its certificate. Otherwise such a CA is harmless: a rotation is removing it.
     /// </param>
     public static List<RemoteHost> WorkersWithoutCA(IEnumerable<RemoteHost> hosts, RemoteHost apiHost, bool isRestored)
     {

@@ -12,9 +12,9 @@ internal static class HostCompatibility
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Finds conflicts between hosts, or with the cluster file. Any of them may be a mistyped address, so they stop the command.
+    /// Finds conflicts between hosts, or with the cluster file. They stop the command, as the cause may be a mistyped address.
     /// </summary>
-    /// <param name="movesEndpoint">Whether the nodes are known to be the file's cluster, whose endpoint then follows the file.</param>
+    /// <param name="movesEndpoint">Whether the nodes are known to be this cluster, so that the file may change their endpoint.</param>
     /// <returns>Null if there is none.</returns>
     public static CpctlException? Objection(IReadOnlyList<RemoteHost> hosts, ControlPlaneSpec spec, bool movesEndpoint = false)
     {
@@ -111,8 +111,8 @@ internal static class HostCompatibility
     }
 
     /// <summary>
-    /// The advice for an endpoint mismatch. Without a control-plane node only a restore is possible, and it replaces an old node's address
-    /// regardless of the cluster file.
+    /// The advice if the nodes' API endpoint differs from the file's. With no control-plane node left, only a restore is possible, and a
+    /// restore replaces an endpoint that was an old node's address, whatever the cluster file says.
     /// </summary>
     private static string EndpointRemedy(string? endpoint, bool hasControlPlane) =>
         !hasControlPlane

@@ -42,7 +42,7 @@ internal sealed record HostFacts(IReadOnlyDictionary<string, string> Values, Nod
 
     public string? this[string name] => Values.GetValueOrDefault(name) is { Length: > 0 } value ? value : null;
 
-    /// <exception cref="CpctlException">Failed (1): the host's node.json is damaged.</exception>
+    /// <exception cref="CpctlException">The host's node.json is damaged (exit code 1).</exception>
     public static HostFacts Parse(string printed, DateTimeOffset now)
     {
         var values = new Dictionary<string, string>(StringComparer.Ordinal);

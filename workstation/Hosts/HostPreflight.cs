@@ -6,7 +6,9 @@ using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Workstation.Hosts;
 
-/// <summary>Runs <c>cpctl preflight --fix</c> on a host, and judges its findings. On a node, it covers only the firewall.</summary>
+/// <summary>
+/// Runs <c>cpctl preflight --fix</c> on a host and reports its findings. On an existing node, it checks only the firewall.
+/// </summary>
 /// <param name="configuration">The configuration of a cluster that may be created on this host; null if the host joins one.</param>
 internal sealed class HostPreflight(RemoteHost host, ClusterFile file, string? configuration)
 {
@@ -14,7 +16,8 @@ internal sealed class HostPreflight(RemoteHost host, ClusterFile file, string? c
     public string Program { get; init; } = "cpctl";
 
     /// <summary>
-    /// For a preview, which changes nothing: the checks that can pass only after the installation. Null to fix and check the host.
+    /// Set for a preview, which changes nothing: the checks to ignore, because they can pass only once cpctl has installed the host's
+    /// software. Null to fix and check the host.
     /// </summary>
     public IReadOnlyList<string>? Pending { get; init; }
 
@@ -34,7 +37,7 @@ internal sealed class HostPreflight(RemoteHost host, ClusterFile file, string? c
         if (host.IsNode)
             arguments.Add("--firewall");
 
-        // Without a configuration file, preflight assumes the systemd cgroup driver, and would turn swap off.
+        // A joining host's preflight gets no configuration, so it would require the systemd cgroup driver and turn swap off.
         if (configuration is null && !ContainerdConfiguration.UsesSystemd(file.Spec))
             arguments.Add("--ignore=cgroup-driver");
         if (configuration is null && file.Spec.Kubelet?.Configuration?["failSwapOn"]?.ToString() == "false")
@@ -59,7 +62,7 @@ internal sealed class HostPreflight(RemoteHost host, ClusterFile file, string? c
         return result.Error.Split('\n').Any(line => line.StartsWith(Pending is null ? "fix " : "would fix ", StringComparison.Ordinal));
     }
 
-    /// <summary>Reports the warnings of a preflight run, and throws its errors. A preview omits what the installation corrects.</summary>
+    /// <summary>Reports a preflight run's warnings and throws its errors. A preview omits those that the installation will fix.</summary>
     internal static void Judge(RemoteScriptResult result, IReadOnlyList<string>? pending, Action<string> warn)
     {
         if (result.Output.Length == 0)

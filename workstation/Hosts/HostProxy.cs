@@ -22,13 +22,13 @@ internal static class HostProxy
         var direct = own.Concat(["localhost", "127.0.0.1"]).Union(NoProxyEntries.Missing(own, spec, host.Ip ?? "localhost"));
         (string Name, string? Value)[] all = [("HTTP_PROXY", http), ("HTTPS_PROXY", https), ("NO_PROXY", string.Join(',', direct))];
 
-        // Go prefers the names in upper case, and apt and curl those in lower case.
+        // Set each variable in both spellings: Go prefers upper-case names, while apt and curl prefer lower-case ones.
         return [.. all.SelectMany(one => new[] { $"{one.Name}={one.Value}", $"{one.Name.ToLowerInvariant()}={one.Value}" })];
     }
 
     /// <summary>
-    /// Returns the script that gives the container runtime the host's variables; null if it has them. Without the field, a runtime
-    /// that cpctl has given no proxy stays as it is if it has its own, or if the host is a node already.
+    /// Returns the script that sets the container runtime's proxy variables; null if no change is needed. If the file sets no proxy and
+    /// cpctl never configured one, the runtime is left alone if it already has a proxy or the host is already a node.
     /// </summary>
     public static RemoteScript? RuntimeChange(RemoteHost host, ProxySpec? field)
     {

@@ -20,7 +20,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
     /// <summary>The preflight checks that ask the container runtime.</summary>
     private static readonly string[] RuntimeChecks = ["runtime", "cgroup-driver", "registries", "selinux", "network-plugins"];
 
-    /// <summary>The cluster's Kubernetes version, which a new kubelet must not exceed; the file's until it is known.</summary>
+    /// <summary>The cluster's Kubernetes version, which a new kubelet must not exceed. It starts as the file's version.</summary>
     public string Version { get; set; } = file.Spec.Version;
 
     public IEnumerable<string> Ignored => (file.Hosts.Ignore ?? []).Select(check => $"--ignore={check}");
@@ -36,8 +36,8 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
         ReleaseVersion.InKubeletOutput((await host.RunAsync(new RemoteScript("\"$1\" --version", path), cancellationToken)).Output);
 
     /// <summary>
-    /// Where cpctl waits while it checks a host. Other folders may forbid programs. A dry run has its own, because it takes no lock.
-    /// The file is not hidden, because System.CommandLine fails in a program whose name has nothing before its only dot.
+    /// The temporary path of the cpctl binary that checks a host. It is in /usr/local/bin, because other folders may be mounted noexec. A
+    /// dry run uses a separate path, because it does not lock the host. System.CommandLine fails in a program with a name such as .cpctl.
     /// </summary>
     private string StagedCpctl => $"/usr/local/bin/cpctl.{(isDryRun ? "dry-run" : "new")}";
 
@@ -58,7 +58,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
         var facts = host.Facts!;
         var program = uploads.CpctlFor(facts.Architecture);
 
-        // Building the script refuses a kubelet that can't run on the host.
+        // Build the script only to validate it: that throws if the kubelet can't run on the host.
         if (NeedsKubelet(facts))
             _ = KubeletScript(facts, Version, StagedKubelet.Installed);
 
@@ -84,12 +84,12 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
             Pending = pending,
         };
 
-        // A real run takes its warnings from the preflight after the installation.
+        // Show warnings only in a dry run. A real run repeats the preflight after the installation, and shows them then.
         if (await preview.RunAsync(isDryRun ? warn : (_, _) => { }, cancellationToken) && isDryRun)
             host.Changes.Add("fixes");
     }
 
-    /// <summary>Removes the cpctl that checked a host, unless it was installed or the connection has dropped.</summary>
+    /// <summary>Removes the temporary cpctl binary that checked the host, unless it was installed or the connection has dropped.</summary>
     public async Task CleanUpAsync(RemoteHost host, CancellationToken cancellationToken)
     {
         if (host.HasStagedCpctl && host.Failure?.Code != ExitCode.Unreachable)
@@ -97,7 +97,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
         host.HasStagedCpctl = false;
     }
 
-    /// <summary>Gives the host's container runtime the proxy of the cluster file or of the host, and restarts it for that.</summary>
+    /// <summary>Sets the container runtime's proxy to the cluster file's, or else the host's. A change restarts the runtime.</summary>
     public Task SetProxyAsync(RemoteHost host, CancellationToken cancellationToken) =>
         HostProxy.RuntimeChange(host, file.Hosts.Proxy) is { } script
             ? ChangeAsync(host, "proxy", script, cancellationToken)
@@ -144,7 +144,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
             await ChangeAsync(host, Images, new RemoteScript(load, remote), cancellationToken);
     }
 
-    /// <summary>Returns the script that writes the file's kubelet to a path. The host must have <see cref="KubeletArchive"/>.</summary>
+    /// <summary>Returns the script that installs the kubelet at a path. Any <see cref="KubeletArchive"/> must be uploaded first.</summary>
     /// <param name="version">The version to download if the file names no kubelet.</param>
     public RemoteScript KubeletScript(HostFacts facts, string version, string target)
     {
@@ -193,9 +193,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
             await ChangeAsync(host, "containerd", change, cancellationToken);
     }
 
-    /// <summary>
-    /// Whether a kubelet must be installed. If the cluster upgrades kubelets as packages, preflight asks for the package instead.
-    /// </summary>
+    /// <summary>Whether a kubelet must be installed. If kubelets come as packages, preflight requires the package instead.</summary>
     private bool NeedsKubelet(HostFacts facts) =>
         (!facts.Has("has-kubelet") || IsTooNew(facts.OwnKubelet)) && file.Spec.Kubelet?.Source?.Type != KubeletSourceSpec.PackageType;
 

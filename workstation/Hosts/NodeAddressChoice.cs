@@ -20,7 +20,7 @@ internal static class NodeAddressChoice
             host.ChosenIp = fitting.Find(IsLostEndpoint) ?? fitting.FirstOrDefault();
         }
 
-        // The successor of a lost node needs the address at which the surviving nodes look for the API.
+        // A host that replaces a lost node must take over its address if the surviving nodes use that as their API endpoint.
         bool IsLostEndpoint(string ip) =>
             nodes.Exists(node => node.Endpoint == new NodeNaming("", ip).Endpoint(ComponentPorts.ApiServer))
             && nodes.TrueForAll(node => node.Ip != ip);

@@ -27,7 +27,7 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
     /// <summary>The warnings that cpctl commands printed on the host, except preflight's, which are reported earlier.</summary>
     public List<string> PhaseWarnings { get; } = [];
 
-    /// <summary>The name of the kubelet that this command has staged on the host; null for none.</summary>
+    /// <summary>The name of the kubelet binary that this command has copied to the host for a later rollout; null for none.</summary>
     public string? StagedKubelet { get; set; }
 
     /// <summary>Whether the workstation's cpctl was copied to the host for a check, but not installed.</summary>
@@ -56,7 +56,8 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
     public bool IsPromoted { get; set; }
 
     /// <summary>
-    /// The host's role from the cluster file, or control-plane after a verified promotion. A host's own report can only lower it.
+    /// The host's role: that in the cluster file, or control-plane after a verified promotion. A host that reports being a worker is
+    /// believed; one that merely reports being a control-plane node is not.
     /// </summary>
     public NodeRole Role =>
         Facts?.Node?.Role == NodeRole.Worker ? NodeRole.Worker

@@ -10,7 +10,7 @@ internal static class RuntimeNeeds
 {
     /// <param name="downloads">Whether the host will download a file.</param>
     /// <returns>
-    /// The missing packages, containerd first. A node may work without those that are not required: its network plugin may bring its own
+    /// The missing packages, containerd first. Some are optional (IsRequired is false), because the node's network plugin may bring its own
     /// programs, and its runtime may use neither runc nor a public registry.
     /// </returns>
     public static IReadOnlyList<(string Name, bool IsRequired)> Packages(HostFacts facts, bool downloads)

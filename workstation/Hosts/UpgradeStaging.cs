@@ -7,13 +7,13 @@ using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Workstation.Hosts;
 
-/// <summary>Brings the cluster file's images and kubelet to running nodes. It restarts nothing: the operator rolls them out.</summary>
+/// <summary>Copies the cluster file's images and kubelet to running nodes. It restarts nothing: the operator rolls them out.</summary>
 /// <param name="version">The version that kubelets should have.</param>
 internal sealed class UpgradeStaging(HostSetup setup, string version, DateTimeOffset now, bool isDryRun, Action<RemoteHost, string> warn)
 {
     private const string ListImages = """ctr --address "$1" --namespace k8s.io images list""";
 
-    /// <summary>The script that deletes the kubelets of earlier runs, whose names end with a time in UTC.</summary>
+    /// <summary>The script that deletes the kubelet binaries that earlier runs staged. Their names end with a UTC timestamp.</summary>
     private const string DeleteStaged = """rm -f "$1"*Z""";
 
     private readonly string _name = $"{version}-{CompactTime.Seconds(now)}";

@@ -20,16 +20,16 @@ internal sealed class Uploads(string? given) : IDisposable
     private readonly ConcurrentDictionary<string, Lazy<IReadOnlyList<string>>> _offlineHostFiles = new(StringComparer.Ordinal);
     private readonly Lazy<DirectoryInfo> _unpacked = new(() => Directory.CreateTempSubdirectory("cpctl-release-"));
 
-    /// <summary>The image archive that came with the hosts' cpctl, for all architectures; empty if that is no release.</summary>
+    /// <summary>The multi-architecture image archive that ships with the cpctl for the hosts; empty for an unreleased build.</summary>
     public IReadOnlyList<string> CpctlImage =>
         Directory.Exists(given) ? Directory.GetFiles(given, $"cpctl-{BuildInfo.Version}-image.tar")
         : ReleasedImage.ArchiveOf(given ?? Environment.ProcessPath) is { } archive ? [archive]
         : [];
 
-    /// <exception cref="CpctlException">Bad input (2): the workstation has no cpctl binary for that architecture.</exception>
+    /// <exception cref="CpctlException">The workstation has no cpctl binary for that architecture (exit code 2).</exception>
     public string CpctlFor(string architecture) => _programs.GetOrAdd(architecture, key => new(() => FindCpctl(key))).Value;
 
-    /// <exception cref="CpctlException">Bad input (2): the file can't be read.</exception>
+    /// <exception cref="CpctlException">The file can't be read (exit code 2).</exception>
     public string HashOf(string path) => _hashes.GetOrAdd(path, key => new(() => Hash(key))).Value;
 
     /// <inheritdoc cref="AirGapHostPackages.In"/>

@@ -16,9 +16,7 @@ namespace Cpctl.Workstation.OnNode;
 /// </summary>
 internal sealed class ClusterFileApplier(KubernetesClient api, KubectlManifestFile file)
 {
-    /// <returns>
-    /// The changes and refusals. Refusals without changes are not an error: nothing was written, and the cluster may already match.
-    /// </returns>
+    /// <returns>The changes, and why the operator would reject the objects. A rejection is an error only if there are changes.</returns>
     public async Task<(List<string> Changes, List<string> Refusals)> RunAsync(bool isDryRun, CancellationToken cancellationToken)
     {
         DropAlternatives(file.Cluster!);
@@ -54,8 +52,8 @@ internal sealed class ClusterFileApplier(KubernetesClient api, KubectlManifestFi
     }
 
     /// <summary>
-    /// Removes a new cluster's default backup settings that conflict with the file's. No earlier file listed them, so apply would keep
-    /// them.
+    /// Sets the backup defaults of a new cluster to null if they conflict with the file's settings. They were never in an applied file, so
+    /// a merge like that of <c>kubectl apply</c> would otherwise keep them.
     /// </summary>
     internal static void DropAlternatives(JsonObject spec)
     {
@@ -66,7 +64,7 @@ internal sealed class ClusterFileApplier(KubernetesClient api, KubectlManifestFi
     }
 
     /// <summary>
-    /// Annotates a ConfigMap with the names of its keys, so that a preview can show a removed key. Values are omitted for size.
+    /// Lists a ConfigMap's keys in an annotation, so that a preview can show a removed key. The values would be too large.
     /// </summary>
     internal static JsonObject WithItsKeysNoted(JsonObject map)
     {

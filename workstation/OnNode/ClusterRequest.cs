@@ -7,14 +7,14 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Workstation.OnNode;
 
-/// <summary>A request that a workstation sends to the cluster through a control-plane node, so that it needs no route to the API.</summary>
+/// <summary>A request that a workstation sends through a control-plane node, so that it needs no direct route to the API.</summary>
 /// <param name="Objects">The objects to apply, as YAML documents; null for none.</param>
 /// <param name="Placements">Pools and zones. Nodes that have not joined yet are skipped.</param>
 /// <param name="MarksVerified">Whether to record that the current nodes have passed <c>cpctl verify</c>.</param>
 internal sealed record ClusterRequest(string? Objects, IReadOnlyList<Placement> Placements, bool IsDryRun, bool MarksVerified = false);
 
 /// <summary>The pool and zone to assign to a node. Null keeps the current value.</summary>
-/// <param name="Kubelet">The name of the kubelet that is staged on its host.</param>
+/// <param name="Kubelet">The name of the kubelet binary that was copied to the node for a rollout.</param>
 /// <param name="HasFileRole">Whether the node has the role that the file gives it.</param>
 internal sealed record Placement(string Name, string? Pool, string? Zone, string? Kubelet, bool HasFileRole);
 
@@ -31,7 +31,8 @@ internal sealed record ClusterResponse(
 )
 {
     /// <summary>
-    /// Whether changes to the objects were rejected. Unchanged objects don't count, so that nodes can still join a degraded cluster.
+    /// Whether the request would change objects and was rejected. A rejection without changes does not count, so that nodes can still join
+    /// a degraded cluster.
     /// </summary>
     public bool IsRefused { get; init; }
 
@@ -44,10 +45,10 @@ internal sealed record ClusterResponse(
     /// <summary>The virtual address that is the endpoint's host; null if the endpoint is another address.</summary>
     public string? VirtualEndpoint { get; init; }
 
-    /// <summary>Whether the operator chooses the nodes' roles, by spec.controlPlane.</summary>
+    /// <summary>Whether spec.controlPlane is set, so that the operator itself promotes spare workers to replace lost nodes.</summary>
     public bool HasSpares { get; init; }
 
-    /// <summary>The change that waits for spec.rollout.allowOutage or a third control-plane node; null if there is none.</summary>
+    /// <summary>The operation that is stuck without a third control-plane node or spec.rollout.allowOutage; null for none.</summary>
     public string? Deadlock { get; init; }
 
     /// <summary>The newest backup; null if the cluster does not back up to a directory.</summary>
@@ -67,8 +68,8 @@ internal sealed record Member(string Name, string Ip, bool IsControlPlane, bool 
     public bool WasListed { get; init; }
 
     /// <summary>
-    /// Whether the node has had the file's role in a run of this release. Earlier ones ignored the role of a node, so their files may be
-    /// outdated.
+    /// Whether cpctl may change the node's role to match the cluster file. That is allowed once a run has seen the two agree: earlier
+    /// releases ignored the role of an existing node, so older files may have a wrong one.
     /// </summary>
     public bool FollowsRole { get; init; }
 

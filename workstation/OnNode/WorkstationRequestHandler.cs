@@ -13,8 +13,7 @@ using Cpctl.StaticPods.NodeObjects;
 namespace Cpctl.Workstation.OnNode;
 
 /// <summary>
-/// Answers, on a node, the requests of <c>cpctl apply</c> and <c>cpctl recover</c>. Both sides run the same cpctl version and exchange
-/// JSON.
+/// Answers, on a node, the JSON requests of <c>cpctl apply</c> and <c>cpctl recover</c>. Both sides run the same cpctl version.
 /// </summary>
 public static class WorkstationRequestHandler
 {
@@ -24,7 +23,7 @@ public static class WorkstationRequestHandler
     /// <summary>The annotation that marks a ControlPlaneNode which a cluster file has listed.</summary>
     private const string ListedAnnotation = "cpctl.dev/listed";
 
-    /// <summary>The value of <see cref="ListedAnnotation"/> for <see cref="Member.FollowsRole"/>; otherwise it is "true".</summary>
+    /// <summary>The <see cref="ListedAnnotation"/> value that means <see cref="Member.FollowsRole"/>. The other is "true".</summary>
     private const string WithRole = "with-role";
 
     public static string Describe(SurvivingMember survivor) => JsonSerializer.Serialize(survivor, RequestJson.Default.SurvivingMember);
@@ -37,7 +36,7 @@ public static class WorkstationRequestHandler
             )
         );
 
-    /// <summary>Finds <see cref="ClusterResponse.Deadlock"/>. The status may be older than the spec and the nodes. Pure.</summary>
+    /// <summary>Finds <see cref="ClusterResponse.Deadlock"/>, rechecking spec and node count: the status may be stale. Pure.</summary>
     internal static string? DeadlockOf(ControlPlane cluster, int controlPlaneNodes) =>
         cluster
             .Status?.Gate?.Waiting.Where(_ => controlPlaneNodes == 2 && !cluster.Spec.Rollout.AllowOutage)
@@ -71,7 +70,7 @@ public static class WorkstationRequestHandler
             }
         }
 
-        // Annotate the ControlPlane after the nodes, because it starts the rollout, which drains only annotated nodes.
+        // Annotate the ControlPlane last: that starts the kubelet's rollout, which drains only nodes that are already annotated.
         if (!isRefused && request.Placements.FirstOrDefault(placement => placement.Kubelet is not null)?.Kubelet is { } staged)
         {
             var patch = Metadata("annotations", StagedKubelet.Annotation, staged);

@@ -23,7 +23,7 @@ internal sealed class BackupSearch
     private readonly RestoreSource _given;
     private readonly TimeProvider _time;
 
-    /// <exception cref="CpctlException">Bad input (2): an option is invalid, regardless of the cluster's state.</exception>
+    /// <exception cref="CpctlException">An option is invalid, regardless of the cluster's state (exit code 2).</exception>
     public BackupSearch(ClusterFile file, RestoreSource given, TimeProvider time)
     {
         (_file, _time) = (file, time);
@@ -44,7 +44,7 @@ internal sealed class BackupSearch
     /// <summary>The requested point in time as an absolute value, the same on all hosts; null if none was requested.</summary>
     public string? At { get; }
 
-    /// <summary>The services with which this machine opens a bucket's backup; null to leave that to a host.</summary>
+    /// <summary>What the workstation needs to open a backup in a bucket itself; null to let a host open it.</summary>
     public BackupOpenServices? Access { get; init; }
 
     /// <summary>The errors from backup locations that could not be listed or verified.</summary>
@@ -57,7 +57,7 @@ internal sealed class BackupSearch
     private bool WantsNewest => At is null or NewestBackupFinder.Latest;
 
     /// <summary>Returns the user's restore options with defaults filled in, and requires a key to decrypt the backup.</summary>
-    /// <exception cref="CpctlException">Bad input (2): there is no key.</exception>
+    /// <exception cref="CpctlException">There is no key (exit code 2).</exception>
     public RestoreSource RequireKey()
     {
         if (_given.Identity is { } key)

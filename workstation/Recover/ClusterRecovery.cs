@@ -30,8 +30,8 @@ public sealed class ClusterRecovery(
     private static readonly TimeSpan ApiLimit = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// How long to wait for clients to reconnect. After an outage, a client such as kube-proxy backs off for up to a minute, and again when
-    /// it finds that its resourceVersion is too old.
+    /// How long to wait for clients to reconnect. After an outage, a client such as kube-proxy backs off for up to a minute, and does so
+    /// again when it finds that its resourceVersion is too old.
     /// </summary>
     private static readonly TimeSpan ReconnectLimit = TimeSpan.FromSeconds(150);
 
@@ -50,9 +50,7 @@ public sealed class ClusterRecovery(
 
     private Guid? Cluster => _run.ControlPlaneNodes.FirstOrDefault()?.Facts!.Node!.ClusterId;
 
-    /// <summary>
-    /// Inspects all hosts and proposes a recovery. It installs this cpctl on control-plane nodes, and changes nothing else.
-    /// </summary>
+    /// <summary>Inspects all hosts and proposes a recovery. Its only change is to install this cpctl on control-plane nodes.</summary>
     /// <returns>What is left, and what <see cref="RunAsync"/> would do.</returns>
     /// <exception cref="CpctlException">No recovery is possible, or none is safe.</exception>
     public async Task<RecoveryProposal> ProposeAsync(CancellationToken cancellationToken)
@@ -125,9 +123,7 @@ public sealed class ClusterRecovery(
 
     private RemoteHost Named(string? name) => Hosts.First(host => host.Facts is not null && (host.Name ?? host.Label) == name);
 
-    /// <summary>
-    /// Whether a host may have etcd data. If the cluster has spare nodes, any listed worker may have been promoted, even unverifiably.
-    /// </summary>
+    /// <summary>Whether a host may have etcd data. With spares, that includes unreachable workers, which may have been promoted.</summary>
     private bool MayHaveData(RemoteHost host) =>
         host.IsControlPlane
         || host.Facts is { IsNode: true, Node.Role: NodeRole.ControlPlane }
@@ -253,7 +249,8 @@ public sealed class ClusterRecovery(
             await PrepareAsync(stopped, host, cancellationToken);
         }
 
-        // Rename hosts only now, because the decision refers to them by name. Opening a backup takes time, so it needs a reason.
+        // Give hosts their former names only now, because the recovery decision refers to their current names. The former names are in the
+        // backup, which is slow to open, so it is opened only if a host may have had another name or address.
         if (backup.Version is null && _run.Fleet.Working.Any(MembershipChanges.MayHaveHadAnotherNaming))
             backup = await TryOpenAsync();
         MembershipChanges.RecognizeWiped(Hosts, backup.Nodes ?? []);
@@ -270,7 +267,7 @@ public sealed class ClusterRecovery(
             }
             catch (CpctlException)
             {
-                // The host may lack packages that it gets next, such as the CAs for a bucket. The restore reports a lasting error.
+                // Go on: the host may only lack packages that it gets next, such as CA certificates. The restore reports a lasting error.
                 return option.Backup!;
             }
         }
@@ -284,8 +281,8 @@ public sealed class ClusterRecovery(
     }
 
     /// <summary>
-    /// Stops and archives etcd on hosts. The decision is checked again first: the user may have confirmed minutes after the proposal, and
-    /// the opened backup may be older than its listing said. The first host that fails ends the recovery.
+    /// Stops etcd on the hosts and archives its data. The recovery decision is checked again first: the user may have confirmed it minutes
+    /// after the proposal, and the backup may have turned out older than it was listed. A failure on any host ends the recovery.
     /// </summary>
     private async Task StopAsync(List<RemoteHost> stopped, RecoveryOption option, CancellationToken cancellationToken)
     {

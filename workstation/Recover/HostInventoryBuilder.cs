@@ -8,17 +8,15 @@ namespace Cpctl.Workstation.Recover;
 /// <summary>Converts the facts that the hosts reported into input for <see cref="RecoveryPlanner"/>. Pure.</summary>
 internal static class HostInventoryBuilder
 {
-    /// <summary>
-    /// The placeholder etcd state of a half-reset node. It makes the recovery stop that host again, which completes the reset.
-    /// </summary>
+    /// <summary>The placeholder etcd state of a half-reset node. It makes the recovery stop the host, which completes the reset.</summary>
     private static readonly SurvivingMember Abandoned = new(0, 0, [], Objection: null, IsResumed: false)
     {
         Damage = "its reset is unfinished",
     };
 
     /// <summary>
-    /// Describes one host for the recovery planner. A host's own report can cause its etcd to be stopped, but only a control-plane role in
-    /// the cluster file lets it receive a backup's keys.
+    /// Describes one host for the recovery planner. A host that only claims the control-plane role may have its etcd stopped, but it
+    /// receives a backup's keys only if the cluster file gives it that role.
     /// </summary>
     /// <param name="disk">The etcd data found on the host's disk; null if the host was not examined.</param>
     public static InventoryHost Of(RemoteHost host, SurvivingMember? disk)
@@ -35,9 +33,7 @@ internal static class HostInventoryBuilder
         };
     }
 
-    /// <summary>
-    /// Throws unless every running host was examined. A host that answered, or refused the login, may have the newest data.
-    /// </summary>
+    /// <summary>Throws unless every running host was examined, because even one that refused the login may have the newest data.</summary>
     /// <exception cref="CpctlException">Such a host has failed, or the disk with its etcd data is not mounted.</exception>
     public static void RequireExamined(IEnumerable<RemoteHost> hosts)
     {

@@ -12,13 +12,13 @@ using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Workstation.Recover;
 
-/// <summary>Runs cpctl on a host to list, verify or restore a backup. The host gets only that backup's file keys, on a pipe.</summary>
+/// <summary>Runs cpctl on a host to list, verify or restore a backup. The host gets, on a pipe, the keys of only that backup.</summary>
 /// <param name="host">A host whose role in the cluster file is control-plane.</param>
 internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, RemoteHost host, InventoryBackup backup, TimeProvider time)
 {
     /// <summary>
-    /// The script that runs cpctl with environment variables, which appear in no command line. Its arguments are an uploaded bundle to
-    /// delete afterwards, the store's CA, the variables, <c>--</c> and cpctl's arguments.
+    /// The script that runs cpctl with environment variables, keeping them out of all command lines. Its arguments are an uploaded bundle
+    /// to delete afterwards, the bucket's CA, the variables, <c>--</c> and cpctl's arguments.
     /// </summary>
     private const string WithEnvironment = """
         upload=$1 authority=$(mktemp)
@@ -57,7 +57,7 @@ internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, Remo
         AskAsync("listing the backups", new BackupRequest(backup.Location, backup.At, cluster, null), "", cancellationToken);
 
     /// <summary>Opens the backup on the host, as the restore will. A backup on the workstation was already verified when found.</summary>
-    /// <returns>The backup, with its version, its nodes and the last write that it really has.</returns>
+    /// <returns>The backup, with its version, its nodes and the verified time of its last write.</returns>
     public async Task<InventoryBackup> VerifyAsync(Guid? cluster, CancellationToken cancellationToken)
     {
         if (IsLocal)
@@ -75,7 +75,7 @@ internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, Remo
         if (IsLocal)
             await host.DoAsync("copying the backup", run.Uploads.Copy(backup.Location, location, "600"), cancellationToken);
 
-        // A relative time such as "10m ago" is passed on as written, so that a resumed restore keeps its original point in time.
+        // When resuming a restore, pass a relative time such as "10m ago" as written, so that it keeps its original point in time.
         var at =
             host.Facts!.IsBootstrapping && source.At?.TrimEnd().EndsWith(" ago", StringComparison.Ordinal) == true ? source.At : backup.At;
         var keys = await FileKeysAsync(at, resumes: true, cancellationToken);

@@ -8,9 +8,7 @@ using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Workstation.Reset;
 
-/// <summary>
-/// <c>cpctl reset -f</c>: backs up a cluster, and resets all hosts of its cluster file. Every run inspects the hosts anew.
-/// </summary>
+/// <summary><c>cpctl reset -f</c>: backs up a cluster, and resets all hosts of its cluster file. Every run inspects them anew.</summary>
 public sealed class ClusterReset(ClusterFile file, SshOptions ssh, bool isDryRun, TimeProvider time, IHostProgress progress) : IDisposable
 {
     private readonly ApplyAndRecoverSteps _run = new(file, ssh, isDryRun, time, progress);
@@ -64,8 +62,8 @@ public sealed class ClusterReset(ClusterFile file, SshOptions ssh, bool isDryRun
             // Reset workers first, because a network plugin may need the API to remove their pods.
             await ResetAsync(Nodes.Where(host => !host.IsControlPlane));
 
-            // Nodes are reset one at a time. A node destroys its keys only if another has them, so concurrent resets would each rely on the
-            // others.
+            // Reset control-plane nodes one at a time. A node destroys its keys only if another node still has them, and in concurrent
+            // resets each node would count on copies that are being destroyed.
             foreach (var host in Nodes.ToList())
                 await ResetAsync([host]);
             _run.Notes.Add("The nodes' files are in /var/lib/cpctl/archive, with the cluster's private keys: protect or destroy them.");
@@ -81,8 +79,8 @@ public sealed class ClusterReset(ClusterFile file, SshOptions ssh, bool isDryRun
     public void Dispose() => _run.Dispose();
 
     /// <summary>Returns the error that forbids resetting the cluster; null if all hosts may be reset. Pure.</summary>
-    /// <param name="hosts">The hosts, which have passed <see cref="HostCompatibility"/>. That can't detect a mistyped address.</param>
-    /// <param name="pins">The CAs in the kubeconfig beside the file. A node with one of them proves its cluster's id.</param>
+    /// <param name="hosts">The hosts. They have passed <see cref="HostCompatibility"/>, but an address may still be mistyped.</param>
+    /// <param name="pins">The CAs in the kubeconfig beside the file. A node that trusts one belongs to this cluster.</param>
     internal static CpctlException? Objection(IReadOnlyList<RemoteHost> hosts, IReadOnlyList<AuthorityPin> pins, string kubeconfig)
     {
         const string what = "no host is reset";

@@ -25,7 +25,7 @@ internal sealed class PreResetBackup(ClusterFile file, string key, Guid? cluster
 
     /// <summary>Describes the final backup as a step of the reset plan.</summary>
     /// <param name="hasData">Whether a control-plane node is left. Otherwise only an interrupted reset can have made the backup.</param>
-    /// <exception cref="CpctlException">Refused (3): there is no backup, and none can be made.</exception>
+    /// <exception cref="CpctlException">There is no backup, and none can be made (exit code 3).</exception>
     public string Plan(bool hasData)
     {
         if (hasData)
@@ -36,11 +36,9 @@ internal sealed class PreResetBackup(ClusterFile file, string key, Guid? cluster
             : throw Refusal("no control-plane node is left", "`cpctl recover -f FILE --dry-run` shows which backups exist.");
     }
 
-    /// <summary>
-    /// Tries each node until one makes a backup. The bundle gets its final name only after the workstation has verified it.
-    /// </summary>
+    /// <summary>Tries each node until one makes a backup. The bundle gets its final name once the workstation has verified it.</summary>
     /// <returns>The bundle's path.</returns>
-    /// <exception cref="CpctlException">Refused (3): no node has delivered a sound backup.</exception>
+    /// <exception cref="CpctlException">No node has delivered a valid backup (exit code 3).</exception>
     public async Task<string> MakeAsync(IEnumerable<RemoteHost> nodes, CancellationToken cancellationToken)
     {
         LocalFiles.CreateFolder(file.BackupFolder);

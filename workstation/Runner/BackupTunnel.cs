@@ -13,8 +13,8 @@ using Cpctl.Workstation.Ssh;
 namespace Cpctl.Workstation.Runner;
 
 /// <summary>
-/// Runs <c>cpctl backup open</c> on a node, and forwards a loopback port of the workstation to the backup's API server. Each connection
-/// gets a relay of its own. TLS ends at that server, so a client needs the kubeconfig's token here as it does on the node.
+/// Runs <c>cpctl backup open</c> on a node, which serves a backup from a temporary API server, and forwards a loopback port of the
+/// workstation to it, with one relay per connection. TLS ends at that server, so a local client also needs the kubeconfig's token.
 /// </summary>
 public sealed class BackupTunnel(
     RemoteCommand command,
@@ -45,7 +45,8 @@ public sealed class BackupTunnel(
     }
 
     /// <summary>
-    /// Parses the port, token and CA from a node. A whole kubeconfig is not accepted, because it could run a program on the workstation.
+    /// Parses the port, token and CA that a node announces. A whole kubeconfig is not accepted, because its exec plugin could run a program
+    /// on the workstation.
     /// </summary>
     private static (int Port, string Token, string Authority) Parse(string? announcement) =>
         announcement?.Split(' ') is [var number, var token, var encoded]

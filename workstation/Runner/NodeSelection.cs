@@ -11,13 +11,13 @@ internal static class NodeSelection
 
     /// <param name="labelled">The Nodes with the label of the control plane.</param>
     /// <param name="members">
-    /// The control-plane nodes that cpctl manages; empty in a kubeadm cluster. A Node's label alone must not be enough to receive backups
-    /// and commands.
+    /// The control-plane nodes that cpctl manages; empty in a kubeadm cluster. Otherwise the chosen node must be one of these, so that a
+    /// label alone can't make a node receive backups and commands.
     /// </param>
     /// <param name="running">The nodes that have a pod of the same command. Such a node is chosen even if it is not ready.</param>
     /// <param name="preferred">The nodes that have the command's backup.</param>
     /// <param name="avoided">The nodes on which the command has failed to start.</param>
-    /// <exception cref="CpctlException">Unreachable (4): no node fits.</exception>
+    /// <exception cref="CpctlException">No node fits (exit code 4).</exception>
     public static string Choose(
         IReadOnlyList<KubeNode> labelled,
         IReadOnlyList<string?> members,
@@ -43,9 +43,7 @@ internal static class NodeSelection
             );
     }
 
-    /// <summary>
-    /// Whether to avoid a node: a cordoned one may be about to reboot or leave, and a kubelet under disk pressure refuses the pod.
-    /// </summary>
+    /// <summary>Whether to avoid a node: a cordoned one may soon reboot or leave, and one under disk pressure refuses the pod.</summary>
     private static bool IsUnfit(KubeNode node) =>
         node.Spec?.Unschedulable == true
         || node.Status?.Conditions.Any(condition => condition is { Type: "DiskPressure", Status: ConditionStatus.True }) == true;

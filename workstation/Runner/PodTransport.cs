@@ -27,13 +27,13 @@ public sealed class PodTransport(KubernetesClient api, string? image, TimeProvid
 
     private const string RunLabel = "cpctl.dev/run";
 
-    /// <summary>The maximum lifetime of a relay pod, in case the workstation fails to delete it. A longer command gets a new pod.</summary>
+    /// <summary>The lifetime of a relay pod, in case the workstation fails to delete it. A longer command gets a new relay pod.</summary>
     private const int PodSeconds = 2 * 60 * 60;
 
     private string? _image;
     private bool _hasPod;
 
-    /// <summary>The command's pods from before this run, on whose nodes it may still be running.</summary>
+    /// <summary>The relay pods that earlier invocations of this command created. The command may still be running on their nodes.</summary>
     private List<Pod>? _earlier;
 
     public string Description => "through the API";
@@ -107,7 +107,8 @@ public sealed class PodTransport(KubernetesClient api, string? image, TimeProvid
     }
 
     /// <summary>
-    /// Prefers an image of this version that is already on the node, because no registry may be reachable; else uses the released one.
+    /// Chooses the relay pod's image. This cpctl version's image on the node is preferred, because no registry may be reachable; otherwise
+    /// the released image is pulled.
     /// </summary>
     private async Task<string> ImageAsync(string node, CancellationToken cancellationToken)
     {

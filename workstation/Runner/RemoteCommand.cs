@@ -44,8 +44,8 @@ public sealed record RemoteCommand(IReadOnlyList<string> Arguments)
     public bool ReturnsKubeconfig { get; init; }
 
     /// <summary>
-    /// Says which backup the user's recovery keys are to open; null if the user gave none. The node gets the file keys of that backup as
-    /// --identity. It is called only when the command starts, because attaching needs neither a key nor a location.
+    /// Describes the backup to decrypt with the user's recovery keys; null if the user gave none. The node gets, as --identity, keys for
+    /// only that backup. This is called only when the command starts, because reattaching to a running command needs no key or location.
     /// </summary>
     public Func<FileKeyRequest>? Keys { get; init; }
 

@@ -19,14 +19,15 @@ public sealed class RemoteCommandRun(
 )
 {
     /// <summary>
-    /// How much output may be buffered for a slow reader, such as a pager. A transport that stops reading misses the answers to its pings.
+    /// How many bytes of output may be buffered for a slow reader, such as a pager. Without the buffer, the transport would stop reading
+    /// and miss the answers to its keep-alive pings.
     /// </summary>
     private const int Backlog = 64 << 20;
 
     /// <summary>How long the workstation tries to reconnect to a running command, which may be restarting the API.</summary>
     private static readonly TimeSpan ReconnectLimit = TimeSpan.FromMinutes(30);
 
-    /// <summary>How long the command may take to stop after Ctrl+C. The process itself ends after ten seconds.</summary>
+    /// <summary>How long the command may take to stop after Ctrl+C. The workstation's cpctl exits after ten seconds.</summary>
     private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(8);
 
     /// <summary>How long the workstation waits for the command's files on the node, or its relay pod, to be removed.</summary>
@@ -74,7 +75,7 @@ public sealed class RemoteCommandRun(
     }
 
     /// <summary>
-    /// Opens another connection to the command on the node. Does nothing while disconnected, as it could start a new job.
+    /// Opens another connection to the running command. Does nothing while disconnected: it might start the command anew.
     /// </summary>
     internal Task ConnectAsync(Stream input, Stream output, CancellationToken cancellationToken) =>
         _attached?.RelayAsync(_id, _node, input, output, cancellationToken) ?? Task.CompletedTask;
@@ -96,7 +97,7 @@ public sealed class RemoteCommandRun(
         }
     }
 
-    /// <summary>Tries the nodes that a transport chooses, until one answers or the transport chooses a failed one again.</summary>
+    /// <summary>Tries the nodes that the transport chooses, until one starts the command or only nodes that have failed are left.</summary>
     private async Task StartOnAnyNodeAsync(
         RunnerJobClient client,
         INodeTransport transport,
@@ -110,7 +111,7 @@ public sealed class RemoteCommandRun(
         {
             await streams.Error.WriteLineAsync($"node: {_node} ({transport.Description})");
 
-            // Tell the user how to reattach: a restore deletes the relay pod and changes the backup status, from which the node is chosen.
+            // Tell the user the node now: a restore destroys what cpctl would use to find it again (the relay pod and the backup status).
             if (command is { Continues: true, Node: null })
                 await streams.Error.WriteLineAsync($"note: to attach again or to resume, add --node {_node}");
             var end = await AttachAsync(client, transport, interruption, cancellationToken);

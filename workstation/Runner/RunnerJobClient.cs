@@ -35,7 +35,7 @@ internal sealed class RunnerJobClient(RemoteCommand command, TransferredFiles fi
     public bool HasEnded => IsLost || ExitCode is not null;
 
     /// <summary>Starts the command or attaches to it, and streams its output until it ends.</summary>
-    /// <param name="interruption">Ctrl+C. Before the command starts, it ends the conversation; afterwards it is passed on.</param>
+    /// <param name="interruption">Ctrl+C. Before the command starts, it ends this call; afterwards it is sent to the command.</param>
     /// <exception cref="ChannelClosedException">The connection ended first.</exception>
     public async Task TalkAsync(FrameChannel job, CancellationToken interruption, CancellationToken cancellationToken)
     {

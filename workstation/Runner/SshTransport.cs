@@ -131,7 +131,7 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
         return (best.Host, best.Name);
     }
 
-    /// <summary>Throws for a host of another cluster. Its CA or endpoint must match: a CA rotation or a move changes only one.</summary>
+    /// <summary>Throws for a host of another cluster. Its CA or its endpoint must match; the other may have been changed.</summary>
     private void RequireOwn(HostFacts facts)
     {
         var known = RemoteCredentialCheck.Authorities(Cluster?.AuthorityPem).Select(AuthorityPin.Of).ToList();

@@ -13,7 +13,7 @@ namespace Cpctl.Workstation.Runner;
 /// <summary>The workstation's files that a command reads or creates, and their names below the run's directory on the node.</summary>
 internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
 {
-    /// <summary>The maximum size of a recovery key file. A larger file is not checked for keys; every backup is larger.</summary>
+    /// <summary>Inputs up to this size are searched for a recovery key, which must not be uploaded. Every backup is larger.</summary>
     private const int LongestKeyFile = 1 << 16;
 
     private readonly Dictionary<int, string> _names = [];
@@ -33,7 +33,7 @@ internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
     /// <summary>
     /// Keeps only the server and the certificates of a node's kubeconfig, because other fields could make kubectl run a program.
     /// </summary>
-    /// <exception cref="CpctlException">Refused (3): the text is no such kubeconfig.</exception>
+    /// <exception cref="CpctlException">The text is not such a kubeconfig (exit code 3).</exception>
     public static string Rebuilt(string kubeconfig)
     {
         try
@@ -47,7 +47,7 @@ internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
     }
 
     /// <summary>Finds the inputs, and checks that the result can be written.</summary>
-    /// <exception cref="CpctlException">Bad input (2): a file is missing. Refused (3): one is a key, or the result exists.</exception>
+    /// <exception cref="CpctlException">An input is missing (exit code 2), or is a key, or the output file exists (both 3).</exception>
     public async Task FindAsync(Func<Stream> openInput, CancellationToken cancellationToken)
     {
         foreach (var index in command.Inputs.Where(one => RemoteCommand.IsLocal(command.Arguments[one])))
@@ -104,9 +104,10 @@ internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
     }
 
     /// <summary>
-    /// Stores one frame of the result file. The node may choose only a file name like those that cpctl generates, and no directory.
+    /// Stores one frame of the command's output file. If the user gave no path, the node chooses the name, which must look like those that
+    /// cpctl generates and have no directory.
     /// </summary>
-    /// <exception cref="CpctlException">Failed (1): the command creates no such file.</exception>
+    /// <exception cref="CpctlException">The node sent a file that the command does not create (exit code 1).</exception>
     public void Receive(RemoteJobFrame frame)
     {
         if (frame.Kind == FrameKind.Data && _target is not null)

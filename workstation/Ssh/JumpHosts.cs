@@ -10,14 +10,14 @@ namespace Cpctl.Workstation.Ssh;
 /// </summary>
 internal static partial class JumpHosts
 {
-    /// <summary>The limit ends a cycle in the configuration. ssh itself handles any further jump hosts.</summary>
+    /// <summary>How many jump hosts are converted; ssh itself handles any further ones. The limit guards against a cycle.</summary>
     private const int MostHops = 4;
 
     /// <returns>ssh's arguments for the route to the target; none without a jump host, and on Windows, which quotes differently.</returns>
     public static Task<string[]> ArgumentsAsync(SshTarget target, SshOptions options, CancellationToken cancellationToken) =>
         RouteAsync(target, options, [], OperatingSystem.IsWindows() ? 0 : MostHops, cancellationToken);
 
-    /// <param name="given">The option -J with the jump hosts before this target, if it is one of a list.</param>
+    /// <param name="given">If the target is itself a jump host in a list, the option -J with the hosts before it.</param>
     private static async Task<string[]> RouteAsync(SshTarget target, SshOptions options, string[] given, int hops, CancellationToken token)
     {
         if (hops == 0)

@@ -5,12 +5,10 @@ using Cpctl.NodeLocal;
 
 namespace Cpctl.Workstation.Ssh;
 
-/// <summary>
-/// Creates files with secrets on the workstation. Unlike <see cref="AtomicFile"/>, it also works on systems other than Linux.
-/// </summary>
+/// <summary>Creates files with secrets on the workstation. Unlike <see cref="AtomicFile"/>, it does not need Linux.</summary>
 public static class LocalFiles
 {
-    /// <exception cref="CpctlException">Refused (3): the path exists.</exception>
+    /// <exception cref="CpctlException">The path exists (exit code 3).</exception>
     public static void RequireAbsent(string file)
     {
         if (Path.Exists(file))
@@ -18,7 +16,7 @@ public static class LocalFiles
     }
 
     /// <summary>Creates a file that only its owner can read. On Windows, it has the permissions of its folder.</summary>
-    /// <exception cref="CpctlException">Bad input (2): the file can't be created.</exception>
+    /// <exception cref="CpctlException">The file can't be created (exit code 2).</exception>
     public static FileStream Create(string file)
     {
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.ReadWrite };

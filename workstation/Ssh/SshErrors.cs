@@ -9,7 +9,7 @@ internal static class SshErrors
 
     private const int QuotedLines = 3;
 
-    /// <summary>What sudo and sudo-rs print when they may not ask.</summary>
+    /// <summary>What sudo and sudo-rs print when they need a password, but may not prompt for it.</summary>
     private static readonly string[] SudoPrompts =
     [
         "a password is required",

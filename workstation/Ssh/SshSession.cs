@@ -9,8 +9,8 @@ namespace Cpctl.Workstation.Ssh;
 
 /// <summary>
 /// One ssh connection to a root shell, which runs scripts one after the other. Scripts and their input are sent on the shell's standard
-/// input, and a random marker ends their output. Nothing is sent before the shell asks for it, so the shell's own buffering can't swallow
-/// input.
+/// input, and a random marker ends their output. A script's input is sent only once the shell has asked for it, because the shell could
+/// otherwise read it ahead as part of the script.
 /// </summary>
 internal sealed class SshSession : IDisposable
 {
@@ -61,20 +61,18 @@ internal sealed class SshSession : IDisposable
         }
     }
 
-    /// <exception cref="CpctlException">Unreachable (4): the connection dropped. The script may still run on the host.</exception>
+    /// <exception cref="CpctlException">The connection dropped (exit code 4). The script may still run on the host.</exception>
     public Task<RemoteScriptResult> RunAsync(RemoteScript script, CancellationToken cancellationToken) =>
         RunAsync(script, "", cancellationToken);
 
-    /// <summary>
-    /// Runs a script with a file open as descriptor 9. The file stays open, and a lock on it held, until the session ends.
-    /// </summary>
+    /// <summary>Runs a script with a file open as descriptor 9. The file stays open, with any lock on it, until the session ends.</summary>
     /// <param name="file">A constant path.</param>
     public Task<RemoteScriptResult> RunHoldingAsync(string file, RemoteScript script, CancellationToken cancellationToken) =>
         RunAsync(script, $"exec 9>>{file}\n", cancellationToken);
 
     /// <summary>Runs the session's last script, and connects its standard input and output to streams of bytes.</summary>
-    /// <param name="script">It must not print before it has read input, because the reader of lines would take those bytes.</param>
-    /// <exception cref="CpctlException">Unreachable (4): the connection dropped.</exception>
+    /// <param name="script">It must not print before it has read input: the session's line reader would consume those bytes.</param>
+    /// <exception cref="CpctlException">The connection dropped (exit code 4).</exception>
     public async Task<RemoteScriptResult> StreamAsync(RemoteScript script, Stream input, Stream output, CancellationToken cancellationToken)
     {
         await using var interruption = cancellationToken.Register(Kill);
@@ -130,7 +128,7 @@ internal sealed class SshSession : IDisposable
     {
         await using var interruption = cancellationToken.Register(Kill);
 
-        // Use a separate end-of-output marker for the login, because other users of the host can see it in sudo's arguments.
+        // The login gets its own end-of-output marker, because other users can see it in sudo's arguments. The scripts' stays secret.
         var marker = NewMarker();
 
         // sudo drops SSH_CONNECTION, which tells at which of its addresses the host was reached.
@@ -217,8 +215,8 @@ internal sealed class SshSession : IDisposable
         }
         catch (IOException)
         {
-            // Either ssh has exited, or a local file can't be read and the host would wait forever for the rest. The readers report the
-            // exit.
+            // Kill ssh: either it has already exited, or a local file can't be read and the host would wait forever for the rest. The tasks
+            // that read ssh's output then report the exit.
             Kill();
         }
     }

@@ -38,7 +38,7 @@ internal static class StarterProposal
         return (settings, note);
     }
 
-    /// <returns>How many of the first hosts get the control plane, and the virtual address that they need.</returns>
+    /// <returns>How many hosts, from the start of the list, become control-plane nodes, and the virtual IP that they need.</returns>
     private static (int Count, string? Address, string Note) ControlPlaneOf(
         StarterConfig given,
         IReadOnlyList<RemoteHost> hosts,
@@ -88,7 +88,7 @@ internal static class StarterProposal
             .FirstOrDefault();
     }
 
-    /// <summary>Chooses ranges of the nodes' address family that overlap no network to which a host has a route.</summary>
+    /// <summary>Chooses pod and Service subnets in the nodes' IP family that overlap no network to which a host has a route.</summary>
     private static JsonObject Networking(IReadOnlyList<RemoteHost> hosts)
     {
         var used = Ranges(hosts.SelectMany(host => Words(host, "links", "routes"))).ToList();
