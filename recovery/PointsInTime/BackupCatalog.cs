@@ -7,10 +7,10 @@ using Cpctl.Recovery.Segments;
 namespace Cpctl.Recovery.PointsInTime;
 
 /// <summary>
-/// The backups in a destination's listing: its verified bundles, each with the segments that follow it. Pure. Anybody who can add a file
-/// can change a listing, so <see cref="PointInTimeReader"/> verifies the signatures of the files that a choice depends on.
+/// The backups in a destination's listing: its verified bundles, each with the segments (incremental files) that follow it. Anybody with
+/// write access can forge a listing, so <see cref="PointInTimeReader"/> checks the signatures before it trusts a choice. Pure.
 /// </summary>
-/// <param name="folders">The segments of etcd histories that have no bundle; null if they were not listed.</param>
+/// <param name="folders">The segments of etcd clusters that have no bundle here; null if they were not listed.</param>
 internal sealed class BackupCatalog(IReadOnlyList<BaseBackup> baseBackups, IReadOnlyDictionary<EtcdLineage, SegmentChains>? folders = null)
 {
     public IReadOnlyList<BaseBackup> BaseBackups => baseBackups;
@@ -52,7 +52,7 @@ internal sealed class BackupCatalog(IReadOnlyList<BaseBackup> baseBackups, IRead
         return new BackupCatalog(found) { Place = store.Location };
     }
 
-    /// <summary>Adds the segments of the etcd histories that have no bundle.</summary>
+    /// <summary>Adds the segments of those etcd clusters (each restore creates a new one) that have no bundle at the destination.</summary>
     /// <exception cref="IOException">The destination can't be read.</exception>
     public async Task<BackupCatalog> WithFoldersAsync(BundleStore store, Guid cluster, CancellationToken cancellationToken)
     {
@@ -63,7 +63,7 @@ internal sealed class BackupCatalog(IReadOnlyList<BaseBackup> baseBackups, IRead
     }
 
     /// <summary>Returns the listing without some bundles and segments.</summary>
-    /// <param name="isLeftOut">Receives a file's path at the destination.</param>
+    /// <param name="isLeftOut">Decides, from a file's path at the destination, whether to leave the file out.</param>
     public BackupCatalog Without(Func<string, bool> isLeftOut)
     {
         var left = Segments.ToDictionary(
@@ -100,8 +100,8 @@ internal sealed class BackupCatalog(IReadOnlyList<BaseBackup> baseBackups, IRead
     public BaseBackup Choose(PointInTime pointInTime) => Require(Best(pointInTime) ?? throw BeginsLater(pointInTime), pointInTime);
 
     /// <summary>
-    /// Returns the bundle whose segments get closest to a point in time; null if all bundles are later. etcd histories are compared by
-    /// time, because a restore that could not reach the destination may have reused an epoch and its revisions.
+    /// Returns the bundle whose segments get closest to a point in time; null if all bundles are later. Of two etcd clusters, the one that
+    /// wrote last wins, not the higher epoch: a restore that could not read the destination may have reused an epoch and its revisions.
     /// </summary>
     public BaseBackup? Best(PointInTime pointInTime)
     {
@@ -118,10 +118,10 @@ internal sealed class BackupCatalog(IReadOnlyList<BaseBackup> baseBackups, IRead
             .FirstOrDefault();
     }
 
-    /// <summary>Returns the bundle if its segments reach the point in time, and no other etcd history covers that point too.</summary>
+    /// <summary>Returns the bundle if its segments reach the point in time, and no other etcd cluster's backups reach it too.</summary>
     /// <exception cref="CpctlException">
-    /// Bad input (2): nothing is stored for that point in time. Failed (1): a segment or a bundle is missing. Refused (3): several
-    /// histories have it.
+    /// Exit code 2: nothing is stored for that point in time. Exit code 1: a segment or a bundle is missing. Exit code 3: the point in time
+    /// is ambiguous, because the backups of several etcd clusters cover it.
     /// </exception>
     public BaseBackup Require(BaseBackup best, PointInTime pointInTime)
     {
@@ -224,10 +224,10 @@ internal sealed record BaseBackup(BundleRecord Record, SegmentChains Chains)
 {
     public EtcdLineage? History => EtcdLineage.Of(Record);
 
-    /// <summary>The etcd cluster id, which identifies the bundle's etcd history. Empty for a bundle of an earlier release.</summary>
+    /// <summary>The id of the etcd cluster that the bundle was taken from. Empty for a bundle of an earlier cpctl release.</summary>
     public string Etcd => Record.EtcdClusterId ?? "";
 
-    /// <summary>Names the bundle's etcd history for the user, by epoch and etcd cluster id.</summary>
+    /// <summary>Names the bundle's etcd cluster for the user, by epoch and cluster id.</summary>
     public string Label => History is { } history ? $"epoch {history.Epoch} (etcd {Etcd})" : "an earlier release's history";
 
     /// <summary>The last of the consecutive segments that continue this full backup; null if there are none.</summary>
@@ -240,8 +240,8 @@ internal sealed record BaseBackup(BundleRecord Record, SegmentChains Chains)
     public SegmentName? Beyond => Chains.All.Select(segment => segment.Name).Where(name => name.Last > Last).MinBy(name => name.After);
 
     /// <summary>
-    /// Whether the bundle is older than a point in time. Its snapshot was taken between its start and its verification, so only the later
-    /// of the two times is safe to compare.
+    /// Whether the bundle is older than a point in time. The snapshot's exact time is unknown: it lies between the backup's start and its
+    /// verification. So this compares the time of the verification, the later of the two.
     /// </summary>
     public bool IsBefore(PointInTime pointInTime) => pointInTime.Includes(Record.Revision, Record.VerifiedAt);
 
@@ -259,9 +259,7 @@ internal sealed record BaseBackup(BundleRecord Record, SegmentChains Chains)
         }
     }
 
-    /// <summary>
-    /// Returns the segments of <see cref="SegmentsTo"/>, plus those of other branches, which a reader falls back to if a segment is forged.
-    /// </summary>
+    /// <summary>Returns <see cref="SegmentsTo"/> plus the overlapping segments that a reader falls back to if one is forged.</summary>
     public IEnumerable<StoredSegment> AllBranchesTo(PointInTime pointInTime)
     {
         var later = Chains.All.Where(segment => segment.Name.Last > Record.Revision && pointInTime.Revision != Record.Revision).ToList();

@@ -7,18 +7,18 @@ using Cpctl.Recovery.Destinations;
 namespace Cpctl.Recovery.PointsInTime;
 
 /// <summary>
-/// The location of a running cluster's backup. With a directory on the nodes, a whole chain of segments is on the node that wrote it, next
-/// to its base bundle. Chains of two nodes can't be merged, because a new writer stamps all earlier changes with its start time.
+/// Where a running cluster's backup is stored. If backups go to a directory on the nodes, a bundle and all its segments are on the node
+/// that wrote them. Two nodes' segments can't be merged: a node that takes over writing dates all earlier changes to its start.
 /// </summary>
 /// <param name="Location">The argument for a command.</param>
 /// <param name="Nodes">The nodes that have the backup; empty if it is in a bucket, or the cluster does not know.</param>
 public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes)
 {
     /// <summary>Asks the cluster where a backup is.</summary>
-    /// <param name="location">A bucket, or a directory or bundle of the nodes; null for spec.backup.destination.</param>
-    /// <param name="at">The point in time; null for the latest, or for a bundle as it is.</param>
+    /// <param name="location">A bucket, or a directory or bundle on the nodes; null for spec.backup.destination.</param>
+    /// <param name="at">The point in time; null for the latest, or for a bundle without its segments.</param>
     /// <param name="isBundle">Whether the command takes only a bundle, so that the default is the newest one.</param>
-    /// <exception cref="CpctlException">Bad input (2): there is no default. Or the cluster can't be asked.</exception>
+    /// <exception cref="CpctlException">No location is given or configured (exit code 2), or the cluster does not answer.</exception>
     public static async Task<BackupLocation> FindAsync(
         BackupOpenServices access,
         string? location,
@@ -48,7 +48,7 @@ public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes
 
     /// <summary>Returns the backup location for a command on this machine: the one that the user gave, or else spec.backup's.</summary>
     /// <param name="progress">Receives a message if the default location is used.</param>
-    /// <exception cref="CpctlException">As <see cref="FindAsync"/>, or bad input (2): only other nodes have the default.</exception>
+    /// <exception cref="CpctlException">As <see cref="FindAsync"/>, or exit code 2: the backup is only on other nodes.</exception>
     public static async Task<string> OrDefaultAsync(
         BackupOpenServices access,
         string? location,
@@ -78,7 +78,7 @@ public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes
     }
 
     /// <param name="pointInTime">Null if the user gave none.</param>
-    /// <exception cref="CpctlException">Bad input (2): there is no default.</exception>
+    /// <exception cref="CpctlException">Exit code 2: no location was given, and the cluster has no backup to default to.</exception>
     internal static BackupLocation Of(
         ControlPlane cluster,
         IEnumerable<EtcdBackup> backups,
@@ -112,9 +112,7 @@ public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes
             : new BackupLocation(place, []);
     }
 
-    /// <summary>
-    /// Returns the restorable range that contains a point in time, or else the nearest range, whose node can explain the gap.
-    /// </summary>
+    /// <summary>Returns the restorable range with a point in time, or else a neighbouring one, whose node then reports the gap.</summary>
     private static RestorableRangeStatus RangeOf(IReadOnlyList<RestorableRangeStatus> spans, PointInTime pointInTime) =>
         pointInTime.Time is { } time
             ? spans.LastOrDefault(span => span.From <= time) ?? spans[0]

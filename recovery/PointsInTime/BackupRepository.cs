@@ -9,7 +9,7 @@ namespace Cpctl.Recovery.PointsInTime;
 
 /// <summary>
 /// The backups of one cluster at a location that a user has named: a directory, a bucket, or one bundle in either. Files that fail a check
-/// are skipped and named.
+/// are skipped and reported to the user.
 /// </summary>
 internal sealed class BackupRepository : IDisposable
 {
@@ -60,7 +60,7 @@ internal sealed class BackupRepository : IDisposable
             ? BundleRecord.IsBundleName(BundleStoreOpener.Split(location).Name)
             : !Directory.Exists(location);
 
-    /// <exception cref="CpctlException">Bad input (2): it has no verified bundle, or those of several clusters.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the location has no verified bundle, or bundles of several clusters.</exception>
     public static async Task<BackupRepository> OpenAsync(
         BackupOpenServices access,
         BackupSource source,
@@ -112,7 +112,7 @@ internal sealed class BackupRepository : IDisposable
 
     /// <summary>Opens and verifies a bundle, and prepares to read the segments that follow it. The caller disposes the bundle.</summary>
     /// <exception cref="CpctlException">
-    /// As <see cref="BackupFileOpener"/>, or failed (1): the bundle does not match its metadata file.
+    /// As <see cref="BackupFileOpener"/>, or exit code 1: the bundle does not match its metadata file.
     /// </exception>
     public async Task<(OpenedBundle Bundle, ChainReader Chain)> OpenAsync(BaseBackup baseBackup, CancellationToken cancellationToken)
     {
@@ -126,7 +126,7 @@ internal sealed class BackupRepository : IDisposable
 
     /// <returns>Null if the bundle can't be opened, and is skipped from now on.</returns>
     /// <exception cref="CpctlException">
-    /// Unreachable (4): the store does not answer. Failed (1): the workstation has neither chosen nor rejected the bundle.
+    /// Exit code 4: the store does not answer. Exit code 1: the workstation neither sent the bundle's key nor rejected the bundle.
     /// </exception>
     public async Task<(OpenedBundle Bundle, ChainReader Chain)?> TryOpenAsync(BaseBackup baseBackup, CancellationToken cancellationToken)
     {
@@ -150,12 +150,12 @@ internal sealed class BackupRepository : IDisposable
     }
 
     /// <summary>
-    /// Verifies the cluster's signature on the files that extend an etcd history (its bundles and newest segments), and skips those that
-    /// fail.
+    /// Checks the cluster's signature on the bundles, and on the newest and oldest segments, that could change which bundle is chosen.
+    /// Files that fail the check are skipped from now on.
     /// </summary>
-    /// <param name="etcds">Selects the histories.</param>
+    /// <param name="etcds">Selects, by id, the etcd clusters whose files are checked.</param>
     /// <param name="chosen">The bundle that was opened, and the segments that were read.</param>
-    /// <param name="matters">Selects, by revision and time, the files that could change the choice. No other is read or named.</param>
+    /// <param name="matters">Selects, by revision and time, the files that could change the choice. No other is read or reported.</param>
     /// <exception cref="IOException">The destination can't be read.</exception>
     public async Task VerifyAsync(
         Func<string, bool> etcds,

@@ -33,7 +33,7 @@ internal sealed class ChainReader(
     private readonly List<SignerSet> _signers = [bundle.Signers];
     private string? _previous;
 
-    /// <summary>The cluster's keys at the time of the bundle, followed by each later version, oldest first.</summary>
+    /// <summary>The cluster's CAs and keys as of the bundle, then each later version found in the segments, oldest first.</summary>
     public IReadOnlyList<SignerSet> Signers => _signers;
 
     /// <summary>The last etcd revision that was read from the segments, or else the bundle's revision.</summary>
@@ -47,7 +47,7 @@ internal sealed class ChainReader(
     /// <summary>The last segment that was read; null if there is none.</summary>
     public SegmentName? End { get; private set; }
 
-    /// <exception cref="CpctlException">Failed (1): a segment is damaged, foreign or out of order.</exception>
+    /// <exception cref="CpctlException">Exit code 1: a segment is damaged, out of order or not from this cluster.</exception>
     /// <exception cref="IOException">The destination can't be read.</exception>
     public async Task ReadAsync(PointInTime pointInTime, ChangeVisitor visit, CancellationToken cancellationToken)
     {
@@ -73,13 +73,13 @@ internal sealed class ChainReader(
                 );
             }
 
-            // Continue without the bad segment: its forged name may have hidden another segment that starts at the next revision.
+            // Choose the remaining segments again without the forged one, which may have displaced a genuine segment for these revisions.
             rest = new BaseBackup(baseBackup.Record with { Revision = Revision }, new(rest.Chains.All.Where(other => other.Name != name)));
             _previous = null;
         }
     }
 
-    /// <returns>The first segment that is not accepted; null if all are. No change of a forged segment is visited.</returns>
+    /// <returns>The first rejected segment, or null. No change from a forged segment reaches the visitor.</returns>
     private async Task<(SegmentName Name, Exception Failure)?> FollowAsync(
         SegmentStore segments,
         IEnumerable<StoredSegment> route,

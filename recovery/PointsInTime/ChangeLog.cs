@@ -14,13 +14,13 @@ namespace Cpctl.Recovery.PointsInTime;
 /// <summary>
 /// <c>cpctl backup log</c>: lists which object was created, changed or deleted when. It reads only the segments, and needs no cluster.
 /// </summary>
-/// <param name="note">Receives what the list itself can't show, such as a time without segments.</param>
+/// <param name="note">Receives remarks for the user, such as that no segments cover some period.</param>
 public sealed class ChangeLog(BackupOpenServices access, Action<string> note)
 {
     /// <param name="source">The backup; the list ends at its point in time.</param>
     /// <param name="since">A time or a revision; null for the oldest change that is stored.</param>
     /// <param name="show">Receives each change that the filter selects, oldest first.</param>
-    /// <exception cref="CpctlException">Bad input (2): there are no segments. Failed (1): a bundle or a segment is damaged.</exception>
+    /// <exception cref="CpctlException">Exit code 2: there are no segments. Exit code 1: a bundle or a segment is damaged.</exception>
     public async Task ListAsync(
         BackupSource source,
         string? since,

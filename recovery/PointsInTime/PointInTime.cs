@@ -23,13 +23,11 @@ internal sealed partial record PointInTime(DateTimeOffset? Time, long? Revision)
     /// <summary>A point in time before every change.</summary>
     public static PointInTime Oldest { get; } = new(null, 0);
 
-    /// <summary>
-    /// Whether the revision refers to the most recent etcd history, even if one from before a restore has that revision too.
-    /// </summary>
+    /// <summary>Whether the revision means that of the newest etcd cluster, even if the etcd from before a restore had it too.</summary>
     public bool IsOfLastHistory { get; init; }
 
-    /// <param name="time">A time without an offset is in its time zone, and one without a date is the most recent such time.</param>
-    /// <exception cref="CpctlException">Bad input (2).</exception>
+    /// <param name="time">Supplies the time zone for a text without an offset. Without a date, the most recent such time is meant.</param>
+    /// <exception cref="CpctlException">Exit code 2: the text is not a point in time.</exception>
     public static PointInTime Parse(string text, TimeProvider time)
     {
         text = text.Trim();

@@ -10,8 +10,8 @@ namespace Cpctl.Recovery.PointsInTime;
 internal static class PointInTimeReader
 {
     /// <exception cref="CpctlException">
-    /// Bad input (2): nothing is stored for the point in time, or no key was given. Failed (1): the bundle or a segment is damaged or
-    /// missing. Refused (3): several histories have the point in time.
+    /// Exit code 2: nothing is stored for the point in time, or no key was given. Exit code 1: the bundle or a segment is damaged or
+    /// missing. Exit code 3: the backups of several etcd clusters cover the point in time.
     /// </exception>
     public static async Task<OpenedBundle> OpenAsync(BackupOpenServices access, BackupSource source, CancellationToken cancellationToken)
     {
@@ -67,15 +67,13 @@ internal static class PointInTimeReader
     }
 
     /// <summary>
-    /// Returns the point in time for a restore that may be resuming. "latest" and "10m ago" then keep the value from its first run.
+    /// Returns the point in time to restore. When a restore resumes, "latest" and "10m ago" mean what they did at its start.
     /// </summary>
     /// <param name="begun">The <see cref="OpenedBundle.Display"/> of the unfinished restore; null if there is none.</param>
     public static string Resumed(string at, string? begun) =>
         PointInTime.IsRelative(at) && begun?.Split(' ') is ["revision", var revision, ..] ? revision : at;
 
-    /// <summary>
-    /// Returns the backup for a restore that may be unfinished, with the point in time that <see cref="Resumed"/> returns.
-    /// </summary>
+    /// <summary>Returns the backup source with its point in time replaced by that from <see cref="Resumed"/>.</summary>
     public static BackupSource ResumedSource(BackupSource source, string? begun) =>
         source.At is { } asked && Resumed(asked, begun) is var at && at != asked
             ? source with
@@ -86,7 +84,8 @@ internal static class PointInTimeReader
             : source;
 
     /// <summary>
-    /// Verifies the choice of a bundle against the cluster's signatures, whose keys are known only once the bundle is open.
+    /// Checks that no forged file influenced the choice of a bundle. This must follow the choice, because the CAs that verify signatures
+    /// are inside the bundle.
     /// </summary>
     /// <param name="read">The bundle, with the last segment that was read.</param>
     /// <returns>False if forged files made the bundle seem the best.</returns>
@@ -101,7 +100,7 @@ internal static class PointInTimeReader
         CancellationToken cancellationToken
     )
     {
-        // Reject this bundle if forged files had hidden a better bundle: this one's CAs may be too old to verify later files.
+        // If another bundle is better once forged files are skipped, switch to it: this one's CAs may be too old to verify later files.
         var isReached = read.Reaches(pointInTime);
         if (!IsStillBest())
             return false;
@@ -167,8 +166,8 @@ internal static class PointInTimeReader
         select failure;
 
     /// <summary>
-    /// Names the newest bundle that could not be opened and was skipped; null if there is none. A bundle from after a CA rotation looks
-    /// forged when it is checked with an earlier bundle's keys.
+    /// Warns of the newest bundle that was skipped because it could not be opened; null if there is none. It may be genuine: a bundle from
+    /// after a CA rotation looks forged when it is checked with an earlier bundle's CAs.
     /// </summary>
     private static string? PassedOver(BackupRepository location, BaseBackup read, ChainReader chain, PointInTime pointInTime)
     {
@@ -183,7 +182,7 @@ internal static class PointInTimeReader
         );
     }
 
-    /// <summary>Names an etcd history that ended before the latest one, but whose epoch is not lower; null if there is none.</summary>
+    /// <summary>Names an etcd cluster that "latest" passed over: its epoch is not lower, but its backups end earlier; or null.</summary>
     private static string? Superseded(BackupCatalog past, BaseBackup chosen, PointInTime pointInTime) =>
         pointInTime == PointInTime.Latest
         && past
@@ -197,7 +196,7 @@ internal static class PointInTimeReader
 /// <summary>A backup as a user names it.</summary>
 /// <param name="Location">A bundle, a directory, or s3://BUCKET[/PREFIX].</param>
 /// <param name="At">
-/// A time, a revision or "latest"; null for the bundle as it is, or the latest point in time of a directory or a bucket.
+/// A time, a revision or "latest". Null means only the bundle itself or, for a directory or a bucket, the latest point in time.
 /// </param>
 /// <param name="Identities">The key files to try.</param>
 public sealed record BackupSource(string Location, string? At, IReadOnlyList<string> Identities)
@@ -205,8 +204,8 @@ public sealed record BackupSource(string Location, string? At, IReadOnlyList<str
     /// <summary>Whether the point in time is the revision that "latest" meant when an unfinished restore began.</summary>
     internal bool ResumesLatest { get; init; }
 
-    /// <summary>Parses a point in time. With file keys from a workstation, it means what it did there when the keys were chosen.</summary>
-    /// <exception cref="CpctlException">Bad input (2).</exception>
+    /// <summary>Parses a point in time. If a workstation sent file keys, a text such as "10m ago" keeps the value it had there.</summary>
+    /// <exception cref="CpctlException">Exit code 2: the text is not a point in time.</exception>
     internal PointInTime PointInTimeOf(string text, TimeProvider time) =>
         PointInTime.Parse(
             IdentityFiles.ReadAny(Identities) is [FileKeyIdentity keys] ? keys.Moments.GetValueOrDefault(text, text) : text,

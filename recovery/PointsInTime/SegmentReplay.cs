@@ -12,7 +12,7 @@ internal static class SegmentReplay
 {
     /// <param name="asked">The point in time as the user wrote it.</param>
     /// <param name="directory">Where the changes are kept until the bundle is disposed.</param>
-    /// <exception cref="CpctlException">Failed (1): a segment is damaged, foreign or out of order.</exception>
+    /// <exception cref="CpctlException">Exit code 1: a segment is damaged, out of order or not from this cluster.</exception>
     /// <exception cref="IOException">The destination can't be read, or there is no room for temporary files.</exception>
     public static async Task RunAsync(
         OpenedBundle bundle,
@@ -34,8 +34,8 @@ internal static class SegmentReplay
     }
 
     /// <summary>
-    /// Returns the newest keys, plus the earlier encryption keys that stored values still need. A segment holds the keys as of its end, and
-    /// by then a rotation may have dropped a key that was in use at the requested time.
+    /// Returns the cluster's newest keys, plus the older encryption keys that restored values still need. A segment holds the keys as they
+    /// were at its end, and by then a rotation may have dropped a key that was in use at the requested time.
     /// </summary>
     private static SignerSet SignersFor(IndexedSnapshot snapshot, IReadOnlyList<SignerSet> sets, CancellationToken cancellationToken)
     {

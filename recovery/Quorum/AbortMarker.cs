@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
 /// A marker file that records that a recovery or in-place restore is being aborted. It is written before anything is undone, and forbids
-/// resuming the operation. Resuming could replace the data of an etcd member that serves again with a stale copy, or with nothing.
+/// resuming: the old etcd member may be serving again, and resuming could replace its data with a stale copy, or with nothing.
 /// </summary>
 internal static class AbortMarker
 {

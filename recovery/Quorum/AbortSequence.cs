@@ -9,7 +9,7 @@ namespace Cpctl.Recovery.Quorum;
 /// <summary>Aborts an unfinished recovery or in-place restore on a node.</summary>
 internal sealed class AbortSequence(NodeServices services, NodeIdentity node, IUserDialog dialog)
 {
-    /// <param name="token">The initial cluster token of the etcd that would have replaced the node's current etcd.</param>
+    /// <param name="token">The --initial-cluster-token of the new etcd that the aborted operation was building.</param>
     /// <param name="abort">Performs the abort; refuses when it is too late.</param>
     /// <param name="result">The message for the user on success.</param>
     /// <param name="cancellationToken">A cancelled abort resumes when it is run again.</param>

@@ -11,8 +11,8 @@ using Cpctl.Recovery.Planning;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// The age of a node's etcd data, and the backup settings in it. File times are useless, because etcd writes its files at every start. The
-/// age is that of the last renewal of a leader-election Lease, which a working cluster writes every few seconds.
+/// How recent a node's etcd data is, and the backup settings in it. The data is dated by the last renewal of a leader-election Lease, which
+/// happens every few seconds in a working cluster. File times would not do, because etcd writes its files at every start.
 /// </summary>
 /// <param name="Backup">Null if the cluster has no backup settings.</param>
 internal sealed record EtcdDataSummary(WalTail Log, LastWrite LastWrite, BackupSpec? Backup)
@@ -54,7 +54,7 @@ internal sealed record EtcdDataSummary(WalTail Log, LastWrite LastWrite, BackupS
         }
     }
 
-    /// <returns>Null if the value is no Lease in protobuf, or was never renewed.</returns>
+    /// <returns>Null if the value is not a protobuf-encoded Lease, or the Lease was never renewed.</returns>
     private static DateTimeOffset? RenewedAt(ReadOnlySpan<byte> lease)
     {
         if (!lease.StartsWith("k8s\0"u8))

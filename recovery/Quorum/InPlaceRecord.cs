@@ -11,7 +11,7 @@ namespace Cpctl.Recovery.Quorum;
 /// </summary>
 /// <param name="Backup">A description that uniquely identifies the backup.</param>
 /// <param name="Token">The new cluster's random initial cluster token.</param>
-/// <param name="Epoch">The epoch of the new etcd.</param>
+/// <param name="Epoch">The epoch of the new etcd, a number that grows with every restore and recovery.</param>
 /// <param name="Others">The names of the other voters, which must rejoin.</param>
 /// <param name="Built">A description of the new data, for the user.</param>
 internal sealed record InPlaceRecord(
@@ -23,7 +23,7 @@ internal sealed record InPlaceRecord(
     DateTimeOffset BegunAt
 )
 {
-    /// <exception cref="CpctlException">It is damaged.</exception>
+    /// <exception cref="CpctlException">The saved file is damaged.</exception>
     public static InPlaceRecord? TryLoad(NodePaths paths) =>
         SavedSettingsFile.TryRead(new RecoveryFiles(paths).InPlaceRecord, json => new InPlaceRecord(
             json["backup"]!.GetValue<string>(),

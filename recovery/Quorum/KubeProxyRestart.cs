@@ -3,9 +3,9 @@ using Cpctl.NodeLocal.Cri;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// Ends this node's kube-proxy after a quorum recovery, so that the kubelet starts it again. It would otherwise back off for about 90 s,
-/// first from the outage and then from its compacted resourceVersion. Its rules stay in the kernel meanwhile. Deleting its pod would not
-/// help, because the kubelet's watch backs off in the same way.
+/// Stops this node's kube-proxy after a quorum recovery, so that the kubelet restarts it; its rules stay in the kernel meanwhile. Otherwise
+/// its watches would back off for about 90 s, because of the outage and then because their resourceVersion was compacted. Deleting its pod
+/// would not help, because the kubelet's watch backs off in the same way.
 /// </summary>
 public static class KubeProxyRestart
 {

@@ -9,7 +9,7 @@ namespace Cpctl.Recovery.Quorum;
 /// </summary>
 internal sealed class NewEtcdIdentity(RecoveryContext recovery)
 {
-    /// <param name="phase">The journal phase under which the previous identity is archived.</param>
+    /// <param name="phase">The phase name under which the journal records that the old member's identity files were archived.</param>
     /// <param name="epoch">The epoch of the new etcd.</param>
     public void Write(string phase, long epoch)
     {

@@ -4,13 +4,11 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>
-/// The inputs of a quorum recovery's decision: what this node found in its own etcd data and at the other members' addresses. Pure.
-/// </summary>
+/// <summary>What this node found in its etcd data and at the other members' addresses; the input for a quorum recovery. Pure.</summary>
 /// <param name="Own">The member and cluster ids of the node's data.</param>
 /// <param name="Log">The end of the node's WAL.</param>
 /// <param name="Stored">The member list in the node's database; null if it can't be read.</param>
-/// <param name="Observations">One for each address, including this node's.</param>
+/// <param name="Observations">The result of probing each member's address, including this node's.</param>
 internal sealed record QuorumFacts(
     WalMetadata Own,
     WalTail Log,
@@ -18,7 +16,7 @@ internal sealed record QuorumFacts(
     IReadOnlyList<EndpointObservation> Observations
 )
 {
-    /// <summary>This node's addresses, which are never reported as unknown hosts that might run an etcd member.</summary>
+    /// <summary>This node's addresses. They are excluded from the unknown hosts that might be running an etcd member.</summary>
     public IReadOnlyCollection<string> OwnHosts { get; init; } = [];
 
     /// <summary>
@@ -60,7 +58,7 @@ internal sealed record QuorumFacts(
             .ToList();
         var status = Ours.FirstOrDefault(observation => observation.Status!.MemberId == member.Id)?.Status;
 
-        // Find why an etcd member with an open port can't be queried. A different member at its address means it is gone.
+        // Find why a member whose port is open can't be queried. If another member answers at its address, this one counts as gone.
         var unasked =
             status is null && at.All(observation => observation.Status is null)
                 ? at.OrderBy(observation => member.HasPeerUrl(observation.Url)).FirstOrDefault(observation => observation.Connects)?.Problem

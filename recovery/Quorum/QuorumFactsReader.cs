@@ -13,7 +13,7 @@ internal sealed class QuorumFactsReader(NodePaths paths, NodeIdentity node, Etcd
 {
     private static readonly string[] Loopback = ["127.0.0.1", "::1", "localhost"];
 
-    /// <exception cref="CpctlException">Failed (1): this node's data can't be read.</exception>
+    /// <exception cref="CpctlException">Exit code 1: this node's data can't be read.</exception>
     public async Task<QuorumSituation> ReadAsync(CancellationToken cancellationToken)
     {
         var directory = paths.EtcdDataDirectory;
@@ -42,7 +42,7 @@ internal sealed class QuorumFactsReader(NodePaths paths, NodeIdentity node, Etcd
     }
 
     /// <summary>Queries the other etcd members' addresses again during a quorum recovery, in case they have come back.</summary>
-    /// <exception cref="CpctlException">Refused (3): the others came back.</exception>
+    /// <exception cref="CpctlException">Exit code 3: other members are running again.</exception>
     public async Task CheckAsync(SavedRecoverySettings record, CancellationToken cancellationToken)
     {
         var (_, observations, serving) = await ProbeAsync(

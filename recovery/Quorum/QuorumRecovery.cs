@@ -21,7 +21,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
     private long Epoch => MemberIdentity.TryLoad(services.Paths.MembershipFile)?.Epoch ?? 1;
 
     /// <returns>The message for the user.</returns>
-    /// <exception cref="CpctlException">Bad input (2), refused (3), or a phase failed (1).</exception>
+    /// <exception cref="CpctlException">Exit code 1: a phase failed; 2: bad input; 3: the recovery is refused.</exception>
     public async Task<string> RunAsync(RecoverArguments arguments, CancellationToken cancellationToken)
     {
         using var etcd = NodeEtcdAccess.Open(services);

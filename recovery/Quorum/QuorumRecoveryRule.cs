@@ -4,8 +4,8 @@ using Cpctl.Recovery.Planning;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// Decides whether a node may become the only member of its cluster. A split brain can't be merged, so recovery is refused while a majority
-/// could respond or another survivor is known to have newer data, and the user must confirm by name that each absent voter is off. Pure.
+/// Decides whether a node may become its etcd cluster's only member. A split brain can't be merged, so it refuses while a majority could
+/// respond or a survivor is known to have newer data. The user must also confirm by name that each absent voter is off. Pure.
 /// </summary>
 internal static class QuorumRecoveryRule
 {
@@ -18,8 +18,8 @@ internal static class QuorumRecoveryRule
         "cpctl recover quorum --yes" + (situation.Absent.Count == 0 ? "" : $" --absent-are-off {string.Join(',', situation.Absent)}");
 
     /// <summary>
-    /// Whether the recovered cluster must pause its backups. Its new backups would count as the latest, and retention could then delete
-    /// existing backups that have newer data.
+    /// Whether the recovered cluster must pause its backups, because existing backups may hold newer data than it does. Its new backups
+    /// would count as the latest, and the retention policy could then delete those existing ones.
     /// </summary>
     public static bool PausesBackups(RecoveryDecision options) =>
         options.Rejected.Any(rejection =>
@@ -27,7 +27,8 @@ internal static class QuorumRecoveryRule
         );
 
     /// <summary>
-    /// Returns why the cluster can't be recovered from this node's data; null if it can. A running etcd can make a read fail too.
+    /// Returns why this node's data is unusable for a recovery, or null. An unreadable database counts only if etcd is down, because
+    /// reading the file of a running etcd can fail too.
     /// </summary>
     public static string? Damage(QuorumSituation situation, bool isDatabaseReadable) =>
         isDatabaseReadable || situation.Voters.Any(voter => voter is { IsThisNode: true, Answers: true })

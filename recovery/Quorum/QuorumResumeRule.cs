@@ -31,7 +31,7 @@ internal static class QuorumResumeRule
             );
         }
 
-        // Count a lost node as running again even if it only accepts connections: a bad certificate may be what blocks queries.
+        // A node that was declared off counts as back as soon as it accepts connections: queries may fail only due to a bad certificate.
         var back = record
             .Others.Where(other =>
                 record.AbsentAreOff.Contains(other.Name, StringComparer.Ordinal)

@@ -9,7 +9,7 @@ namespace Cpctl.Recovery.Quorum;
 internal sealed record QuorumSituation(IReadOnlyList<VoterObservation> Voters, string? Serving, WalTail Log)
 {
     /// <summary>
-    /// Addresses that accept connections but are not in etcd's member list. It may be stale, so they count as live voters.
+    /// Addresses that accept connections but are not in etcd's member list. They count as live voters: the list may be stale.
     /// </summary>
     public IReadOnlyList<string> UnknownHosts { get; init; } = [];
 
@@ -42,7 +42,7 @@ internal sealed record QuorumSituation(IReadOnlyList<VoterObservation> Voters, s
 }
 
 /// <summary>A voter of the cluster that lost its quorum, as seen from the node that is to recover it.</summary>
-/// <param name="IsThisNode">Whether the data is on this node, whether or not its etcd runs.</param>
+/// <param name="IsThisNode">Whether this voter is the local node, even if its etcd is not running.</param>
 /// <param name="Answers">Whether its etcd responds.</param>
 /// <param name="Committed">Its commit index; null if it does not respond.</param>
 /// <param name="Revision">Its key-value revision; null if it does not respond.</param>

@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Quorum;
 /// <summary>Aborts a recovery and restarts what was stopped. Possible while the previous data is still in place; safe to repeat.</summary>
 internal sealed class RecoverAbort(RecoveryContext recovery)
 {
-    /// <exception cref="CpctlException">Refused (3): the previous data is already archived.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the previous data is already archived.</exception>
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         if (

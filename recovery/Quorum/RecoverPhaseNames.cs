@@ -2,7 +2,7 @@ using Cpctl.Recovery.Restore;
 
 namespace Cpctl.Recovery.Quorum;
 
-/// <summary>The phases of <c>cpctl recover quorum</c>, in order. Public: the journal, documentation and scripts use these names.</summary>
+/// <summary>The phases of <c>cpctl recover quorum</c>, in order. Keep the names: journals, docs and scripts use them.</summary>
 internal static class RecoverPhaseNames
 {
     public const string Preflight = "preflight";

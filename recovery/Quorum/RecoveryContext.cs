@@ -38,7 +38,7 @@ internal sealed class RecoveryContext(
     public TimeProvider Time { get; } = time;
 
     /// <summary>
-    /// The only member of the new etcd. Its ids derive from etcd's initial cluster token, so they are the same in every run.
+    /// The only member of the new etcd. Its ids derive from the initial cluster token, so a resumed run gets the same ids.
     /// </summary>
     public RestoredMember Member { get; } = new(node.Name, EtcdUrls.Peer(node.Ip), token);
 
@@ -53,7 +53,7 @@ internal sealed class RecoveryContext(
 
     public StaticPodStop Stop => new(Cri, Node.Name, Polling);
 
-    /// <param name="pods">The beginnings of the names of the pods whose logs a failed wait quotes.</param>
+    /// <param name="pods">Name prefixes of the pods whose logs are quoted in the error if the wait fails.</param>
     public KubeletWait Wait(params string[] pods) => new(new NodeServices(Time, host, Paths), Cri, Polling, pods);
 
     public void Record(string phase, string step, string? detail) => Journal.Append(phase, step, PhaseJournalState.Done, detail);
@@ -63,7 +63,7 @@ internal sealed class RecoveryContext(
         Pods.DescribeAsync(new StoppedManifests(Paths, Files).PodsOf(component) is [.., var pod] ? pod : component, cancellationToken);
 
     /// <summary>Checks that etcd has stopped, before the node's data is moved.</summary>
-    /// <exception cref="CpctlException">Failed (1): an etcd is using the data.</exception>
+    /// <exception cref="CpctlException">Exit code 1: an etcd is using the data.</exception>
     public void RequireStoppedEtcd()
     {
         if (!new DataDirectory(Paths.EtcdDataDirectory).IsInUse)

@@ -13,7 +13,7 @@ namespace Cpctl.Recovery.Quorum;
 /// nodes. Pure.
 /// </summary>
 /// <param name="member">The only member of the new etcd.</param>
-/// <param name="epoch">The epoch of the new etcd, from which the old nodes learn to give up their old data.</param>
+/// <param name="epoch">The new etcd's epoch. Other nodes see that it is higher than theirs, and give up their etcd data.</param>
 /// <param name="pausesBackups">See <see cref="QuorumRecoveryRule.PausesBackups"/>.</param>
 internal sealed class RecoveryEtcdKeyEditor(RestoredMember member, long epoch, bool pausesBackups = false)
 {
@@ -30,7 +30,7 @@ internal sealed class RecoveryEtcdKeyEditor(RestoredMember member, long epoch, b
         return Leaderships.Any(folder => name.StartsWith(folder, StringComparison.Ordinal)) ? RestoreKeyAction.Drop : RestoreKeyAction.Keep;
     }
 
-    /// <summary>Returns a stored ControlPlane whose status names a new etcd that has reported no members yet.</summary>
+    /// <summary>Returns the stored ControlPlane with its status switched to the new etcd, with no members reported yet.</summary>
     public static byte[] WithNewEtcd(JsonObject stored, RestoredMember first, long newEpoch)
     {
         if (stored["status"] is not JsonObject status)

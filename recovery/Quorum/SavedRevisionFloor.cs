@@ -11,8 +11,8 @@ using Cpctl.Recovery.Restore;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>
-/// The highest epoch and etcd revision that the backup destinations know of, which may be later than the surviving node's. They are saved
-/// before the new data is built, so that a resumed recovery picks the same epoch.
+/// The highest epoch and etcd revision found at the backup destinations, which may exceed the surviving node's. The recovered etcd must
+/// start above both. They are saved before its data is built, so that a resumed recovery picks the same epoch.
 /// </summary>
 internal static class SavedRevisionFloor
 {

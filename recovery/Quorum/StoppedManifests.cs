@@ -12,9 +12,9 @@ namespace Cpctl.Recovery.Quorum;
 internal sealed class StoppedManifests(NodePaths paths, RecoveryFiles files)
 {
     /// <summary>
-    /// The order in which a recovery stops components. The operator and agent come first, because they would restore the removed manifests.
-    /// A standby scheduler would outlive the outage with its caches, whose watches back off for up to a minute, and then schedule by nodes
-    /// and pods that no longer exist. A controller manager fills its caches only once it leads, and a leader exits in the outage.
+    /// The order in which a recovery stops components. The operator and agent come first, because they would put removed manifests back.
+    /// The scheduler is included because a standby survives the outage with stale caches (its watches back off for up to a minute), and
+    /// would use nodes and pods that no longer exist. The controller manager is not: only the leader has caches, and that exits.
     /// </summary>
     public static IReadOnlyList<string> Order { get; } =
     [ComponentNames.Agent, ComponentNames.Operator, ComponentNames.ApiServer, ComponentNames.Etcd, ComponentNames.Scheduler];

@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Reading;
 internal static class BackupFileOpener
 {
     /// <param name="bundle">A path, "-" (standard input), or s3://BUCKET/NAME.</param>
-    /// <exception cref="CpctlException">Bad input (2): it is unreadable or no key was given. Failed (1): it is damaged.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the file is unreadable, or no key was given. 1: it is damaged.</exception>
     public static async Task<OpenedBundle> OpenAsync(
         BackupOpenServices access,
         string bundle,
@@ -22,7 +22,7 @@ internal static class BackupFileOpener
     }
 
     /// <summary>Opens and verifies a bundle of any cluster.</summary>
-    /// <exception cref="CpctlException">Bad input (2): it is unreadable or no key was given. Failed (1): it is damaged.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the file is unreadable, or no key was given. 1: it is damaged.</exception>
     public static async Task<OpenedBundle> OpenAsync(
         string path,
         IReadOnlyList<string> identities,
@@ -45,7 +45,7 @@ internal static class BackupFileOpener
         return await BackupErrors.ExplainAsync(name ?? path, () => OpenedBundle.OpenAsync(path, keys, cancellationToken));
     }
 
-    /// <exception cref="CpctlException">Bad input (2): the file is unreadable or armored, or it needs a key.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the file is unreadable, is ASCII-armored age, or needs a key.</exception>
     public static Task<bool> IsBundleAsync(string path, IReadOnlyList<string> identities) =>
         BackupErrors.ExplainAsync(path, () => Task.FromResult(
                 BackupFileReader.KindOf(path) switch

@@ -17,7 +17,7 @@ internal sealed class LocalBundle : IDisposable
 
     /// <param name="bundle">A path, "-" (standard input), or s3://BUCKET/NAME.</param>
     /// <exception cref="CpctlException">
-    /// The backup can't be fetched or decompressed, does not match its record, or has a format that is not a backup.
+    /// The backup can't be fetched or decompressed, does not match its metadata file, or has a format that is not a backup.
     /// </exception>
     public static async Task<LocalBundle> OpenAsync(BackupOpenServices access, string bundle, CancellationToken cancellationToken)
     {

@@ -22,7 +22,7 @@ internal sealed class SeekableBackupCopy(BackupOpenServices access, DirectoryInf
     /// The path of the copy, or the original path if no copy is needed. Errors in opening the original are left to the caller.
     /// </returns>
     /// <exception cref="CpctlException">
-    /// Bad input (2): the format is not a backup, or there is nothing to read. Failed (1): the compressed data is damaged, or the disk is
+    /// Exit code 2: the format is not a backup, or there is nothing to read. Exit code 1: the compressed data is damaged, or the disk is
     /// too full.
     /// </exception>
     public async Task<string> SeekableAsync(string path, CancellationToken cancellationToken)

@@ -6,8 +6,8 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Recovery.Repair;
 
 /// <summary>
-/// Runs a command's work that takes an etcd member down. It first waits for the grant: the cluster-wide lock that lets one control-plane
-/// node be disrupted at a time.
+/// Runs a command's step that takes an etcd member down. It first waits for the cluster-wide disruption lock, which allows only one
+/// control-plane node to be disrupted at a time.
 /// </summary>
 /// <param name="endpoints">Client URLs of the etcd members.</param>
 /// <param name="report">Prints what the command waits for.</param>
@@ -34,8 +34,8 @@ public sealed class DisruptionLockRunner(
     public bool IsUnderWay { get; init; }
 
     /// <summary>
-    /// Waits for the cluster-wide disruption lock, then runs a step if etcd's leader and members are unchanged since the step was planned.
-    /// The lock's previous holder may have changed both.
+    /// Waits for the cluster-wide disruption lock, then runs a step unless etcd's leader or members have changed since the step was
+    /// planned. The operation that held the lock during the wait may have changed either.
     /// </summary>
     /// <returns>False if the step must be planned again.</returns>
     public async Task<bool> TryRunAsync(DisruptionRequest claim, ClusterView planned, Func<Task> step, CancellationToken cancellationToken)
@@ -53,7 +53,7 @@ public sealed class DisruptionLockRunner(
         }
     }
 
-    /// <exception cref="CpctlException">Refused (3): etcd can't spare the member, or another operation holds the lock.</exception>
+    /// <exception cref="CpctlException">Exit code 3: etcd can't spare the member, or another operation holds the lock.</exception>
     public async Task RunAsync(DisruptionRequest claim, Func<Task> work, CancellationToken cancellationToken)
     {
         var since = time.GetTimestamp();

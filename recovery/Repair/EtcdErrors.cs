@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.Repair;
 /// <summary>Translates etcd errors into command errors with an exit code and a remedy.</summary>
 internal static class EtcdErrors
 {
-    /// <exception cref="CpctlException">Refused (3): etcd rejected the request. Unreachable (4): etcd did not answer.</exception>
+    /// <exception cref="CpctlException">Exit code 3: etcd rejected the request. Exit code 4: etcd did not answer.</exception>
     public static async Task<T> ExplainAsync<T>(Func<Task<T>> work)
     {
         try
@@ -19,7 +19,7 @@ internal static class EtcdErrors
         }
     }
 
-    /// <exception cref="CpctlException">Refused (3): etcd rejected the request. Unreachable (4): etcd did not answer.</exception>
+    /// <exception cref="CpctlException">Exit code 3: etcd rejected the request. Exit code 4: etcd did not answer.</exception>
     public static Task ExplainAsync(Func<Task> work) =>
         ExplainAsync(async () =>
         {

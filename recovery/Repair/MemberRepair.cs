@@ -12,9 +12,9 @@ using Cpctl.NodeLocal.Host;
 namespace Cpctl.Recovery.Repair;
 
 /// <summary>
-/// <c>cpctl etcd repair</c>: removes the corrupt member and disarms the Corrupt alarm, then waits while its agent and the operator add it
-/// back, which they can once etcd accepts writes. Each step follows from a fresh comparison of the members, so the command can be rerun
-/// after any interruption.
+/// <c>cpctl etcd repair</c>: removes the corrupt member and disarms the Corrupt alarm, so that etcd accepts writes again. It then waits for
+/// that node's agent and the operator to add the member back. Each step is decided from a fresh comparison of the members, so the command
+/// can be rerun after any interruption.
 /// </summary>
 /// <param name="report">Prints one line for each action that was taken, or would be in a dry run.</param>
 public sealed class MemberRepair(NodeServices services, Func<string, Task> report)
@@ -35,7 +35,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
     /// <param name="dryRun">Only prints the first step.</param>
     /// <param name="wait">Waits until the removed members vote again.</param>
     /// <exception cref="CpctlException">
-    /// Refused (3): nothing can be repaired now. Unreachable (4): etcd does not answer. Failed (1): a member has not joined again.
+    /// Exit code 3: nothing can be repaired now. Exit code 4: etcd does not answer. Exit code 1: a member has not joined again.
     /// </exception>
     public async Task RunAsync(string? given, bool dryRun, bool wait, CancellationToken cancellationToken)
     {
@@ -120,8 +120,8 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
     }
 
     /// <summary>
-    /// Executes one repair step. Removing the corrupt etcd member requires the cluster-wide disruption lock. That lock is stored in etcd,
-    /// and is read only from the other members. A removal that has become outdated during the wait is skipped.
+    /// Executes one repair step. Removing the corrupt member requires the cluster-wide disruption lock, which is stored in etcd and so is
+    /// read only from the other members. If etcd's leader or members change while the step waits for the lock, the removal is skipped.
     /// </summary>
     private Task WithGrantAsync(
         NodeEtcdAccess etcd,

@@ -7,8 +7,8 @@ namespace Cpctl.Recovery.Restore;
 /// <summary>Decides whether to trust that a backup bundle comes from the cluster that it claims. Pure.</summary>
 internal static class BackupOriginRule
 {
-    /// <summary>Refuses a backup that is not from the CA in --ca-cert-hash. On a bare machine that pin is the only trust anchor.</summary>
-    /// <param name="pin">The pin of the required CA; null leaves the check to the user who reads the plan.</param>
+    /// <summary>Refuses a backup not signed by the CA in --ca-cert-hash. A bare machine has no other way to check its origin.</summary>
+    /// <param name="pin">The public key hash of the required CA; null leaves the check to the user who reads the plan.</param>
     /// <returns>Null if the bundle is accepted.</returns>
     public static CpctlException? Objection(BundleOrigin origin, AuthorityPin? pin) =>
         pin is not { } wanted || origin.IsOf(wanted)
@@ -22,7 +22,7 @@ internal static class BackupOriginRule
 
     /// <summary>Refuses a backup of untrusted origin for an in-place restore, where the node knows its cluster's CA.</summary>
     /// <param name="own">This node's copy of the cluster's CAs and keys.</param>
-    /// <param name="pin">The pin of a former CA that signed the bundle and is no longer trusted; null if none was given.</param>
+    /// <param name="pin">The public key hash of a former CA whose signature the user accepts for this restore; null for none.</param>
     /// <param name="allowUnsigned">The user vouches for an unsigned bundle of an earlier release.</param>
     /// <returns>Null if the bundle is accepted.</returns>
     public static CpctlException? InPlaceObjection(BundleOrigin origin, SignerSet own, AuthorityPin? pin, bool allowUnsigned)

@@ -16,8 +16,8 @@ namespace Cpctl.Recovery.Restore;
 public static class BackupRestoreCheck
 {
     /// <summary>Opens a backup as a restore does, and changes nothing.</summary>
-    /// <param name="access">Null for a bundle on this machine.</param>
-    /// <param name="pin">The CA that must have made the backup; null for any.</param>
+    /// <param name="access">The services that reach the backup; null for a bundle on this machine.</param>
+    /// <param name="pin">The CA that must have signed the backup; null for any.</param>
     /// <param name="cluster">The cluster whose backup it must be; null for any.</param>
     /// <exception cref="CpctlException">A restore would refuse the backup.</exception>
     public static async Task<InventoryBackup> OpenAsync(
@@ -45,7 +45,8 @@ public static class BackupRestoreCheck
     }
 
     /// <summary>
-    /// Replaces what a listing claims by what the opened backup has. A backup that does not open has no time, so it outranks no disk.
+    /// Opens a listed backup, and replaces the listing's unverified data with the backup's. If it can't be opened, the result has no time
+    /// of last write, so that it never ranks above a surviving member's etcd data.
     /// </summary>
     /// <param name="report">Receives why the backup does not open.</param>
     public static async Task<InventoryBackup> VerifyAsync(InventoryBackup listed, Func<Task<InventoryBackup>> open, Action<string> report)

@@ -21,7 +21,7 @@ public sealed class NewMachineRestore(BackupOpenServices access, IUserDialog dia
     private readonly NodeServices _services = access.Services;
 
     /// <returns>The message for the user.</returns>
-    /// <exception cref="CpctlException">Bad input (2), refused (3), the store does not answer (4), or a phase failed (1).</exception>
+    /// <exception cref="CpctlException">Exit code 1: a phase failed; 2: bad input; 3: refused; 4: the store does not answer.</exception>
     public async Task<string> RunAsync(RestoreArguments arguments, CancellationToken cancellationToken)
     {
         try

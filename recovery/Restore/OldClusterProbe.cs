@@ -8,17 +8,17 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>
-/// Detects an old cluster whose etcd still responds. A restored copy would be a second cluster with the same keys, and clients could reach
-/// either. This also stops a test restore that can reach production.
+/// Detects that the etcd of the backed-up cluster still responds. A restore would then create a second cluster with the same keys, and
+/// clients could reach either. The check also refuses a rehearsal on a machine that can reach the production cluster.
 /// </summary>
 internal static class OldClusterProbe
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
 
     /// <param name="members">The members listed in the backup.</param>
-    /// <param name="authorities">The cluster's etcd CAs. A server at an old address with another CA is ignored.</param>
-    /// <param name="canYield">The old nodes run cpctl, so that --take-over works.</param>
-    /// <exception cref="CpctlException">Refused (3): one of them answers.</exception>
+    /// <param name="authorities">The cluster's etcd CAs. A server whose certificate is from another CA is ignored.</param>
+    /// <param name="canYield">Whether the old nodes run cpctl, so that the error can suggest --take-over.</param>
+    /// <exception cref="CpctlException">Exit code 3: an old etcd member answers.</exception>
     public static async Task RefuseRunningAsync(
         IEnumerable<MemberInfo> members,
         AuthorityKeyRing authorities,

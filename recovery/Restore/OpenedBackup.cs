@@ -46,7 +46,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
     }
 
     /// <exception cref="CpctlException">
-    /// Bad input (2): the file can't be read, or no key was given. Failed (1): it is damaged, or encrypted to other keys.
+    /// Exit code 2: the file can't be read, or no key was given. Exit code 1: it is damaged, or encrypted to other keys.
     /// </exception>
     public static async Task<OpenedBackup> OpenAsync(BackupOpenServices access, BackupSource source, CancellationToken cancellationToken)
     {
@@ -70,7 +70,8 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
     }
 
     /// <summary>
-    /// Opens a bundle of any cluster. A directory needs a point in time, so that an empty file name in a script restores nothing.
+    /// Opens a bundle of any cluster. A directory is accepted only with --at. Otherwise a script's "$DIR/$FILE" with an empty FILE would
+    /// restore the latest backup by accident.
     /// </summary>
     /// <exception cref="CpctlException">As <see cref="OpenAsync"/>.</exception>
     public static Task<OpenedBundle> OpenBundleAsync(BackupOpenServices access, BackupSource source, CancellationToken cancellationToken) =>
@@ -83,13 +84,13 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
                 $"Add --at with a time, a revision or latest, or specify a bundle. `cpctl backup list {source.Location}` shows both."
             );
 
-    /// <exception cref="CpctlException">Failed (1): the bundle is not of a cpctl cluster.</exception>
+    /// <exception cref="CpctlException">Exit code 1: the bundle is not of a cpctl cluster.</exception>
     public static Task<OpenedBackup> ReadAsync(string path, OpenedBundle bundle, CancellationToken cancellationToken) =>
         BackupErrors.ExplainAsync(path, () => Task.FromResult(Read(bundle, cancellationToken)));
 
     /// <summary>
-    /// Returns the bundle's etcd members plus the control-plane nodes at the restored point in time. Segments do not carry etcd's member
-    /// list, and all nodes may have been replaced since the bundle.
+    /// Returns the bundle's etcd members plus the control-plane nodes at the restored point in time. The bundle's list alone may be
+    /// outdated: segments do not record etcd's members, and all nodes may have been replaced since the bundle was taken.
     /// </summary>
     internal static IReadOnlyList<MemberInfo> MembersOf(IReadOnlyList<MemberInfo> bundled, ControlPlaneInSnapshot facts) =>
         [

@@ -9,11 +9,11 @@ using Cpctl.NodeLocal.Phases;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>
-/// The phase of a restore or a quorum recovery that relaxes admission as soon as the API serves. A webhook whose pods are lost would
-/// otherwise refuse the Leases, Nodes and pods that bring them back.
+/// The phase of a restore or quorum recovery that makes admission webhooks fail open as soon as the API serves. A webhook whose pods are
+/// lost would otherwise reject the Leases, Nodes and pods that are needed to start those pods again.
 /// </summary>
 /// <param name="isNewMachine">
-/// Whether the cluster must first get a node and cpctl's objects. Only then can admission policies block it, since they need no pods.
+/// Whether a Node and cpctl's objects must still be created. Only then are admission policies, which need no pods, relaxed too.
 /// </param>
 internal sealed class RelaxAdmissionPhase(NodePaths paths, TimeProvider time, bool isNewMachine) : IPhase
 {
@@ -30,9 +30,7 @@ internal sealed class RelaxAdmissionPhase(NodePaths paths, TimeProvider time, bo
         await RelaxAsync(api, progress.Warn, cancellationToken);
     }
 
-    /// <summary>
-    /// Relaxes admission webhooks and policies. A rejected change is only a warning, because the cluster may start without it.
-    /// </summary>
+    /// <summary>Relaxes admission webhooks and policies. If the API rejects this, it only warns: the cluster may start anyway.</summary>
     internal async Task RelaxAsync(IKubernetesClient api, Action<string> warn, CancellationToken cancellationToken)
     {
         var relaxed = new SortedSet<string>(StringComparer.Ordinal);

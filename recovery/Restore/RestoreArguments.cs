@@ -19,10 +19,10 @@ public sealed record RestoreArguments(
     /// </summary>
     public bool TakeOver { get; init; }
 
-    /// <summary>The public key hash of the CA that must have made the backup; null leaves that check to the user.</summary>
+    /// <summary>The public key hash of the CA that must have signed the backup; null leaves that check to the user.</summary>
     public AuthorityPin? AuthorityPin { get; init; }
 
-    /// <summary>The point in time of a continuous backup, as the user wrote it; null for the bundle as it is.</summary>
+    /// <summary>The point in time to restore from a continuous backup, as the user wrote it; null to restore only the bundle.</summary>
     public string? At { get; init; }
 
     /// <summary>The file given with --patch, which changes the ControlPlane spec from the backup.</summary>

@@ -69,8 +69,8 @@ internal sealed class RestoreEtcdKeyEditor(ControlPlaneInSnapshot facts, Restore
         PauseBackups(fields);
         if (stored["metadata"]?["annotations"] is JsonObject annotations)
         {
-            // Drop all other cpctl annotations: each is a request to the old nodes, such as a rotation, an ejection or a take-over. It
-            // would run again, because the status that records its completion is dropped.
+            // Drop cpctl's annotations, except those in `kept`. Each asks the old nodes for something, such as a rotation, an ejection or a
+            // take-over, and would run again, because the status that records its completion is dropped.
             string[] kept = [.. KeptPauses(stored), BatchRolloutSummary.RetryAnnotation];
             var own = annotations
                 .Select(one => one.Key)

@@ -18,7 +18,7 @@ public static class RestorePatch
     /// Returns the backup's spec with the user's patch applied. It keeps the API endpoint that the cluster was using, unless the patch sets
     /// one.
     /// </summary>
-    /// <exception cref="CpctlException">Bad input (2), with every problem.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the patch is invalid. The message lists every problem.</exception>
     public static ControlPlaneSpec Apply(SpecPatch patch, ControlPlaneInSnapshot facts)
     {
         var before = facts.ControlPlane.Spec;
@@ -26,7 +26,7 @@ public static class RestorePatch
         if (result.Value is not { } patched)
             throw Bad(result.Problems);
 
-        // Apply the versions from automatic updates after the patch, which may change the spec.imageRepository of their images.
+        // Apply the versions from automatic updates only now, because their images depend on spec.imageRepository, which may be patched.
         var spec = EffectiveSpec.Proven(facts.ControlPlane with { Spec = patched.Spec }).Spec;
         List<ConfigProblem> problems = [.. Unchangeable(patch, before, spec)];
 

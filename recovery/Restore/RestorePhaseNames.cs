@@ -3,8 +3,8 @@ using Cpctl.Bootstrap.Install;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>
-/// The phases of <c>cpctl restore</c>, in order: those of bootstrap, and some that only a restore has. Public: the journal, documentation
-/// and scripts use these names.
+/// The phases of <c>cpctl restore</c>, in order: those of bootstrap, and some that only a restore has. Keep the names: journals, docs and
+/// scripts use them.
 /// </summary>
 internal static class RestorePhaseNames
 {

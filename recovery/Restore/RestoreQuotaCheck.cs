@@ -7,8 +7,8 @@ namespace Cpctl.Recovery.Restore;
 /// <summary>Refuses a restore whose data would exceed etcd's quota: etcd would then reject the writes that finish the restore.</summary>
 internal static class RestoreQuotaCheck
 {
-    /// <param name="where">Where the user sets the quota.</param>
-    /// <exception cref="CpctlException">Bad input (2).</exception>
+    /// <param name="where">The words that tell the user, in the error, where to set the quota.</param>
+    /// <exception cref="CpctlException">Exit code 2: the data does not fit.</exception>
     public static void Require((long Keys, long Bytes) live, EtcdSpec etcd, string where)
     {
         // etcd and bbolt add about 64 bytes to each key, and a sixteenth of each page may stay unused.

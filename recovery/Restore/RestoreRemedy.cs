@@ -3,14 +3,13 @@ using Cpctl.Api.Contract;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>
-/// Adapts the advice of errors that a restore shares with bootstrap. They tell users to change the spec, which in a restore is inside the
-/// backup.
+/// Rewrites the advice in errors that a restore shares with bootstrap. That advice is to edit the spec, but a restore's spec is inside the
+/// backup and can only be changed with --patch.
 /// </summary>
 internal static class RestoreRemedy
 {
     /// <summary>
-    /// Whether the error's advice may require a change of the spec. Its Why text is searched too, because preflight errors list their
-    /// advice there.
+    /// Whether the error advises a change of the spec. Also searches its Why text, where preflight errors put their advice.
     /// </summary>
     public static bool NamesSpec(CpctlException error) =>
         Mentions(error.Remedy) || (error.Code != ExitCode.BadInput && Mentions(error.Why));

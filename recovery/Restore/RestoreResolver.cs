@@ -27,7 +27,7 @@ internal sealed class RestoreResolver(IHost host, ICri cri, NodePaths paths, Spe
     /// <param name="generation">The generation of the backup's CAs and keys.</param>
     /// <param name="old">The running cluster to take over; null if there is none.</param>
     /// <exception cref="CpctlException">
-    /// Bad input (2), or refused (3): this node has another unfinished command, or the old cluster can't be taken over.
+    /// Exit code 2: bad input. Exit code 3: this node has another unfinished command, or the old cluster can't be taken over.
     /// </exception>
     public async Task<BootstrapRequestResolver.Resolved> ResolveAsync(
         RestoreArguments arguments,
@@ -142,8 +142,8 @@ internal sealed class RestoreResolver(IHost host, ICri cri, NodePaths paths, Spe
         );
     }
 
-    // Chooses the cpctl image: the old cluster's if this machine has it, else that of this program, else the old one is pulled. A missing
-    // container runtime is left for preflight to report.
+    // Chooses the cpctl image. In order of preference: the old cluster's image if this machine has it, this program's image, or a pull of
+    // the old cluster's image. A missing container runtime is left for preflight to report.
     private async Task<string?> ImageAsync(string? old, ControlPlane restored, CancellationToken cancellationToken)
     {
         try

@@ -79,7 +79,7 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
 
     /// <summary>Runs preflight on this machine and probes for the old cluster; changes nothing.</summary>
     /// <param name="warn">Receives problems that do not block the restore.</param>
-    /// <exception cref="Cpctl.Api.Contract.CpctlException">Failed (1) or refused (3).</exception>
+    /// <exception cref="Cpctl.Api.Contract.CpctlException">Exit code 1 or 3: a check failed, or the old cluster still runs.</exception>
     public async Task CheckAsync(
         BootstrapRequestResolver.Resolved request,
         IRestoredCluster cluster,

@@ -2,10 +2,10 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>The settings of a restored cluster that depend on the new machine and on the cluster's history.</summary>
+/// <summary>The settings of a restored cluster that depend on the new machine or on the old cluster's state.</summary>
 /// <param name="Endpoint">host:port of the API.</param>
 /// <param name="CpctlImage">The image of agent and operator.</param>
-/// <param name="LatestRevision">The highest number that any revision of the control plane has had.</param>
+/// <param name="LatestRevision">The highest number that a static pod revision has had.</param>
 /// <param name="Epoch">The new etcd's epoch, higher than every earlier one.</param>
 /// <param name="KeepsVirtualIP">False in a network that spec.virtualIP does not belong to.</param>
 internal sealed record RestoredSpec(string Endpoint, string CpctlImage, long LatestRevision, long Epoch, bool KeepsVirtualIP = true)
@@ -20,8 +20,8 @@ internal sealed record RestoredSpec(string Endpoint, string CpctlImage, long Lat
     public (string Name, string Ip)? Node { get; init; }
 
     /// <summary>
-    /// Whether the new machine replaces a node of the backup, because it has that node's name or address. The node may have been promoted,
-    /// renamed or reinstalled since.
+    /// Whether the new machine replaces a node of the backup, because it has that node's name or address. Either match is enough, and the
+    /// role is ignored: the node may have been promoted, renamed or reinstalled since the backup.
     /// </summary>
     public static bool Replaces((string Name, string Ip)? machine, ControlPlaneNode node) =>
         machine is var (name, ip) && (node.Metadata.Name == name || node.Spec.Ip == ip);

@@ -25,7 +25,7 @@ internal sealed record RevisionFloor(long Epoch, long Revision)
 /// Finds the <see cref="RevisionFloor"/> in the backup metadata files and segments that the cluster has signed. A destination that can't be
 /// read causes a warning, and never stops a recovery.
 /// </summary>
-/// <param name="signers">The keys in the data that is being restored, and any other keys of that cluster.</param>
+/// <param name="signers">The cluster's CAs and keys that verify those signatures, from the restored data or elsewhere.</param>
 /// <param name="data">The data that is being restored, which holds the credentials of buckets.</param>
 internal sealed class RevisionFloorReader(IReadOnlyList<SignerSet> signers, IByteSource data, TimeProvider time, Action<string> warn)
 {

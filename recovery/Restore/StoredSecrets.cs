@@ -17,8 +17,8 @@ namespace Cpctl.Recovery.Restore;
 internal static class StoredSecrets
 {
     /// <summary>
-    /// Reads a static pod revision from the backup's etcd snapshot. It holds the files that components got from Secrets and ConfigMaps,
-    /// even ones deleted since.
+    /// Reads a static pod revision from the backup's etcd snapshot. The revision holds the files that components got from Secrets and
+    /// ConfigMaps, even ones deleted since.
     /// </summary>
     /// <returns>Null when there is none.</returns>
     /// <exception cref="InvalidDataException">The backup or the revision is damaged, or no key decrypts it.</exception>

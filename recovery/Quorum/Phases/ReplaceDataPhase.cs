@@ -36,7 +36,7 @@ internal sealed class ReplaceDataPhase(RecoveryContext recovery, long knownEpoch
             progress.Report("archiving the previous data");
             recovery.RequireStoppedEtcd();
 
-            // Archive the old etcd data, even the remains of an interrupted move across file systems, whose full copy is already archived.
+            // Archive whatever old etcd data is here. It may be just the rest of an interrupted move, whose full copy is archived already.
             if (Directory.Exists(Path.Combine(directory, "member")))
                 recovery.Record(Name, "archived", recovery.Archive.Move(directory, "etcd", recovery.Paths.EtcdArchiveDirectory));
             NodeDirectory.Ensure(directory, FileModes.SecretDirectory);

@@ -7,9 +7,7 @@ using Cpctl.NodeLocal.Phases;
 
 namespace Cpctl.Recovery.Quorum.Phases;
 
-/// <summary>
-/// Runs a temporary etcd on the copy of the node's data, so that the whole WAL is applied to the database, then stops it.
-/// </summary>
+/// <summary>Applies the whole WAL to a copy of the node's database, by running a temporary etcd on the copy and stopping it.</summary>
 internal sealed class ReplayWalPhase(RecoveryContext recovery) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);

@@ -9,9 +9,7 @@ internal sealed class EtcdPrefixMapper(string prefix)
 {
     private readonly string _prefix = "/" + prefix.Trim('/') + "/";
 
-    /// <summary>
-    /// Converts an etcd key of the old cluster to the default API server prefix; null for a key outside that cluster's prefix.
-    /// </summary>
+    /// <summary>Rewrites an etcd key from the old cluster's --etcd-prefix to the default one; null for a key outside that prefix.</summary>
     public string? Normal(ReadOnlySpan<byte> key)
     {
         var text = Encoding.UTF8.GetString(key);

@@ -116,7 +116,7 @@ internal sealed record ForeignClusterFacts(
 
     public IEnumerable<ForeignNode> Workers => Nodes.Where(node => !node.IsControlPlane);
 
-    /// <summary>Returns the facts for a restore on the named node. An old worker of that name is removed with the control plane.</summary>
+    /// <summary>Marks the node that is restored onto as a control-plane node, so that an old worker of that name is removed too.</summary>
     public ForeignClusterFacts RestoredOn(string? name) =>
         this with
         {
@@ -126,7 +126,7 @@ internal sealed record ForeignClusterFacts(
     /// <param name="prefix">kube-apiserver's --etcd-prefix.</param>
     /// <param name="keys">The encryption keys that the user supplied; they are tried on every encrypted value.</param>
     /// <exception cref="InvalidDataException">The snapshot is damaged.</exception>
-    /// <exception cref="IOException">It can't be read.</exception>
+    /// <exception cref="IOException">The snapshot can't be read.</exception>
     public static ForeignClusterFacts Read(
         IByteSource snapshot,
         string prefix,

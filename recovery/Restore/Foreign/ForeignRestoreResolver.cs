@@ -22,7 +22,7 @@ internal sealed class ForeignRestoreResolver(IHost host, ICri cri, NodePaths pat
 
     /// <param name="snapshot">A description that uniquely identifies the snapshot.</param>
     /// <param name="config">The user's configuration, with schema defaults applied.</param>
-    /// <exception cref="CpctlException">Bad input (2), or refused (3): this node has another unfinished command.</exception>
+    /// <exception cref="CpctlException">Exit code 2: bad input. Exit code 3: this node has another unfinished command.</exception>
     public async Task<BootstrapRequestResolver.Resolved> ResolveAsync(
         RestoreArguments arguments,
         string snapshot,

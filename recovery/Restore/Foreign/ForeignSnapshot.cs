@@ -52,7 +52,7 @@ internal sealed class ForeignSnapshot : IRestoredCluster
                 + $"from the cluster with the CA {Signers.Cluster.Active.Pin}"
         );
 
-    /// <summary>The cluster-wide modes of the old etcd, such as enabled authentication, that the restored etcd will not have.</summary>
+    /// <summary>The cluster-wide settings of the old etcd, such as enabled authentication, that the restored etcd will not have.</summary>
     public IReadOnlyList<string> Modes => _report.Database.Modes;
 
     public IReadOnlyList<MemberInfo> Members => _report.Database.Members;
@@ -63,8 +63,8 @@ internal sealed class ForeignSnapshot : IRestoredCluster
     public IReadOnlyList<string> KmsEndpoints => [];
 
     /// <summary>
-    /// Saves the cluster's CAs and keys on this node, unless an interrupted run already did. Overwriting them would change the cluster id
-    /// and the encryption key, which every run generates anew.
+    /// Saves the cluster's CAs and keys on this node, unless an interrupted run already did. Every run generates a new cluster id and
+    /// encryption key, so saving again would replace those that the interrupted run has used.
     /// </summary>
     public void SaveSigners(NodePaths paths)
     {
@@ -92,7 +92,7 @@ internal sealed class ForeignSnapshot : IRestoredCluster
     public void Dispose() => (_file as FileByteSource)?.Dispose();
 
     /// <summary>Reads the snapshot in a bundle of a kubeadm cluster.</summary>
-    /// <exception cref="CpctlException">Bad input (2): the spec or the keys do not fit the data.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the spec or the keys do not fit the data.</exception>
     public static Task<ForeignSnapshot> OfBundleAsync(
         string path,
         OpenedBundle bundle,
@@ -128,7 +128,7 @@ internal sealed class ForeignSnapshot : IRestoredCluster
 
     /// <param name="path">The snapshot, or the database of a stopped member.</param>
     /// <exception cref="CpctlException">
-    /// Bad input (2): inputs are missing or do not fit; all problems are listed at once. Failed (1): the snapshot is damaged.
+    /// Exit code 2: inputs are missing or do not fit; all problems are listed at once. Exit code 1: the snapshot is damaged.
     /// </exception>
     public static Task<ForeignSnapshot> OpenAsync(
         string path,

@@ -10,7 +10,7 @@ using Cpctl.Recovery.Bundles;
 namespace Cpctl.Recovery.Restore.Foreign;
 
 /// <summary>The configuration and the encryption keys in a bundle of a kubeadm cluster.</summary>
-/// <param name="Original">The settings that the old cluster ran with, which kubeadm-config may not have.</param>
+/// <param name="Original">The settings that the old cluster really ran with, which may differ from its kubeadm-config ConfigMap.</param>
 /// <param name="Differences">One line for each field that a patch has changed.</param>
 internal sealed record KubeadmBundle(
     ControlPlane ControlPlane,
@@ -20,7 +20,7 @@ internal sealed record KubeadmBundle(
 )
 {
     /// <returns>Null for a bundle of a cluster that cpctl manages.</returns>
-    /// <exception cref="CpctlException">Bad input (2): the spec has problems.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the spec has problems.</exception>
     /// <exception cref="InvalidDataException">The bundle has no readable ControlPlane.</exception>
     public static KubeadmBundle? TryRead(OpenedBundle bundle, SpecPatch? patch)
     {

@@ -7,7 +7,7 @@ namespace Cpctl.Recovery.Restore.Foreign;
 internal sealed record KubeadmSettings(string? Version, string? Endpoint, string? PodSubnet, string? ServiceSubnet, string? DnsDomain)
 {
     /// <param name="clusterConfiguration">YAML of kind ClusterConfiguration.</param>
-    /// <returns>Null if it can't be parsed; the comparison is skipped then.</returns>
+    /// <returns>Null if the YAML can't be parsed. The restore then does not compare its spec with kubeadm's settings.</returns>
     internal static KubeadmSettings? TryParse(string clusterConfiguration)
     {
         try

@@ -22,7 +22,7 @@ internal static class StoredObjectReader
     public static bool IsPlain(ReadOnlySpan<byte> value) => value.StartsWith(Magic) || (value.Length > 0 && value[0] == '{');
 
     /// <returns>The string field; null if it is absent.</returns>
-    /// <exception cref="InvalidDataException">It is neither protobuf nor JSON.</exception>
+    /// <exception cref="InvalidDataException">The value is neither protobuf nor JSON.</exception>
     public static string? Text(ReadOnlySpan<byte> value, IReadOnlyList<ObjectField> path)
     {
         if (!value.StartsWith(Magic))
@@ -32,7 +32,7 @@ internal static class StoredObjectReader
     }
 
     /// <returns>The string map; empty if it is absent.</returns>
-    /// <exception cref="InvalidDataException">It is neither protobuf nor JSON.</exception>
+    /// <exception cref="InvalidDataException">The value is neither protobuf nor JSON.</exception>
     public static IReadOnlyDictionary<string, string> Map(ReadOnlySpan<byte> value, IReadOnlyList<ObjectField> path)
     {
         var map = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -53,7 +53,7 @@ internal static class StoredObjectReader
     }
 
     /// <returns>What a Secret holds, by key.</returns>
-    /// <exception cref="InvalidDataException">It is neither protobuf nor JSON.</exception>
+    /// <exception cref="InvalidDataException">The value is neither protobuf nor JSON.</exception>
     public static IReadOnlyDictionary<string, byte[]> SecretData(ReadOnlySpan<byte> value)
     {
         if (value.StartsWith(Magic))

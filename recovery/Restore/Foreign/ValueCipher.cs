@@ -17,8 +17,8 @@ internal static class ValueCipher
     private const int BoxKey = 32;
 
     /// <param name="payload">The bytes after the prefix.</param>
-    /// <param name="place">The value's key in etcd: aesgcm binds a value to it.</param>
-    /// <returns>Null if the key does not decrypt the value.</returns>
+    /// <param name="place">The etcd key under which the value is stored; aesgcm authenticates it along with the value.</param>
+    /// <returns>Null if the encryption key does not decrypt the value.</returns>
     public static byte[]? TryOpen(EncryptionKey key, ReadOnlySpan<byte> payload, ReadOnlySpan<byte> place)
     {
         var opened = key.Provider switch

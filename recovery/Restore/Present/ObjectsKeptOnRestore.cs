@@ -16,7 +16,7 @@ internal static class ObjectsKeptOnRestore
     /// <summary>The etcd key prefixes that a restore takes only from the running cluster, so that deleted objects stay deleted.</summary>
     public static IReadOnlyList<string> Revocable { get; } =
     [
-        // Keep the list of evicted nodes, so that they can't rejoin, and the key rotations that their eviction requires still run.
+        // Keep the list of evicted nodes, so that they can't rejoin, and so that the key rotations after an eviction still happen.
         RegistryKeys.ConfigMaps + "cpctl-system/evicted-nodes",
         // Keep the list of issued kubeconfigs, which stay valid, and the bindings that `cpctl kubeconfig revoke` deletes.
         RegistryKeys.ConfigMaps + "cpctl-system/issued-kubeconfigs",
@@ -28,15 +28,16 @@ internal static class ObjectsKeptOnRestore
     ];
 
     /// <summary>
-    /// The etcd key prefixes whose current objects replace the backup's: the nodes' pools, and the credentials that the spec and the pools
-    /// name. An object that only the backup has is restored, because restored settings may need it.
+    /// The etcd key prefixes under which current objects overwrite the backup's: the NodePools, and the Secrets that the spec and the pools
+    /// refer to. An object that only the backup has is restored, because restored settings may need it.
     /// </summary>
     public static IReadOnlyList<string> Overlaid { get; } = [OwnSecrets, NodePools];
 
     public static bool IsRevocable(string key) => IsBelow(key, Revocable);
 
     /// <summary>
-    /// Whether an etcd key has an <see cref="Overlaid"/> prefix. The cluster's keys, revisions and tasks follow separate rules.
+    /// Whether an etcd key is under <see cref="Overlaid"/>, except the Secrets with the cluster's keys, its static pod revisions and its
+    /// adoption state, which follow separate rules.
     /// </summary>
     public static bool IsOverlaid(string key) =>
         IsBelow(key, Overlaid) && key != RegistryKeys.Signers && !IsBelow(key, [RegistryKeys.Revisions, .. RegistryKeys.HandOver]);

@@ -55,7 +55,7 @@ internal sealed class SecurityObjectHashes
     public SortedDictionary<string, string> Hashes { get; } = new(StringComparer.Ordinal);
 
     /// <exception cref="InvalidDataException">The snapshot is damaged.</exception>
-    /// <exception cref="IOException">It can't be read.</exception>
+    /// <exception cref="IOException">The snapshot can't be read.</exception>
     public static SecurityObjectHashes Read(IByteSource snapshot, CancellationToken cancellationToken)
     {
         var objects = new SecurityObjectHashes();

@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 namespace Cpctl.Recovery.Restore.Present;
 
 /// <summary>
-/// The fields of the spec that a restore takes from the running cluster instead of the backup. A test fails for a field of the schema that
-/// has not been classified.
+/// The fields of the spec that a restore takes from the running cluster instead of the backup. For each new field of the schema, a test
+/// fails until somebody has decided whether a restore keeps it.
 /// </summary>
 internal static class SettingsKeptOnRestore
 {
@@ -26,8 +26,8 @@ internal static class SettingsKeptOnRestore
     ];
 
     /// <summary>
-    /// The spec fields that describe the running nodes, their keys and their archives. An in-place restore keeps their current values,
-    /// because an old value would start a downgrade, a rotation, a pruning or a paused rollout, or take the pods' network away.
+    /// The spec fields that describe the running nodes, their keys and their archives. An in-place restore keeps their current values: an
+    /// old value could downgrade the nodes, rotate keys, delete archives, resume a paused rollout, or remove the pod network.
     /// </summary>
     public static IReadOnlyList<string> OfNodes { get; } =
     [

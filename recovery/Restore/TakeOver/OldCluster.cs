@@ -12,8 +12,8 @@ namespace Cpctl.Recovery.Restore.TakeOver;
 /// <summary>
 /// The state of the still-running cluster that a backup was made of. It is read from that cluster's etcd with the backup's credentials.
 /// </summary>
-/// <param name="Members">Where its etcd answers, https://host:port.</param>
-/// <param name="Living">Addresses at which voters answer.</param>
+/// <param name="Members">The client URLs of its etcd members, as https://host:port.</param>
+/// <param name="Living">The host addresses of the voting members that answered.</param>
 /// <param name="Facts">Its settings and nodes.</param>
 internal sealed record OldCluster(IReadOnlyList<string> Members, IReadOnlyList<string> Living, ControlPlaneInSnapshot Facts)
 {
@@ -33,7 +33,7 @@ internal sealed record OldCluster(IReadOnlyList<string> Members, IReadOnlyList<s
     }
 
     /// <returns>Null if no member responds, so there is nothing to take over.</returns>
-    /// <exception cref="CpctlException">Refused (3): the old etcd has no quorum, so its nodes can't be told to switch over.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the old etcd has no quorum, so its nodes can't be told to switch over.</exception>
     public static async Task<OldCluster?> ReadAsync(OpenedBackup backup, TimeProvider time, CancellationToken cancellationToken)
     {
         var living = await OldClusterProbe.RespondingUrlsAsync(

@@ -6,8 +6,8 @@ using Cpctl.Recovery.Restore.Present;
 namespace Cpctl.Recovery.Restore.TakeOver;
 
 /// <summary>
-/// The keys that a restored cluster copies from the cluster it takes over: the current nodes, their RBAC, the revisions that they run, and
-/// the <see cref="ObjectsKeptOnRestore"/>. Everything else comes from the backup. Pure.
+/// The etcd keys that a restored cluster copies from the running cluster that it takes over: the current nodes, their RBAC, their static
+/// pod revisions, and the <see cref="ObjectsKeptOnRestore"/>. Everything else comes from the backup. Pure.
 /// </summary>
 internal static class TakeOverEtcdKeys
 {
@@ -42,9 +42,9 @@ internal static class TakeOverEtcdKeys
 
     /// <summary>Returns the ordered etcd writes that give the restored cluster the running cluster's nodes and revocations.</summary>
     /// <param name="workers">The backup's workers.</param>
-    /// <param name="backupKeys">The keys of the backup's <see cref="SecurityObjectHashes"/>.</param>
+    /// <param name="backupKeys">The etcd keys of the backup's security-related objects (<see cref="SecurityObjectHashes"/>).</param>
     /// <param name="present">The running cluster's values.</param>
-    /// <param name="machine">The node that restores.</param>
+    /// <param name="machine">The name and address of the node that runs the restore.</param>
     /// <exception cref="InvalidDataException">An object of cpctl can't be read.</exception>
     public static IEnumerable<TakeOverWrite> Writes(
         IEnumerable<ControlPlaneNode> workers,

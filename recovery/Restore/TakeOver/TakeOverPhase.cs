@@ -49,7 +49,7 @@ internal sealed class TakeOverPhase(Installation installation, OpenedBackup back
         }
         if (wasTelling)
         {
-            // Only report the old etcd's silence: nodes stop it when they switch clusters. The rejoin phase names any that did not.
+            // This is no error: nodes stop the old etcd when they switch clusters. The rejoin phase reports nodes that have not switched.
             progress.Report(
                 "the old cluster's etcd no longer answers: an earlier run was interrupted while its nodes were being told to yield"
             );
@@ -168,7 +168,7 @@ internal sealed class TakeOverPhase(Installation installation, OpenedBackup back
         return true;
     }
 
-    /// <returns>False on a conflicting write.</returns>
+    /// <returns>Whether the signal to switch clusters was written to the old ControlPlane; false after a conflicting write.</returns>
     private async Task<bool> SignalAsync(EtcdMemberClient member, CancellationToken cancellationToken)
     {
         var successor = new Successor(installation.Record.Restored!.Epoch, Own, installation.Node.Endpoint(ComponentPorts.ApiServer));
