@@ -13,10 +13,10 @@ public sealed class BackupPruneCommand(BackupOpenServices access, Func<string, D
     public const string HiddenRemedy =
         "Grant s3:ListBucketVersions and s3:DeleteObjectVersion, or let a lifecycle rule of the bucket expire noncurrent versions.";
 
-    /// <param name="place">Null for the destination in spec.backup; a directory is taken to be on this node.</param>
-    /// <param name="rules">Null for those of spec.backup.</param>
+    /// <param name="place">The location to prune; null for the destination in spec.backup. A directory means one on this node.</param>
+    /// <param name="rules">The retention rules; null for those in spec.backup.</param>
     /// <param name="keepFor">
-    /// How long segments are kept; null for the value in spec.backup or, if rules are given, to keep all segments.
+    /// How long segments are kept. If null, spec.backup decides; but if <paramref name="rules"/> is given, all segments are kept.
     /// </param>
     /// <param name="dryRun">Removes nothing.</param>
     /// <returns>The number of bundles removed, the number found, the number of segments removed, and the location.</returns>

@@ -7,9 +7,9 @@ using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Retention;
 
-/// <summary>Deletes the expired bundles and segments of one etcd history at a destination, by the retention rules and keepFor.</summary>
+/// <summary>Deletes the expired bundles and segments of one etcd cluster (each restore creates a new one) at a destination.</summary>
 /// <param name="keepFor">The continuous backup's retention window; null if there is none.</param>
-/// <param name="own">The cluster's keys, if known. A bundle that the cluster's CA did not sign never causes a signed one to expire.</param>
+/// <param name="own">The cluster's CAs, if known. A bundle that they did not sign never causes a signed one to expire.</param>
 internal sealed class BundleStorePruner(BundleStore store, BackupRetention rules, TimeSpan? keepFor, SignerSet? own)
 {
     /// <summary>Selects what would be deleted, and deletes nothing.</summary>

@@ -6,9 +6,9 @@ using Cpctl.Recovery.Bundles;
 namespace Cpctl.Recovery.Retention;
 
 /// <summary>
-/// Decides which backups of one cluster to delete. Pure. The retention rules count existing backups and ignore their age, so nothing
-/// expires while backups are paused. The clock is used only to detect future dates. Backups are ordered by etcd revision, which grows even
-/// if clocks are wrong.
+/// Decides which backups of one cluster to delete. The retention rules count backups and ignore their age, so nothing expires while backups
+/// are paused. Backups are ordered by etcd revision, which grows even if clocks are wrong; the current time is used only to detect backups
+/// dated in the future. Pure.
 /// </summary>
 internal static class RetentionPlan
 {
@@ -106,7 +106,7 @@ internal static class RetentionPlan
         return stay;
     }
 
-    // Compares two bundles by their metadata, which even one of the wrong size has, or else by their names, which sort by time.
+    // Compares bundles by their metadata file, which even a bundle of the wrong size has. Without one, compares names: they sort by time.
     private static bool IsOlder(StoredBundle bundle, StoredBundle newest) =>
         bundle.Record is { } record
             ? record.Revision < newest.Record!.Revision

@@ -4,8 +4,8 @@ using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Retention;
 
-/// <summary>Decides which bundles and segments of one etcd history are needed to restore any point in the retention window. Pure.</summary>
-/// <param name="start">The window's start; null if there is none, in which case segments are kept as long as an earlier bundle is.</param>
+/// <summary>Decides which bundles and segments of one etcd cluster are needed to restore any point in the retention window. Pure.</summary>
+/// <param name="start">The window's start. Null means no window: a segment is then kept as long as a bundle before it is.</param>
 /// <param name="isTrusted">Whether a bundle is known to be the cluster's. An untrusted bundle never causes another file to expire.</param>
 internal sealed class RetentionWindowPlan(BackupCatalog past, DateTimeOffset? start, Func<BundleRecord, bool> isTrusted)
 {
@@ -15,8 +15,8 @@ internal sealed class RetentionWindowPlan(BackupCatalog past, DateTimeOffset? st
         .Max(baseBackup => (long?)baseBackup.Record.Revision);
 
     /// <summary>
-    /// The bundles needed to restore any point in the retention window, which are kept regardless of the other retention rules. Bundles
-    /// from before a CA rotation can't be told from forged ones, so they are all kept too.
+    /// The bundles needed to restore any point in the retention window; they are kept whatever the other rules say. Untrusted bundles in
+    /// the window are all kept too, because a genuine bundle from before a CA rotation can't be told from a forged one.
     /// </summary>
     public IEnumerable<BaseBackup> Needed =>
         from span in start is null ? [] : past.Spans
@@ -25,7 +25,7 @@ internal sealed class RetentionWindowPlan(BackupCatalog past, DateTimeOffset? st
         where !isTrusted(baseBackup.Record) || baseBackup == within.Find(one => isTrusted(one.Record))
         select baseBackup;
 
-    /// <summary>Selects the segments to delete. It uses only revisions, not chains, because a forged file name can fake a chain.</summary>
+    /// <summary>Selects the segments to delete, by etcd revision only. Forged file names could fake the links between them.</summary>
     /// <param name="removed">The file names of the bundles that are deleted.</param>
     public IEnumerable<StoredSegment> Expired(IReadOnlySet<string> removed)
     {

@@ -61,7 +61,7 @@ internal sealed partial class BackupAssignments(
         await PatchAsync(backup, status, cancellationToken);
     }
 
-    /// <summary>Ends a backup whose agent is gone or never started it, so that another node can try.</summary>
+    /// <summary>Fails a backup whose agent is gone or never started it, so that another node can try.</summary>
     public async Task WatchAsync(EtcdBackup backup, DateTimeOffset now, CancellationToken cancellationToken)
     {
         var node = nodes.Get(null, backup.Status!.Node ?? "");

@@ -10,9 +10,7 @@ namespace Cpctl.Recovery.Schedule;
 /// </summary>
 internal static class BackupClockSkew
 {
-    /// <summary>
-    /// How far in the future a timestamp may be before it is corrected. It is longer than an agent's report takes to arrive.
-    /// </summary>
+    /// <summary>How far in the future a timestamp may lie before it is corrected: longer than an agent's report is in transit.</summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
     public static bool IsInFuture(DateTimeOffset moment, DateTimeOffset now) => moment - now > Tolerance;

@@ -40,14 +40,14 @@ internal static class BackupDueRule
     }
 
     /// <summary>When a backup counts as too old: at the second scheduled backup time after it was made.</summary>
-    /// <param name="lastVerified">The start time of the newest verified backup, or the time since which one could have been made.</param>
+    /// <param name="lastVerified">The start time of the newest verified backup or, if there is none, when the schedule began.</param>
     public static DateTimeOffset? StaleAt(CronSchedule schedule, DateTimeOffset lastVerified) =>
         schedule.Next(lastVerified) is { } first ? schedule.Next(first) : null;
 
     /// <summary>
     /// The deadline for a cluster's first backup: the second scheduled backup time after the operator first saw the schedule.
     /// </summary>
-    /// <param name="before">The previously reported time. It is capped at the one computed now, in case that clock was ahead.</param>
+    /// <param name="before">The deadline already in the status. It is kept unless it is too late because a clock was ahead.</param>
     public static DateTimeOffset? FirstStaleAt(CronSchedule schedule, DateTimeOffset? before, DateTimeOffset now) =>
         StaleAt(schedule, now) is var found && before < found ? before : found;
 
@@ -64,5 +64,5 @@ internal static class BackupDueRule
 /// <summary>When to make the next scheduled backup.</summary>
 /// <param name="Due">The schedule time for which a backup is due now; null if none is.</param>
 /// <param name="Attempt">The attempt number for that time, from 1.</param>
-/// <param name="NextCheckAt">When to decide again at the latest; null when the schedule has ended.</param>
+/// <param name="NextCheckAt">The latest time at which to check again; null if the schedule has no further time.</param>
 internal sealed record NextBackupTiming(DateTimeOffset? Due, int Attempt, DateTimeOffset? NextCheckAt);

@@ -37,7 +37,7 @@ internal sealed class BackupHistory
 
     public EtcdBackup? Newest => _newestFirst.FirstOrDefault();
 
-    /// <summary>How many backups were made after the last one that was stored at every destination.</summary>
+    /// <summary>The number of backups, failed ones included, since the last one that was stored at every destination.</summary>
     public int Incomplete =>
         _newestFirst
             .TakeWhile(backup => backup.Status?.Verified != true || backup.Status.Copies?.Any(copy => copy.Message is not null) == true)
@@ -73,7 +73,7 @@ internal sealed class BackupHistory
         );
     }
 
-    /// <summary>The EtcdBackups that are attempts at the same backup, newest first. Each is named with the prefix and its time.</summary>
+    /// <summary>The EtcdBackups that are attempts at one backup, newest first. Each is named PREFIX-TIME.</summary>
     public IReadOnlyList<EtcdBackup> AttemptsOf(string prefix) =>
         [.. _newestFirst.Where(backup => backup.Metadata.Name!.StartsWith($"{prefix}-", StringComparison.Ordinal))];
 

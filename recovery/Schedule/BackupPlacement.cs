@@ -7,12 +7,11 @@ namespace Cpctl.Recovery.Schedule;
 internal static class BackupPlacement
 {
     /// <summary>
-    /// Chooses the node that makes the next backup, among nodes with a live agent and a healthy etcd voter. It prefers a node on which no
-    /// backup has failed since the last success. Next it prefers the writer of the continuous backup, whose segments need the bundle beside
-    /// them. Then it prefers an etcd follower, to keep load off the etcd leader, and last the least recently used node, to spread backups
-    /// over machines.
+    /// Chooses the node for the next backup, among those with a live agent and a healthy etcd voter. It prefers, in this order: a node on
+    /// which no backup has failed since the last success; the continuous backup's writer, whose segments need the bundle beside them; an
+    /// etcd follower, to keep load off the etcd leader; and the least recently used node, to spread backups over machines.
     /// </summary>
-    /// <returns>Null when there is none.</returns>
+    /// <returns>The node's name; null if no node is eligible.</returns>
     public static string? Choose(
         IEnumerable<ControlPlaneNode> nodes,
         EtcdClusterStatus? etcd,

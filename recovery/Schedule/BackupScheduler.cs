@@ -45,7 +45,7 @@ internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger 
             : null;
     }
 
-    /// <summary>Creates the EtcdBackup that the continuous backup's writer has requested, assigned to the writer's node.</summary>
+    /// <summary>Creates the EtcdBackup that the node writing the continuous backup has requested, and assigns it to that node.</summary>
     public async Task CreateRequestedAsync(
         ControlPlane controlPlane,
         BackupHistory history,

@@ -80,7 +80,7 @@ internal static class BackupStatusBuilder
             : [.. holders.Select(holder => holder.Key).Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>Builds the merge patch for ControlPlane.status.backup, in which an absent field must be written as null.</summary>
+    /// <summary>Builds the merge patch for ControlPlane.status.backup. Absent fields are set to null, which clears them.</summary>
     public static JsonNode? Patch(BackupStatus? status)
     {
         if (status is null)

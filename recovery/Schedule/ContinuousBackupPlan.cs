@@ -11,14 +11,15 @@ namespace Cpctl.Recovery.Schedule;
 internal static class ContinuousBackupPlan
 {
     /// <summary>
-    /// The minimum interval between full backups that the continuous backup requests: it takes seconds to see one and clear its request.
+    /// The minimum interval between the full backups that the continuous backup's writer requests. The writer needs some seconds to notice
+    /// a new one and withdraw its request.
     /// </summary>
     private static readonly TimeSpan Spacing = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Chooses the node that writes the continuous backup. The current writer is kept while its agent reports, supports segments and has
-    /// disk space: it can read from any etcd member, and its spool may hold changes that etcd has compacted. A failing destination is
-    /// therefore no reason to move it. A writer that shuts down is replaced at once, unless its spool holds such changes.
+    /// Chooses the node that writes the continuous backup. The current writer stays while its agent is alive, supports the feature and has
+    /// disk space. A failed etcd member or destination is no reason to move: the writer can read from any member, and its local buffer may
+    /// hold unsent changes that etcd has compacted. A writer that shuts down is replaced at once, unless it holds unsent changes.
     /// </summary>
     /// <returns>Null if continuous backup is off, or no node has been able to write it yet.</returns>
     public static BackupSegmentWriterStatus? Writer(
@@ -43,7 +44,7 @@ internal static class ContinuousBackupPlan
         if (reporting.Exists(node => node.Metadata.Name == present?.Node))
             return present;
 
-        // Move the continuous backup to another node, but keep its start time, so that repeated moves can't extend the grace period.
+        // Choose another writer, but keep Since. Otherwise repeated moves would keep postponing the report that the backup is stale.
         return BackupPlacement.Choose(reporting, controlPlane.Status?.Etcd, history, now) is { } chosen
             ? new BackupSegmentWriterStatus { Node = chosen, Since = present?.Since ?? Rfc3339.WholeSecond(now) }
             : present;

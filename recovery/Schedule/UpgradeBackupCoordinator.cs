@@ -8,10 +8,10 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Recovery.Schedule;
 
 /// <summary>
-/// Coordinates rollouts with pre-upgrade backups. The rollout asks whether it must wait for a backup, and the backup controller creates
-/// that backup. A paused upgrade therefore gets its backup only when it starts.
+/// Coordinates rollouts with pre-upgrade backups. The rollout asks whether it must wait for a backup, and only then does the backup
+/// controller create it. So a paused upgrade gets its backup when it really starts, not when the spec is edited.
 /// </summary>
-/// <param name="revisions">Lists the kept revisions, oldest first.</param>
+/// <param name="revisions">Lists the stored static pod revisions, oldest first.</param>
 public sealed class UpgradeBackupCoordinator(
     Func<IEnumerable<Revision>> revisions,
     Func<IReadOnlyList<ControlPlaneNode>> nodes,
@@ -59,7 +59,7 @@ public sealed class UpgradeBackupCoordinator(
         }
     }
 
-    /// <returns>Null if backups are not configured, or paused: after a restore, the destination may still be another cluster's.</returns>
+    /// <returns>Null if backups are off or paused. A restore pauses them, because the old cluster may still use the destination.</returns>
     internal UpgradeBackupPlan? Plan(ControlPlane controlPlane) =>
         controlPlane.Spec.Backup is null || PauseAnnotation.IsBackupPaused(controlPlane)
             ? null

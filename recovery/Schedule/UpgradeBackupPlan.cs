@@ -5,10 +5,10 @@ using Cpctl.StaticPods.NodeObjects;
 namespace Cpctl.Recovery.Schedule;
 
 /// <summary>
-/// Decides which backups an upgrade or a key rotation needs. An upgrade is any revision whose release differs from the previous revision's.
-/// All attempts of one backup share a name prefix, which has the revision's number or the rotation's end time. Pure.
+/// Decides which backups an upgrade or a key rotation needs. An upgrade is any static pod revision that changes the version of Kubernetes,
+/// etcd or cpctl. All attempts at one backup share a name prefix, with the revision's number or the rotation's end time. Pure.
 /// </summary>
-/// <param name="releases">For each kept revision, oldest first, a text that identifies its Kubernetes, etcd and cpctl.</param>
+/// <param name="releases">For each kept revision, oldest first, a text with its Kubernetes, etcd and cpctl versions.</param>
 /// <param name="nodes">The control-plane nodes.</param>
 internal sealed class UpgradeBackupPlan(IReadOnlyList<(long Number, string Release)> releases, IReadOnlyList<RolloutNode> nodes)
 {
@@ -18,8 +18,8 @@ internal sealed class UpgradeBackupPlan(IReadOnlyList<(long Number, string Relea
     private const int Attempts = 2;
 
     /// <summary>
-    /// The name prefix of the pre-upgrade backup that the newest revision waits for; null unless that revision is an upgrade that no node
-    /// has started. The rollback of a partial upgrade therefore does not wait.
+    /// The name prefix of the backup that the newest revision must wait for. Null if any node already runs that revision's versions or is
+    /// moving to them. So the rollback of a partial upgrade waits for no backup, because some nodes still run the old versions.
     /// </summary>
     public string? Before =>
         releases is [.., var latest]

@@ -62,7 +62,7 @@ internal sealed class Segment
     }
 
     /// <summary>Checks that a segment file is complete and matches its file name. The caller must verify the signature.</summary>
-    /// <exception cref="InvalidDataException">It is damaged, renamed, or of a newer format.</exception>
+    /// <exception cref="InvalidDataException">The file is damaged, renamed, or of a newer format.</exception>
     public static Segment Read(SegmentName name, byte[] content)
     {
         var segment = Parse(content);
@@ -72,9 +72,9 @@ internal sealed class Segment
             : segment;
     }
 
-    /// <summary>Returns why a file's header fails to prove that the cluster wrote a segment with this name in this etcd history.</summary>
+    /// <summary>Checks that a file's header is signed by the cluster, and matches the expected segment name and etcd cluster.</summary>
     /// <param name="start">The start of the file, with at least its first line.</param>
-    /// <returns>Null if the header proves it. The body may still be damaged.</returns>
+    /// <returns>Why the check fails; null if it passes. The body may still be damaged.</returns>
     public static string? Objection(SegmentName name, EtcdLineage history, byte[] start, IEnumerable<SignerSet> signers)
     {
         var line = start[..(Array.IndexOf(start, (byte)'\n') + 1)];
@@ -95,7 +95,7 @@ internal sealed class Segment
         }
     }
 
-    /// <returns>Why the segment belongs to another etcd history; null if it belongs to this one.</returns>
+    /// <returns>Why the segment belongs to another etcd cluster; null if it belongs to the given one.</returns>
     public string? Misplaced(EtcdLineage history) =>
         Header.History is var found && found == history
             ? null

@@ -15,7 +15,7 @@ internal sealed class SegmentBody(ReadOnlyMemory<byte> message)
     private const int DeletedField = 3;
     private const int PairField = 4;
 
-    /// <param name="seen">When the writer received the change.</param>
+    /// <param name="seen">When the node that writes the continuous backup received the change.</param>
     public static void Add(ProtoWriter body, EtcdChange change, DateTimeOffset seen) =>
         body.Bytes(
             ChangeField,
@@ -30,9 +30,7 @@ internal sealed class SegmentBody(ReadOnlyMemory<byte> message)
     /// <summary>Adds the cluster's keys, which sign later backup segments and encrypt later etcd writes.</summary>
     public static void Add(ProtoWriter body, SignerSet signers) => body.Bytes(SignersField, signers.ToJson());
 
-    /// <summary>
-    /// Whether a segment body can start with these bytes. A bundle's tar archive can't, because it starts with a file name.
-    /// </summary>
+    /// <summary>Whether these bytes can start a segment body. This rules out a bundle, whose tar archive starts with a file name.</summary>
     public static bool MayBeginWith(byte[] start) => start.Length == 0 || (start[0] >> 3) is ChangeField or SignersField;
 
     /// <param name="visit">Called for each change, in order.</param>
@@ -91,7 +89,7 @@ internal readonly ref struct SegmentChange
     public long Revision { get; init; }
 
     /// <summary>
-    /// When the writer received the change, which is never before etcd made it. All changes of a transaction share one time.
+    /// When the continuous backup received the change; never before etcd made it. A transaction's changes share one time.
     /// </summary>
     public DateTimeOffset Seen { get; init; }
 

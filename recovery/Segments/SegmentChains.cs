@@ -1,8 +1,8 @@
 namespace Cpctl.Recovery.Segments;
 
 /// <summary>
-/// Orders the segments of one etcd history into chains, by their file names. Pure. A chain forks if a writer that was cut off from the
-/// cluster stores a segment after its successor has started. Both branches hold real changes, and readers take the longer one.
+/// Orders one etcd cluster's segments into chains of consecutive revisions, by their file names. A chain forks if a node that was cut off
+/// stores a segment after another node took over writing. Both branches hold real changes, and readers take the longer one. Pure.
 /// </summary>
 internal sealed class SegmentChains
 {

@@ -24,7 +24,7 @@ internal sealed record SegmentHeader
     /// <summary>The etcd revision after which the segment's changes start.</summary>
     public required long After { get; init; }
 
-    /// <summary>The last etcd revision that the segment covers, even if all changes of that revision are excluded.</summary>
+    /// <summary>The last etcd revision that the segment covers, even if it changed only keys in <see cref="LeftOut"/>.</summary>
     public required long Last { get; init; }
 
     /// <summary>When the node that wrote the segment received the <see cref="Last"/> etcd revision.</summary>
@@ -46,13 +46,14 @@ internal sealed record SegmentHeader
 }
 
 /// <summary>
-/// One lineage of a cluster's etcd data, within which revisions are comparable. Every restore or recovery starts a new one.
+/// Identifies the etcd cluster that a backup was taken from; the code also calls it a history. Every restore or recovery starts a new one,
+/// and etcd revisions are comparable only within one.
 /// </summary>
 /// <param name="Cluster">The id that cpctl gave the cluster.</param>
 /// <param name="EtcdClusterId">etcd's cluster id, in hexadecimal.</param>
 internal sealed record EtcdLineage(Guid Cluster, string EtcdClusterId, long Epoch)
 {
-    /// <summary>The folder that holds this history's segments at a destination.</summary>
+    /// <summary>The folder that holds this etcd cluster's segments at a destination.</summary>
     [JsonIgnore]
     public string Folder => string.Create(CultureInfo.InvariantCulture, $"segments-{EtcdClusterId}-{Epoch}");
 

@@ -10,7 +10,7 @@ namespace Cpctl.Recovery.Segments;
 /// </summary>
 /// <param name="After">The segment has the changes after this etcd revision.</param>
 /// <param name="Last">The last revision that it covers.</param>
-/// <param name="Until">When the writer saw that revision, in whole milliseconds.</param>
+/// <param name="Until">When the writing node received that revision, in whole milliseconds.</param>
 /// <param name="Previous">The <paramref name="Hash"/> of the segment before; <see cref="NoHash"/> at the start of a chain.</param>
 /// <param name="Hash">The first digits of the header's SHA-256.</param>
 internal sealed partial record SegmentName(long After, long Last, DateTimeOffset Until, string Previous, string Hash)

@@ -4,7 +4,7 @@ using Cpctl.Recovery.Destinations;
 namespace Cpctl.Recovery.Segments;
 
 /// <summary>
-/// Lists, reads and deletes the segments of one etcd history at a destination. Every method throws <see cref="IOException"/> if the
+/// Lists, reads and deletes the segments of one etcd cluster at a destination. Every method throws <see cref="IOException"/> if the
 /// destination fails.
 /// </summary>
 internal sealed class SegmentStore(BundleStore bundles, EtcdLineage history)
@@ -17,7 +17,7 @@ internal sealed class SegmentStore(BundleStore bundles, EtcdLineage history)
     private readonly IBackupDestination _folder = bundles.Folder(history.Folder);
 
     /// <summary>
-    /// Lists the etcd histories that have a folder at a destination, with or without a bundle. The folder names are not verified.
+    /// Lists the etcd clusters that have a segment folder at a destination, even without a bundle. Names are not verified.
     /// </summary>
     public static async Task<IEnumerable<EtcdLineage>> HistoriesAsync(
         BundleStore bundles,
@@ -34,11 +34,11 @@ internal sealed class SegmentStore(BundleStore bundles, EtcdLineage history)
             select new StoredSegment(name, file.SizeBytes)
         );
 
-    /// <param name="first">Leaves out the segments that begin before this revision.</param>
+    /// <param name="first">Segments that begin before this etcd revision are not listed.</param>
     public async Task<SegmentChains> ListAsync(CancellationToken cancellationToken, long first = 0) =>
         ChainsOf(await _folder.ListAsync(SegmentName.Before(first), cancellationToken));
 
-    /// <exception cref="InvalidDataException">It is damaged, renamed, or from another etcd cluster.</exception>
+    /// <exception cref="InvalidDataException">The segment is damaged, renamed, or from another etcd cluster.</exception>
     public async Task<Segment> ReadAsync(SegmentName name, CancellationToken cancellationToken)
     {
         var segment = Segment.Read(name, await _folder.ReadAsync(name.ToString(), cancellationToken));
@@ -46,7 +46,7 @@ internal sealed class SegmentStore(BundleStore bundles, EtcdLineage history)
     }
 
     /// <summary>Returns the first of the given segments that the cluster signed, or null. Reads only their headers.</summary>
-    /// <param name="skip">Receives the path of each file before that segment, and why it does not count.</param>
+    /// <param name="skip">Receives the path of each segment that was rejected on the way, and the reason.</param>
     public async Task<SegmentName?> FirstGenuineAsync(
         IEnumerable<SegmentName> names,
         IReadOnlyList<SignerSet> signers,

@@ -1,8 +1,6 @@
 namespace Cpctl.Recovery.Status;
 
-/// <summary>
-/// The reasons of the conditions BackupCurrent and Degraded that are about backups. They are public: scripts and documentation use them.
-/// </summary>
+/// <summary>The backup reasons of the conditions BackupCurrent and Degraded. Keep the names: scripts and docs use them.</summary>
 public static class BackupConditionReasons
 {
     // Reasons of the condition Degraded.

@@ -1,8 +1,6 @@
 namespace Cpctl.Recovery.Status;
 
-/// <summary>
-/// The reasons of the backup Events that the operator records on the ControlPlane. They are public: scripts and documentation use them.
-/// </summary>
+/// <summary>The reasons of the operator's backup Events on the ControlPlane. Keep the names: scripts and docs use them.</summary>
 public static class BackupEventReasons
 {
     public const string Verified = "BackupVerified";

@@ -51,7 +51,7 @@ internal static class BackupStatusPatch
     public static JsonObject Holder(string node, string? storage) => new() { ["holders"] = new JsonObject { [node] = storage } };
 
     /// <summary>The status patch for a backup after which old backups could not be deleted.</summary>
-    /// <param name="failure">Why the backup itself failed, if only additional destinations have it.</param>
+    /// <param name="failure">Why the backup failed at the main destination, if it was stored only at additional ones.</param>
     public static JsonObject NotPruned(string why, string? failure = null) =>
         new() { ["message"] = (failure is null ? "" : $"{failure}; ") + NotPrunedPrefix + why };
 

@@ -20,7 +20,7 @@ internal sealed class ContinuousBackupRule(Func<string, TimeSpan?> clockOffset) 
     /// <summary>How long a new continuous backup may wait for its first bundle, without which no segment can be restored.</summary>
     private static readonly TimeSpan FirstWithin = TimeSpan.FromMinutes(10);
 
-    /// <summary>The time up to which every backup destination has all etcd writes; null if one has none.</summary>
+    /// <summary>The time up to which every backup destination has all etcd writes; null if a destination has nothing yet.</summary>
     public DateTimeOffset? StoredAt(ControlPlane controlPlane, DateTimeOffset now) =>
         States(controlPlane, now).ToList() is var states && states.TrueForAll(one => one.StoredAt is not null)
             ? states.Min(one => one.StoredAt)

@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Status;
 /// <summary>Reports failed and overdue test restores (drills) of backups.</summary>
 internal sealed class DrillConditionRule : IConditionRule
 {
-    /// <summary>Returns null, because test restores have no condition of their own.</summary>
+    /// <summary>Returns null: test restores have no separate condition, and only contribute to Degraded.</summary>
     public ConditionResult? Decide(ControlPlane controlPlane, DateTimeOffset now) => null;
 
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now)

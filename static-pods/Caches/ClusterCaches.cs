@@ -24,7 +24,7 @@ public sealed class ClusterCaches
         Clocks = clocks;
         ControlPlanes = Of(ResourceTypes.ControlPlanes, new InformerOptions(), EffectiveSpec.Of);
 
-        // Cap the back-off of the ControlPlaneNode watch: until it resumes after an outage, all heartbeats look overdue.
+        // Cap the back-off of the ControlPlaneNode watch, because after an outage all heartbeats look overdue until the watch resumes.
         Nodes = Of(
             ResourceTypes.ControlPlaneNodes,
             new InformerOptions { MaxBackoff = TimeSpan.FromSeconds(5) },
@@ -38,7 +38,7 @@ public sealed class ClusterCaches
         Pools = Of(ResourceTypes.NodePools, new InformerOptions());
         Backups = Of(ResourceTypes.EtcdBackups, new InformerOptions());
 
-        // Cache only metadata: manifests are large, and are fetched when they are applied.
+        // Cache only metadata: these ConfigMaps may hold large manifests, which are fetched when they are applied.
         ConfigMaps = Of(ResourceTypes.ConfigMaps, new InformerOptions { Namespace = WellKnownNames.SystemNamespace }, map =>
             map with
             {

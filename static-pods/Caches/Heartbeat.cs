@@ -1,8 +1,8 @@
 namespace Cpctl.StaticPods.Caches;
 
 /// <summary>
-/// A node's last heartbeat. A node's clock may be wrong by hours, so its timestamp is trusted only while that clock agrees with the
-/// receiver's. Pure.
+/// A node's last heartbeat. The node's clock may be wrong by hours, so the heartbeat's timestamp is trusted only while that clock agrees
+/// with the clock of the process that receives it. Pure.
 /// </summary>
 /// <param name="SentAt">The timestamp that the node's agent wrote.</param>
 /// <param name="ReceivedAt">The time of the heartbeat by the receiver's clock.</param>

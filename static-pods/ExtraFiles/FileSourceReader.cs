@@ -64,8 +64,8 @@ public static class FileSourceReader
         [.. ComponentExtras.Of(spec).Where(one => one.Spec.ExtraFilesFrom.Count > 0).Select(one => (one.Component, one.Field))];
 
     /// <summary>
-    /// The distinct Secrets and ConfigMaps from which the spec takes files. Entries that name no object or two are skipped; validation
-    /// rejects them.
+    /// The distinct Secrets and ConfigMaps from which the spec takes files. An entry that names both a Secret and a ConfigMap, or neither,
+    /// is skipped; validation rejects it.
     /// </summary>
     internal static IReadOnlyList<FileSource> In(ControlPlaneSpec spec) =>
         [

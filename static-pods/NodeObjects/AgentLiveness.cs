@@ -6,8 +6,8 @@ namespace Cpctl.StaticPods.NodeObjects;
 public static class AgentLiveness
 {
     /// <summary>
-    /// The age of the last heartbeat at which an agent counts as silent. It spans three heartbeats, because one can be lost when the
-    /// agent's API server is replaced.
+    /// The age of the last heartbeat at which an agent counts as silent. It spans three heartbeats, because one can be lost when the API
+    /// server that the agent is connected to is replaced.
     /// </summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(100);
 
@@ -19,7 +19,8 @@ public static class AgentLiveness
     private static readonly TimeSpan LateLimit = TimeSpan.FromSeconds(40);
 
     /// <summary>
-    /// The age at which a worker's heartbeat is overdue. The operator checks every ten seconds, so status names the worker within a minute.
+    /// The age at which a worker's heartbeat is overdue. With the operator's check every ten seconds, the ControlPlane's status reports a
+    /// lost worker within a minute.
     /// </summary>
     private static readonly TimeSpan WorkerLateLimit = TimeSpan.FromSeconds(45);
 
@@ -27,13 +28,13 @@ public static class AgentLiveness
     private static readonly TimeSpan FactLifetime = TimeSpan.FromSeconds(35);
 
     /// <summary>Whether the node's last heartbeat is too old, or it has never sent one.</summary>
-    /// <param name="node">Its heartbeat must use the same clock as <paramref name="now"/>, as <c>NodeClocks</c> ensures.</param>
+    /// <param name="node">The node, with its heartbeat converted to the clock of <paramref name="now"/> by <c>NodeClocks</c>.</param>
     public static bool IsSilent(ControlPlaneNode node, DateTimeOffset now) =>
         node.Status?.LastHeartbeat is not { } heartbeat || now - heartbeat >= Limit;
 
     /// <summary>
-    /// Whether the node's heartbeat is overdue. Status reports that at once, but no controller acts until <see cref="IsSilent"/> is true.
-    /// Agents of an earlier release, which send no diagnostics, are late only when they are silent.
+    /// Whether the node's heartbeat is overdue. This only shows in the status; controllers act later, once <see cref="IsSilent"/> is true.
+    /// An agent of an earlier cpctl release, which sends no diagnostics, counts as late only once it is silent.
     /// </summary>
     public static bool IsLate(ControlPlaneNode node, DateTimeOffset now) =>
         IsSilent(node, now)

@@ -5,7 +5,7 @@ namespace Cpctl.StaticPods.NodeObjects;
 /// <summary>Describes the progress of drains and reboots, for conditions and commands. Pure.</summary>
 public static class DrainProgress
 {
-    /// <summary>The message that explains why a control-plane node waits for the operator's approval.</summary>
+    /// <summary>The message that explains why a control-plane node must wait until the cpctl operator approves its reboot.</summary>
     public const string Gate =
         "control-plane nodes go one at a time, and only while etcd keeps its quorum without them (see `cpctl status`)";
 

@@ -9,8 +9,8 @@ public static class EndpointReports
     private const int Named = 3;
 
     /// <summary>
-    /// The nodes whose reports on the API endpoint's reachability are evaluated, ordered by name. Joining, leaving and silent nodes are
-    /// excluded, so that the endpoint can be moved away from a lost node.
+    /// The nodes whose reports on the API endpoint's reachability count, ordered by name. Joining, leaving and silent nodes are excluded.
+    /// Otherwise a lost node, which never reports, would block a change of the endpoint.
     /// </summary>
     public static IReadOnlyList<ControlPlaneNode> Reporting(IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now) =>
         [

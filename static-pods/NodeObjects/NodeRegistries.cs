@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.StaticPods.NodeObjects;
 
-/// <summary>The registries of one node. A registry of its pool overrides the cluster's with the same host. Pure.</summary>
+/// <summary>A node's image registry settings. For the same registry host, its NodePool's entry overrides the cluster's. Pure.</summary>
 /// <param name="Cluster">ControlPlane.spec.registries.</param>
 /// <param name="Pool">ControlPlaneNode.spec.poolRegistries.</param>
 public sealed record NodeRegistries(IReadOnlyList<RegistrySpec> Cluster, string? Pool)

@@ -8,7 +8,7 @@ namespace Cpctl.StaticPods.NodeObjects;
 /// <summary>Reads and changes a node's NodePool, for commands.</summary>
 public sealed class PoolAssignment(IKubernetesClient api)
 {
-    /// <exception cref="CpctlException">Bad input (2): there is no such node.</exception>
+    /// <exception cref="CpctlException">Exit code 2: there is no such node.</exception>
     public async Task<ControlPlaneNode> NodeAsync(string name, CancellationToken cancellationToken) =>
         await ApiErrorTranslator.ExplainAsync(() => api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, name, cancellationToken))
         ?? throw new CpctlException(
@@ -20,7 +20,7 @@ public sealed class PoolAssignment(IKubernetesClient api)
 
     /// <param name="pool">The new pool; null removes the node from its pool.</param>
     /// <param name="dryRun">Whether to validate the change without writing it.</param>
-    /// <exception cref="CpctlException">Bad input (2): there is no such node or pool.</exception>
+    /// <exception cref="CpctlException">Exit code 2: there is no such node or pool.</exception>
     public async Task ChangeAsync(string name, string? pool, bool dryRun, CancellationToken cancellationToken)
     {
         await NodeAsync(name, cancellationToken);
@@ -35,7 +35,7 @@ public sealed class PoolAssignment(IKubernetesClient api)
 
     /// <summary>Checks that a NodePool exists. A node assigned to a missing pool would silently keep its settings.</summary>
     /// <param name="pool">The NodePool's name; null skips the check.</param>
-    /// <exception cref="CpctlException">Bad input (2): there is no such pool. Refused (3): the cluster's release has no pools.</exception>
+    /// <exception cref="CpctlException">Exit code 2: there is no such pool. Exit code 3: the cluster's release has no pools.</exception>
     public async Task RequirePoolAsync(string? pool, CancellationToken cancellationToken)
     {
         if (pool is null)

@@ -40,7 +40,7 @@ public sealed record RolloutNode
     /// <summary>Whether the node's kubelet is healthy or its health is unknown. No revision can be applied without the kubelet.</summary>
     public bool KubeletRuns { get; init; } = true;
 
-    /// <summary>Whether the node's agent is waiting for the kubelet to return, and so can't apply any revision.</summary>
+    /// <summary>Whether the node's kubelet is down and its agent is waiting for it, so that no revision can be applied.</summary>
     public bool IsHeldUp { get; init; }
 
     /// <summary>
@@ -67,15 +67,15 @@ public sealed record RolloutNode
     /// <summary>Whether the operator has approved <see cref="Request"/>, so the agent may be carrying it out.</summary>
     public bool RequestIsAllowed { get; init; }
 
-    /// <summary>The last restart, reboot and machine configuration that the agent has reported as finished.</summary>
+    /// <summary>The ids of the last restart, reboot and machine configuration that the agent has reported as finished.</summary>
     public IReadOnlyList<(string Operation, string? Id)> Finished { get; init; } = [];
 
-    /// <summary>Whether the node has never committed a revision: it is joining, and nothing depends on it yet.</summary>
+    /// <summary>Whether the node has never run a revision successfully: it is joining, and nothing depends on it yet.</summary>
     public bool IsNew => LastGood is null;
 
     public bool IsCommitted => Current == Target && LastGood == Target;
 
-    /// <summary>Whether the node has a target revision that it has neither committed nor failed.</summary>
+    /// <summary>Whether the node has a target revision that has neither been verified as healthy nor failed there.</summary>
     public bool IsBusy => Target != 0 && !IsCommitted && Failed != Target;
 
     /// <summary>

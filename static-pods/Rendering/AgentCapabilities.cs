@@ -4,9 +4,9 @@ using Cpctl.Pki.Credentials;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// Names of features that agents of earlier releases lack; a name never changes its meaning. Agents report their capabilities in their
-/// status, and a revision uses only those that every control-plane agent has, because during an upgrade of cpctl a new operator renders for
-/// old agents.
+/// Names of features that agents of earlier releases lack; a name never changes its meaning. Agents report them in their status. A static
+/// pod revision uses only features that every control-plane agent has, because during an upgrade of cpctl, old agents must apply what the
+/// new operator renders.
 /// </summary>
 /// <remarks>
 /// Capabilities are names instead of one level, so that a backported fix can add its name without those in between. Once every supported
@@ -15,8 +15,8 @@ namespace Cpctl.StaticPods.Rendering;
 public static class AgentCapabilities
 {
     /// <summary>
-    /// The agent keeps a directory of keys and certificates for each component (owned as in <see cref="ComponentUserIds"/>), so that a
-    /// component sees only its own credentials.
+    /// The capability of an agent to keep a separate directory of keys and certificates for each component, owned by the user in
+    /// <see cref="ComponentUserIds"/>, so that no component sees another's credentials.
     /// </summary>
     public const string ComponentCredentials = "component-credentials";
 
@@ -39,8 +39,8 @@ public static class AgentCapabilities
     public const string PlainLoaderName = "plain-loader-name";
 
     /// <summary>
-    /// The capability of an agent to lead port 6443 to the API server without NAT. The agent can begin that only with a new API server, so
-    /// the capability changes that server's manifest.
+    /// The capability of an agent to redirect port 6443 to the API server's port without NAT. The agent can switch to that method only when
+    /// a new API server starts, so this capability changes the API server's manifest, which forces a restart.
     /// </summary>
     public const string PortRewrite = "port-rewrite";
 
@@ -71,7 +71,7 @@ public static class AgentCapabilities
     /// yet does not count: a joining node starts with the newest revision's agent.
     /// </param>
     /// <param name="latest">
-    /// The newest revision; null before the first. Its capabilities are kept until a node reports, as after an installation or a restore.
+    /// The newest revision; null before the first. While no node has reported, as after an install or a restore, its capabilities apply.
     /// </param>
     internal static IReadOnlyList<string> Of(IEnumerable<ControlPlaneNode> nodes, Revision? latest)
     {
@@ -104,8 +104,8 @@ public static class AgentCapabilities
         };
 
     /// <summary>
-    /// The capabilities that a control-plane node's agent reported; null for workers, leaving nodes and nodes without a heartbeat. A report
-    /// from another agent version counts as empty, because after a rollback an old agent leaves the newer agent's report in the status.
+    /// The capabilities that a control-plane node's agent reported; null for workers, leaving nodes and nodes without a heartbeat. A list
+    /// written by another agent version counts as empty: after a rollback, the old agent leaves the newer agent's list in the status.
     /// </summary>
     private static IReadOnlyList<string>? ReportedByControlPlane(ControlPlaneNode node) =>
         node.Spec.Role == NodeRoles.ControlPlane ? ReportedCapabilities(node) : null;

@@ -1,9 +1,9 @@
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// The TLS 1.2 cipher suites that servers accept: only those with forward secrecy and authenticated encryption (CIS Kubernetes Benchmark
-/// 1.10, 1.2.29 and 4.2.12). TLS 1.3 has its own suites. Go knows these names in every supported release; HTTP/2 requires the second one
-/// (RFC 9113, section 9.2.2).
+/// The TLS 1.2 cipher suites that servers accept (TLS 1.3 has separate ones): only those with forward secrecy and authenticated encryption,
+/// per CIS Kubernetes Benchmark 1.10, items 1.2.29 and 4.2.12. Every supported release knows these names. HTTP/2 requires the second suite
+/// in the list (RFC 9113, section 9.2.2).
 /// </summary>
 internal static class CipherSuites
 {

@@ -21,7 +21,7 @@ public sealed record ClusterFacts(Guid ClusterId, string ControlPlaneEndpoint, s
 
     /// <summary>
     /// Whether a component mounts only its own credentials directory. If the user's extra arguments refer to files below /etc/kubernetes,
-    /// it keeps the host's mounts instead, because cpctl can't know which files the user has put there.
+    /// it mounts the host's directories instead, because cpctl can't know which files the user has put there.
     /// </summary>
     internal bool HasCredentials(IReadOnlyDictionary<string, string> extraArgs) =>
         HasComponentCredentials

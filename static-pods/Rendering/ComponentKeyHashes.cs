@@ -15,7 +15,7 @@ internal static class ComponentKeyHashes
     /// The hash of the keys whose change restarts kube-apiserver, which never reloads the files with which it signs tokens and encrypts
     /// data.
     /// </summary>
-    /// <param name="keys">The published keys.</param>
+    /// <param name="keys">The rotation state of the cluster's CAs and keys.</param>
     /// <param name="hasTokenSigner">Whether an external signer signs the tokens and supplies the accepted keys.</param>
     internal static string? ApiServer(KeysStatus? keys, bool hasTokenSigner) =>
         hasTokenSigner
@@ -34,7 +34,7 @@ internal static class ComponentKeyHashes
     /// The hash of the keys whose change restarts kube-controller-manager. It signs token Secrets with the service account key, and its own
     /// tokens become invalid when that key is retired. It also reads the cluster's CAs, which it publishes to pods, only at startup.
     /// </summary>
-    /// <param name="keys">The published keys.</param>
+    /// <param name="keys">The rotation state of the cluster's CAs and keys.</param>
     /// <param name="hasTokenSigner">Whether an external signer is used; the controller manager then signs no tokens.</param>
     internal static string? ControllerManager(KeysStatus? keys, bool hasTokenSigner) =>
         RevisionKeys.Mark(keys, [RotationName.Cluster], hasTokenSigner ? [] : [RotationName.ServiceAccount]);

@@ -5,8 +5,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// The kubelet's graceful node shutdown on control-plane nodes. It stops all critical pods at once, before systemd stops any unit. A
-/// preStop hook therefore keeps etcd, the API server and the agent running until the agent has handed the node's work to other nodes.
+/// Settings for the kubelet's graceful node shutdown on control-plane nodes. The kubelet stops all critical pods at once, before systemd
+/// stops any unit. So a preStop hook keeps etcd, the API server and the agent running until other nodes have taken over.
 /// </summary>
 public static class GracefulShutdown
 {
@@ -28,7 +28,7 @@ public static class GracefulShutdown
     /// </summary>
     private const int OrdinaryPodsSeconds = 10;
 
-    /// <summary>How long the preStop hooks may wait; null when no kubelet of the control plane shuts down gracefully.</summary>
+    /// <summary>How long the preStop hooks may wait; null if graceful node shutdown is off on all control-plane nodes.</summary>
     public static int? HookSeconds(ControlPlaneSpec spec, ClusterFacts facts) =>
         IsEnabled(spec.Kubelet?.Configuration) || facts.PoolKubelets.Values.Any(pool => IsEnabled(pool.Settings.Configuration))
             ? HandOverSeconds(spec)

@@ -15,7 +15,7 @@ public static class Images
 
     public static string Etcd(ControlPlaneSpec spec) => spec.Images.Etcd ?? $"{spec.ImageRepository}/etcd:{spec.EtcdVersion}";
 
-    /// <param name="spec">The spec. Its image override is for spec.version only; other versions use its repository.</param>
+    /// <param name="spec">The spec. Its kube-proxy image applies only to spec.version; other versions come from imageRepository.</param>
     /// <param name="version">kube-proxy's version, which may lag behind the spec's.</param>
     public static string KubeProxy(ControlPlaneSpec spec, string version) =>
         version == spec.Version && spec.Images.KubeProxy is { } image ? image : $"{spec.ImageRepository}/kube-proxy:{version}";

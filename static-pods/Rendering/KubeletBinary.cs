@@ -5,8 +5,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Rendering;
 
 /// <summary>
-/// A kubelet binary extracted from an image. Its path is stored in the environment file that the systemd unit reads, so the binary and its
-/// settings change together, and restoring the file restores the binary too.
+/// A kubelet binary extracted from an image. Its path is stored with the kubelet's flags, in the environment file that the systemd unit
+/// reads. So binary and flags change together, and rolling that file back also switches back to the previous binary.
 /// </summary>
 /// <param name="Image">The image, whose tag gives the version.</param>
 /// <param name="Version">The kubelet's version, for which its settings are rendered.</param>

@@ -15,13 +15,11 @@ internal static class KubeletConfigRenderer
     private const string Taints = "registerWithTaints";
 
     /// <summary>Renders config.yaml and cpctl.env.</summary>
-    /// <param name="facts">
-    /// Supplies the cluster's CAs, which the kubelet reads from its kubeconfig only at startup, and the kubelet's route to the API.
-    /// </param>
+    /// <param name="facts">Supplies the cluster's CAs, whose change must restart the kubelet, and how it reaches the API.</param>
     /// <param name="pool">The overrides from the node's pool; null if there are none.</param>
     public static IReadOnlyList<RevisionFile> Render(ControlPlaneSpec spec, NodeRole role, ClusterFacts facts, PoolKubelet? pool = null)
     {
-        // A kubelet from an image is upgraded after the API servers. So render only settings that the kubelet's version knows.
+        // Render for the kubelet's version, which may lag behind the spec's: a kubelet from an image is upgraded after the API servers.
         if (pool?.Program is { } program)
             spec = spec with { Version = $"v{program.Version}" };
         var configuration = JsonTree.Merge(Configuration(spec, role), pool?.Settings.Configuration);
@@ -68,8 +66,8 @@ internal static class KubeletConfigRenderer
             ["clusterDomain"] = spec.Networking.DnsDomain,
             ["readOnlyPort"] = 0,
 
-            // Disable the kubelet's rotation, because the agent renews its certificates. The kubelet reloads its client certificate itself;
-            // for the serving certificate, the agent restarts it where necessary.
+            // Disable the kubelet's certificate rotation, because the agent renews those certificates. The kubelet reloads a renewed client
+            // certificate by itself. For a renewed serving certificate, the agent restarts the kubelet if necessary.
             ["rotateCertificates"] = false,
             ["serverTLSBootstrap"] = false,
             ["staticPodPath"] = NodeFiles.Paths.ManifestsDirectory,

@@ -2,7 +2,7 @@ using Cpctl.NodeLocal;
 
 namespace Cpctl.StaticPods.Rendering;
 
-/// <summary>The paths used in manifests and configuration files. They are always relative to the node's real root.</summary>
+/// <summary>The paths that are written into manifests and configuration files. They always start at the node's root, "/".</summary>
 internal static class NodeFiles
 {
     public static NodePaths Paths { get; } = new("/");
@@ -16,8 +16,8 @@ internal static class NodeFiles
     public static string EtcdPki(string file) => Path.Combine(Paths.EtcdPkiDirectory, file);
 
     /// <summary>
-    /// A component's configuration directory for one revision. Overlapping pods each read their own, and a fallback finds the old one
-    /// intact.
+    /// A component's configuration directory for one revision. During a replacement the old and the new pod read separate directories, and
+    /// a rollback finds the old one intact.
     /// </summary>
     public static string ConfigDirectory(string component) =>
         Path.Combine(Paths.ConfigDirectory, $"{component}-r{NodePlaceholders.ComponentRevision}");

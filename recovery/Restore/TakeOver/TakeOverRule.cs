@@ -22,7 +22,8 @@ internal static class TakeOverRule
     ) => SameNode(running, name, ip) ?? OtherKeys(generation, running) ?? Newer(backup.ControlPlane.Spec, running.ControlPlane.Spec);
 
     /// <summary>
-    /// Refuses a name or address of another node. A worker with the same address is allowed: it was this machine before a reset.
+    /// Refuses a restore under the name or address of a node of the running cluster. A worker with the same address is no conflict, because
+    /// that is this same machine before it was reset.
     /// </summary>
     private static CpctlException? SameNode(ControlPlaneInSnapshot running, string name, string ip) =>
         running

@@ -39,7 +39,7 @@ internal static class TakenOverSettings
     {
         var spec = SettingsKeptOnRestore.Apply(restored, Patched(present, patch), SettingsKeptOnRestore.Revocable);
 
-        // If the running cluster has no spec.updates, put updates on hold: removing the field would revert automatic upgrades.
+        // If the running cluster has no spec.updates, keep the field but set hold: removing it would undo past automatic upgrades.
         if (present["updates"] is null && restored["updates"] is JsonObject updates)
             spec["updates"] = SpecPatch.Merge(updates, new JsonObject { ["hold"] = true });
         return spec;

@@ -39,8 +39,8 @@ internal static class AgentManifest
                 GracePeriodSeconds = 10,
                 HookSeconds = role == NodeRole.ControlPlane ? GracefulShutdown.HookSeconds(spec, facts) : null,
 
-                // Below 29m, cgroup v2 assigns the lowest possible CPU weight. A worker's agent requests little more than that, because its
-                // successor starts beside it and has to wait for room on a full node.
+                // On a worker, request little: an agent's replacement starts beside it, and on a full node must wait for room. 30m is just
+                // above 29m, below which cgroup v2 assigns the lowest possible CPU weight.
                 CpuRequest = role == NodeRole.ControlPlane ? "100m" : "30m",
                 MemoryRequest = "48Mi",
 
@@ -88,8 +88,8 @@ internal static class AgentManifest
                 yield return mount;
         }
 
-        // Pod volumes and containers are mounted below these two directories. The agent must not pin those mounts after the host unmounts
-        // them.
+        // Pod volumes and containers are mounted below these two directories. FollowsHost propagates the host's unmounts into the agent's
+        // container, which would otherwise keep those mounts busy.
         yield return HostMount.Writable("kubelet", NodeFiles.Paths.KubeletDirectory, "Directory") with
         {
             FollowsHost = true,
@@ -100,11 +100,11 @@ internal static class AgentManifest
         };
         yield return HostMount.Writable("registries", NodeFiles.Paths.RegistryHostsDirectory);
 
-        // Mount these without spec.podNetwork too, because the agent removes that network after the field is gone.
+        // Mount these even if spec.podNetwork is unset, because the agent must clean the pod network up after the field is removed.
         yield return HostMount.Writable("cni", NodeFiles.Paths.CniConfigDirectory);
         yield return HostMount.Writable("cni-data", NodeFiles.Paths.CniDataDirectory);
 
-        // Mount the kubelet's systemd drop-ins: the agent adds a cpctl command that those of cpctl's first release lack.
+        // Mount the kubelet's systemd drop-ins, so that the agent can add the pre-start hook that cpctl's first release did not write.
         yield return HostMount.Writable("kubelet-unit", Path.GetDirectoryName(NodeFiles.Paths.KubeletDropInFile)!);
         yield return HostMount.Writable("run", NodeFiles.Paths.RunDirectory);
         yield return new HostMount("pod-logs", NodeFiles.Paths.PodLogsDirectory, "DirectoryOrCreate");

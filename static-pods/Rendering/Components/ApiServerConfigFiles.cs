@@ -6,8 +6,8 @@ namespace Cpctl.StaticPods.Rendering.Components;
 internal static class ApiServerConfigFiles
 {
     /// <summary>
-    /// The file with the public keys of an external service account token signer. Its tokens stay valid while cpctl's own key signs new
-    /// ones.
+    /// The file with the public keys of an external service account token signer. It keeps that signer's tokens valid while cpctl's key
+    /// signs the new tokens.
     /// </summary>
     public const string ServiceAccountKeys = "service-account-keys.pem";
 

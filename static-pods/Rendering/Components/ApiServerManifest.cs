@@ -18,7 +18,7 @@ internal static class ApiServerManifest
     private static string ConfigDirectory => NodeFiles.ConfigDirectory(ComponentNames.ApiServer);
 
     /// <param name="trust">A hash of the keys and CAs that the server reads only at startup.</param>
-    /// <param name="hasCredentials">Whether the agent keeps a credentials directory for it; otherwise kubeadm's paths are mounted.</param>
+    /// <param name="hasCredentials">Whether to mount this component's separate credentials directory instead of kubeadm's paths.</param>
     /// <param name="kmsEndpoints">The endpoints of the KMS plugins that the encryption keys need.</param>
     /// <param name="hookSeconds">See <see cref="GracefulShutdown.HookSeconds"/>.</param>
     public static string Render(
@@ -99,9 +99,9 @@ internal static class ApiServerManifest
         flags["tls-cipher-suites"] = string.Join(',', CipherSuites.Names);
         flags["service-cluster-ip-range"] = spec.Networking.ServiceSubnet;
 
-        // shutdown-send-retry-after is not set: it would delay every reused connection by 5 s during a drain, instead of rarely by 1 s.
-        // shutdown-watch-termination-grace-period is not set: the server would exit a minute sooner, but would answer 503 to watches that
-        // are reopened on the same connection.
+        // Two shutdown flags are left unset on purpose. With shutdown-send-retry-after, every reused connection would wait 5 s during a
+        // drain; without it, a few wait 1 s. With shutdown-watch-termination-grace-period, the server would exit a minute sooner, but would
+        // answer 503 to watches that are reopened on the same connection.
         flags["shutdown-delay-duration"] = spec.ApiServer.ShutdownDelayDuration;
         flags["event-ttl"] = spec.ApiServer.EventTTL;
         flags["max-requests-inflight"] = Text(spec.ApiServer.MaxRequestsInflight);
@@ -110,8 +110,8 @@ internal static class ApiServerManifest
         flags["profiling"] = "false";
         flags["allow-privileged"] = "true";
 
-        // Disable the endpoint reconciler, because the operator publishes default/kubernetes. The lease reconciler would publish port 6444
-        // or 6445, and empty the list while two servers overlap.
+        // Disable the endpoint reconciler: cpctl's operator writes the endpoints of the Service default/kubernetes. The built-in reconciler
+        // would publish port 6444 or 6445 instead of 6443, and would empty the list while a node's old and new API server overlap.
         flags["endpoint-reconciler-type"] = "none";
     }
 

@@ -5,7 +5,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
-/// Renders the user's audit policy or the default one, which logs writes and reads of Secrets, but never request or response bodies.
+/// Renders the user's audit policy or the default one. The default logs writes, and also reads of Secrets, but never request or response
+/// bodies.
 /// </summary>
 internal static class AuditPolicy
 {

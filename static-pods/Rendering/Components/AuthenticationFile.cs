@@ -7,8 +7,8 @@ namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
 /// Renders the AuthenticationConfiguration for OIDC and anonymous users. Anonymous requests may reach only the health endpoints, which
-/// kubelet probes and load balancers call without credentials. Releases without this file accept the anonymous user on every path and rely
-/// on RBAC, which grants it only health and version.
+/// kubelet probes and load balancers call without credentials. Older Kubernetes releases, without this file, accept the anonymous user on
+/// every path and rely on RBAC, which grants it only health and version.
 /// </summary>
 internal static class AuthenticationFile
 {
@@ -17,8 +17,8 @@ internal static class AuthenticationFile
     private static readonly string[] HealthPaths = ["/livez", "/readyz", "/healthz"];
 
     /// <summary>
-    /// Whether the API server gets an authentication file. Old releases do not, nor does a server with conflicting extra flags, because it
-    /// rejects the combination.
+    /// Whether the API server gets an authentication file. It gets none in a Kubernetes release without --authentication-config, or if the
+    /// user's extra flags include that flag or an --oidc-* flag, because kube-apiserver rejects the combination.
     /// </summary>
     public static bool IsUsed(ControlPlaneSpec spec) =>
         KubernetesVersionTable.Takes(

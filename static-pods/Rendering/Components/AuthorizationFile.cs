@@ -6,7 +6,7 @@ namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
 /// Renders the user's AuthorizationConfiguration. Its webhooks are skipped for the control plane, its administrators and the nodes;
-/// otherwise a webhook that fails or denies everything would keep everyone from reverting it.
+/// otherwise, if a webhook failed or denied everything, nobody could revert the setting.
 /// </summary>
 internal static class AuthorizationFile
 {

@@ -11,9 +11,7 @@ internal static class ControllerManagerManifest
     private static string Port => $"{ComponentPorts.ControllerManager}";
 
     /// <param name="trust">A hash of the keys and CAs that the component reads only at startup.</param>
-    /// <param name="hasCredentials">
-    /// Whether the agent keeps a credentials directory for it; otherwise it reads kubeadm's paths, as root.
-    /// </param>
+    /// <param name="hasCredentials">Whether the pod mounts a separate credentials directory, or reads kubeadm's paths as root.</param>
     public static string Render(ControlPlaneSpec spec, string? trust, bool hasCredentials) =>
         PodManifest.Render(
             new PodDescription

@@ -12,8 +12,8 @@ namespace Cpctl.StaticPods.Rendering.Components;
 public static class EtcdManifest
 {
     /// <summary>
-    /// The termination grace period of etcd's pod. It is short because leadership is transferred before a planned stop, and a long drain of
-    /// watches would make writes fail.
+    /// The termination grace period of etcd's pod. It can be short, because etcd's leadership is transferred before a planned stop. It must
+    /// be short, because writes would fail while a stopping etcd drains its watches.
     /// </summary>
     public const int GracePeriodSeconds = 2;
 
@@ -52,7 +52,7 @@ public static class EtcdManifest
                         : new("pki", NodeFiles.Paths.EtcdPkiDirectory),
                 ],
 
-                // Replaying a large WAL takes minutes. While a new pod waits to start etcd, the old one answers these probes.
+                // A large WAL takes minutes to replay. While a new pod waits to start its etcd, the old pod's etcd answers these probes.
                 Startup = new(health.Liveness, MetricsPort, Https: false, FailureThreshold: 600, PeriodSeconds: 1),
                 Liveness = new(health.Liveness, MetricsPort, Https: false, FailureThreshold: 8, PeriodSeconds: 10),
                 GracePeriodSeconds = GracePeriodSeconds,

@@ -15,9 +15,7 @@ internal static class SchedulerManifest
     public static string ConfigPath => Path.Combine(ConfigDirectory, "config.yaml");
 
     /// <param name="trust">A hash of the cluster's CAs, which the scheduler reads from its kubeconfig only at startup.</param>
-    /// <param name="hasCredentials">
-    /// Whether the agent keeps a credentials directory for it; otherwise it reads kubeadm's paths, as root.
-    /// </param>
+    /// <param name="hasCredentials">Whether the pod mounts a separate credentials directory, or reads kubeadm's paths as root.</param>
     public static string Render(ControlPlaneSpec spec, string? trust, bool hasCredentials) =>
         PodManifest.Render(
             new PodDescription
