@@ -42,7 +42,7 @@ internal sealed class ActiveAgent : IDisposable
     private readonly ControllerHost _duties;
 
     /// <param name="core">The shared dependencies. The new agent takes ownership and disposes them.</param>
-    public ActiveAgent(SharedAgentServices core, AgentRole role)
+    public ActiveAgent(SharedAgentServices core, AgentRoleComponents role)
     {
         _core = core;
         Role = role;
@@ -89,7 +89,7 @@ internal sealed class ActiveAgent : IDisposable
         // Register these metrics on every node. On a worker they have no values.
         OperatorWatch.Age.Observe(core.Meter, () => role.Operators?.Silence.TotalSeconds);
         ArchivePruner.Bytes.Observe(core.Meter, () => role.Archives?.TotalBytes);
-        AddressHolder.Held.Observe(core.Meter, () => role.VirtualIP?.Status is { } status ? Convert.ToDouble(status.Held) : null);
+        VirtualIPController.Held.Observe(core.Meter, () => role.VirtualIP?.Status is { } status ? Convert.ToDouble(status.Held) : null);
 
         var credentials = new RegistryCredentialsWatch(core.Client, new(paths, time), core.Memory, PullAgain, time, core.ApiLogger);
         Duties =
@@ -108,7 +108,7 @@ internal sealed class ActiveAgent : IDisposable
         _duties = new ControllerHost(Duties, core.Options.Failures, time, core.Logger);
     }
 
-    public AgentRole Role { get; }
+    public AgentRoleComponents Role { get; }
 
     public IReadOnlyList<IController> Duties { get; }
 
@@ -181,7 +181,7 @@ internal sealed class ActiveAgent : IDisposable
             Gate = _core.Own(new NodeDisruptionGate(node.Name, _core.Api, Role.Gate, () => _core.Memory.State.EtcdEndpoints)),
             Leftovers = new TemporaryEtcdCleaner(paths, node, cri, time),
             KmsPlugins = new KmsPlugins(
-                (endpoint, timeout, triedKey, token) => KmsPlugin.ProbeAsync(endpoint, timeout, triedKey, time, token),
+                (endpoint, timeout, triedKey, token) => KmsPluginProbe.ProbeAsync(endpoint, timeout, triedKey, time, token),
                 time
             ),
             KubeletRollbackGuard = new KubeletRollbackGuard(paths, KubeletRollbackGuard.HostUptime),
@@ -191,7 +191,7 @@ internal sealed class ActiveAgent : IDisposable
                 new ContainerdContentClient(paths.WithRuntime(node.RuntimeSocket).RuntimeSocket, time),
                 time
             ),
-            Registries = new RegistryHostsWriter(new RegistryHosts(paths, time), cri, time, _core.Logger),
+            Registries = new RegistryHostsWriter(new ContainerdRegistryConfig(paths, time), cri, time, _core.Logger),
             Shutdown = _core.Shutdown,
             Checks = new RevisionPreflightChecks(
                 paths,
@@ -225,7 +225,7 @@ internal sealed class ActiveAgent : IDisposable
         var slotClients = _core.Own(new ApiServerClients(paths, time, logger));
         var health = _core.Own(
             new PodHealthProbe(
-                new LocalApiServerIdentity(paths, time).AnswersAsync,
+                new LocalApiServerProbe(paths, time).AnswersAsync,
                 new ApiServerSmokeTest(node.Name, slotClients.Agent, slotClients.Operator, time),
                 TokenSignerCheck.Of(parts.Manifests.Read, slotClients.Agent)
             )

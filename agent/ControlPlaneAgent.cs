@@ -31,7 +31,7 @@ internal static class ControlPlaneAgent
         var (paths, time) = (options.Paths, options.Time);
 
         // Declared before it is created, because of a cycle: `core` asks whether the virtual IP is held, and the holder needs `core`.
-        AddressHolder? virtualIP = null;
+        VirtualIPController? virtualIP = null;
         var core = new SharedAgentServices(options, node, endpoint, Api, () => virtualIP?.Status?.Held == true);
         var (api, logger) = (core.Api, core.Logger);
         var etcd = core.Own(new NodeEtcd(paths, node, core.Cri, new EtcdMetrics(core.Meter), time));
@@ -53,7 +53,7 @@ internal static class ControlPlaneAgent
         virtualIP = Holder(core);
         var parts = new ControlPlaneDependencies(etcd, slots, failover);
         var demotion = new Demotion(paths, node, api, parts, core.Cri, () => core.View.Observation, time);
-        var role = new AgentRole(parts)
+        var role = new AgentRoleComponents(parts)
         {
             Gate = new GateClient(new EtcdGateStore(core.Own(new EtcdClientPool(EtcdCredentialFiles.Agent(paths)))), time),
             Operators = operators,
@@ -91,7 +91,7 @@ internal static class ControlPlaneAgent
             core.Options.Time
         );
 
-    private static LeaderWatch Leader(SharedAgentServices core) =>
+    private static OperatorLeaseWatchdog Leader(SharedAgentServices core) =>
         new(
             core.Client,
             core.Memory,
@@ -118,12 +118,12 @@ internal static class ControlPlaneAgent
             core.Logger
         );
 
-    private static AddressHolder Holder(SharedAgentServices core)
+    private static VirtualIPController Holder(SharedAgentServices core)
     {
         var (paths, time, node, memory) = (core.Options.Paths, core.Options.Time, core.Node, core.Memory);
         var probe = core.Own(new ApiServerProbe(Path.Combine(paths.PkiDirectory, "ca.crt"), VirtualIPEligibility.ProbeTimeout));
         var pool = core.Own(new EtcdClientPool(EtcdCredentialFiles.Agent(paths), VirtualIPLease.Deadlines));
-        return new AddressHolder(
+        return new VirtualIPController(
             node.Name,
             new VirtualIPSpecReader(paths).Read,
             spec => new VirtualAddress(spec, node.Addresses.Split(','), time),

@@ -46,7 +46,7 @@ public static class NodeAgent
         var logger = options.Loggers.CreateLogger("Cpctl.Agent");
         using var probe = new ApiServerProbe(Path.Combine(options.Paths.PkiDirectory, "ca.crt"), LocalEndpoint.ProbeTimeout);
         var slots = new ApiServerSlots(options.Paths, options.Time);
-        var own = new LocalApiServerIdentity(options.Paths, options.Time);
+        var own = new LocalApiServerProbe(options.Paths, options.Time);
         var port = new ApiPortRedirector(
             options.Paths,
             slots,
@@ -74,7 +74,7 @@ public static class NodeAgent
         var servers = new ServersFile(options.Paths);
         var discovery = new ApiServerDiscovery(ComponentPorts.ServerAnnouncements, probe.IsReadyAsync, options.Time, logger);
         // A node that has left the cluster proxies to no API server, but only from the next start: its kubelet must first see its pods go.
-        var hasLeft = NodeFromAgentState.HasLeft(options.Paths);
+        var hasLeft = StoredNodeStateReader.HasLeft(options.Paths);
         using var endpoint = new LocalEndpoint(
             ComponentPorts.LocalEndpoint,
             () =>

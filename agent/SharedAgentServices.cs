@@ -70,7 +70,7 @@ internal sealed class SharedAgentServices : IDisposable
         {
             Heartbeat = node.Role == NodeRole.Worker ? AgentLiveness.WorkerHeartbeat : AgentLiveness.ControlPlaneHeartbeat,
         };
-        Undo = new RevisionUndo(Memory, new StagedRevisions(paths, node));
+        Undo = new RevisionReverter(Memory, new StagedRevisions(paths, node));
         Events = new EventQueue(new EventRecorder(Client, "cpctl-agent", node.Name, time, ApiLogger), time);
         News = new NodeEvents(node, () => Api.Node, Events, new AgentStepMetrics(Meter, time));
     }
@@ -107,7 +107,7 @@ internal sealed class SharedAgentServices : IDisposable
 
     public StatusReporter Reporter { get; }
 
-    public RevisionUndo Undo { get; }
+    public RevisionReverter Undo { get; }
 
     public EventQueue Events { get; }
 

@@ -17,17 +17,17 @@ internal static class WorkerAgent
         var promotion = new Promotion(
             options.Paths,
             node,
-            (WorkerApi)core.Api,
+            (WorkerAgentApi)core.Api,
             core.Client,
             core.Cri,
             () => core.View.Observation is { IsCommitted: true, KubeletTrialIsOpen: false, IsShuttingDown: false },
             options.Time,
             core.Logger
         );
-        return new(core, new AgentRole(ControlPlane: null) { Watches = [promotion.RunAsync] });
+        return new(core, new AgentRoleComponents(ControlPlane: null) { Watches = [promotion.RunAsync] });
     }
 
-    private static WorkerApi Api(SharedAgentServices core) =>
+    private static WorkerAgentApi Api(SharedAgentServices core) =>
         new(core.Client, core.Node, core.Staged, core.Memory, core.Capabilities, core.Wakeup, core.Options.Time, core.ApiLogger)
         {
             IsBeingPromoted = () => Directory.Exists(core.Options.Paths.NextRoleDirectory),

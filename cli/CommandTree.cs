@@ -82,7 +82,7 @@ internal static class CommandTree
             VersionCommand.Create(services),
             CompletionCommand.Create(services),
             AgentCommand.Create(services),
-            RunnerCommands.AddTo(MachineCommand.Create(services), services, CommandLine.RunAsync),
+            ForwardedJobCommands.AddTo(MachineCommand.Create(services), services, CommandLine.RunAsync),
             OperatorCommand.Create(services),
             WorkstationHelperCommand.Create(services),
             // etcd-launch and verify-pod are listed only to reserve their names: the Program class runs them without this parser.

@@ -7,7 +7,7 @@ using Cpctl.Updates.Verification;
 
 // Run etcd-launch before setting up the parser, the terminal and TLS, because that setup would delay etcd's start.
 if (args is ["etcd-launch", ..])
-    return await EtcdLaunch.RunAsync(args[1..], Console.Error, TimeProvider.System);
+    return await EtcdLauncher.RunAsync(args[1..], Console.Error, TimeProvider.System);
 
 // Run verify-pod before setting up the parser, the terminal and TLS, which would distort the times that `cpctl verify` reports.
 if (args is ["verify-pod", ..])

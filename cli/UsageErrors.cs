@@ -10,7 +10,7 @@ internal static class UsageErrors
 {
     public static int Write(ParseResult parsed, TerminalWriter error)
     {
-        foreach (var message in parsed.Errors.Select(problem => UrlPasswords.Hide(problem.Message)).Distinct())
+        foreach (var message in parsed.Errors.Select(problem => UrlPasswordRedactor.Hide(problem.Message)).Distinct())
             error.WriteLine($"error: {message}");
         var path = new List<string>();
         for (var result = parsed.CommandResult; result is not null; result = result.Parent as System.CommandLine.Parsing.CommandResult)

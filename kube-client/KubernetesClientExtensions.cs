@@ -22,7 +22,7 @@ public static class KubernetesClientExtensions
         ?? throw new KubernetesApiException(System.Net.HttpStatusCode.NotFound, "NotFound", $"{type.Plural} \"{name}\" not found");
 
     /// <summary>Gets the live object that a manifest names; null if it does not exist.</summary>
-    /// <exception cref="ArgumentException">The manifest's kind is not in <see cref="KindUrlTable"/>.</exception>
+    /// <exception cref="ArgumentException">The manifest's kind is not in <see cref="ApiPathsByKind"/>.</exception>
     public static async Task<JsonObject?> TryGetAsync(
         this IKubernetesClient client,
         JsonObject manifest,
@@ -31,7 +31,7 @@ public static class KubernetesClientExtensions
     {
         try
         {
-            return await client.GetObjectAsync(KindUrlTable.PathOf(manifest), cancellationToken);
+            return await client.GetObjectAsync(ApiPathsByKind.PathOf(manifest), cancellationToken);
         }
         catch (KubernetesApiException ex) when (ex.IsNotFound)
         {

@@ -21,7 +21,7 @@ public sealed record ProgramRunResult(int ExitCode, string Output, string Error)
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
             };
-            using var process = Programs.Start(start);
+            using var process = ExternalPrograms.Start(start);
             var output = process.StandardOutput.ReadToEndAsync(cancellationToken);
             var error = process.StandardError.ReadToEndAsync(cancellationToken);
             await process.WaitForExitAsync(cancellationToken);

@@ -70,7 +70,7 @@ internal sealed class ClusterAdminAccess : IDisposable
             );
         }
 
-        var administrator = ShortLivedAdministrator.Of(
+        var administrator = ShortLivedAdminCredentials.Of(
             ClusterConnectionConfig.FromKubeconfig(paths.AdminKubeconfig),
             SignerSet.TryLoad(paths) ?? KubeadmSigners(paths, Guid.Empty, new EncryptionKeys { Active = EncryptionKey.None }, time),
             $"cpctl:administrator:{services.Host.HostName}",
@@ -100,7 +100,7 @@ internal sealed class ClusterAdminAccess : IDisposable
     public static EtcdClientPool EtcdPool(NodePaths paths) => new(new KubeadmNode(paths, "", []).EtcdClient);
 
     /// <summary>Returns the host in an etcd member's peer URL; null if it has none.</summary>
-    public static string? AddressOf(MemberInfo member) =>
+    public static string? AddressOf(EtcdMemberListEntry member) =>
         member.PeerUrls is [var url, ..] && Uri.TryCreate(url, UriKind.Absolute, out var peer) ? peer.IdnHost : null;
 
     public Task<ClusterView> ObserveAsync(CancellationToken cancellationToken) =>

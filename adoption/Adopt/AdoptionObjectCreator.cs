@@ -27,7 +27,7 @@ internal sealed class AdoptionObjectCreator(NodeServices services, ClusterAdminA
             ?? NodeAdoptionCheck.Signers(KubeadmNode.Read(services.Paths, services.Host), id, services.Time);
         var revision = Revision.After(
             null,
-            RevisionRenderer.Render(spec, new ClusterFacts(id, spec.ControlPlaneEndpoint!, spec.Images.Cpctl!))
+            RevisionRenderer.Render(spec, new ClusterRenderInputs(id, spec.ControlPlaneEndpoint!, spec.Images.Cpctl!))
         );
         await EnsureAsync(ResourceTypes.Secrets, RevisionSecret.Of(revision, signers));
         await EnsureAsync(

@@ -106,7 +106,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
         CancellationToken cancellationToken
     )
     {
-        var derived = KubeadmSpec.Of(node, node.ReadEndpoint(), inPlace: true);
+        var derived = SpecFromKubeadmNode.Of(node, node.ReadEndpoint(), inPlace: true);
         var fields = SpecPatch.Merge(derived.Fields, options.Patch?.Fields ?? []);
         var spec = await CompleteAsync(node, fields, cancellationToken);
         var nodes = await cluster.Api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);

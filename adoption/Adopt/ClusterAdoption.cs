@@ -26,7 +26,7 @@ namespace Cpctl.Adoption.Adopt;
 /// </summary>
 /// <param name="planText">Formats the plan that the user confirms.</param>
 public sealed class ClusterAdoption(
-    BackupOpenServices access,
+    BackupOpenDependencies access,
     AdoptionOptions options,
     IUserDialog dialog,
     Func<AdoptionPlan, string> planText

@@ -29,7 +29,7 @@ internal static class CertificateRules
             Run
         );
 
-    private static IEnumerable<Finding> Run(DoctorFacts facts) =>
+    private static IEnumerable<Finding> Run(DoctorObservations facts) =>
         facts.Certificates.Judge(files =>
             files
                 .OrderBy(file => First(file)?.NotAfter)
@@ -38,19 +38,19 @@ internal static class CertificateRules
         );
 
     /// <summary>Returns the file's first certificate. CAs are skipped, unless the file is one that a key rotation renews.</summary>
-    private static CertificateFacts? First(InspectedFile file) =>
+    private static CertificateSummary? First(InspectedCertificateFile file) =>
         file
             .Inspection.Certificates.FirstOrDefault(one => !one.IsAuthority || file.File.Renewer == CertificateRenewer.Rotation)
             ?.Certificate;
 
-    private static IEnumerable<Finding> Defects(InspectedFile file, DoctorFacts facts) =>
+    private static IEnumerable<Finding> Defects(InspectedCertificateFile file, DoctorObservations facts) =>
         file.Inspection.Defects.Select(defect =>
             FileInspector.IsExposure(defect)
                 ? Finding.Warning(defect, "Run `chmod 600` on the file. If others may have read the key, replace it.")
                 : Finding.Error($"{file.File.Path}: {defect}", Remedy(file, facts))
         );
 
-    private static IEnumerable<Finding> Expiry(InspectedFile file, DoctorFacts facts)
+    private static IEnumerable<Finding> Expiry(InspectedCertificateFile file, DoctorObservations facts)
     {
         if (First(file) is not { } certificate)
             yield break;
@@ -91,7 +91,7 @@ internal static class CertificateRules
         }
     }
 
-    private static string Remedy(InspectedFile file, DoctorFacts facts) =>
+    private static string Remedy(InspectedCertificateFile file, DoctorObservations facts) =>
         file.File.Renewer switch
         {
             _ when First(file)?.NotBefore > facts.Now => "Compare this machine's clock with the right time: `timedatectl`.",

@@ -18,12 +18,12 @@ internal static class ComponentHealthRules
 
     public static DoctorCheck Manifests { get; } = new("manifests", "Duplicate, stray and missing static pod manifests", OfManifests);
 
-    private static IEnumerable<Finding> OfComponents(DoctorFacts facts) =>
+    private static IEnumerable<Finding> OfComponents(DoctorObservations facts) =>
         facts.Api.Own is { } own
             ? own.Judge(objects => Status(objects, facts.Now))
             : facts.Api.Nodes.Judge(nodes => facts.Api.Pods.Judge(pods => Pods(nodes, pods, facts)));
 
-    private static IEnumerable<Finding> OfApi(DoctorFacts facts)
+    private static IEnumerable<Finding> OfApi(DoctorObservations facts)
     {
         if (facts.Api.Version.Problem is { } problem)
         {
@@ -44,12 +44,12 @@ internal static class ComponentHealthRules
         }
     }
 
-    private static IEnumerable<Finding> Status(OwnObjects own, DateTimeOffset now) =>
+    private static IEnumerable<Finding> Status(CpctlApiObjects own, DateTimeOffset now) =>
         StatusReportBuilder
             .OfCluster(own.ControlPlane, own.Nodes, now)
             .Problems.Select(problem => Finding.Warning(problem, "Run `cpctl status` for the details."));
 
-    private static IEnumerable<Finding> Pods(IReadOnlyList<KubeNode> nodes, IReadOnlyList<ComponentPod> pods, DoctorFacts facts)
+    private static IEnumerable<Finding> Pods(IReadOnlyList<KubeNode> nodes, IReadOnlyList<ComponentPod> pods, DoctorObservations facts)
     {
         foreach (var node in nodes.Where(node => NodeLabels.IsControlPlane(node.Metadata.Labels)))
         {
@@ -74,10 +74,10 @@ internal static class ComponentHealthRules
         }
     }
 
-    private static IEnumerable<string> Expected(DoctorFacts facts) =>
+    private static IEnumerable<string> Expected(DoctorObservations facts) =>
         ComponentPod.Components.Where(component => component != ComponentNames.Etcd || facts.Node.Kubeadm is not { HasExternalEtcd: true });
 
-    private static IEnumerable<Finding> OfManifests(DoctorFacts facts)
+    private static IEnumerable<Finding> OfManifests(DoctorObservations facts)
     {
         var (files, isKubeadm) = (facts.Node.Manifests, facts.Node.Kubeadm is not null);
         foreach (var file in files)

@@ -25,12 +25,12 @@ internal static class DataProtectionRules
     public static DoctorCheck Backup { get; } =
         new("backup", "With kubeadm, fewer than one etcd snapshot a week. With cpctl, no current backup", OfBackups);
 
-    private static IEnumerable<Finding> OfBackups(DoctorFacts facts) =>
+    private static IEnumerable<Finding> OfBackups(DoctorObservations facts) =>
         facts.Api.Own is { } own
             ? own.Judge(objects => Backups(objects.ControlPlane, facts.Now))
             : facts.Etcd.View.Judge(view => Snapshots(view, facts));
 
-    private static IEnumerable<Finding> OfProvider(string provider, DoctorFacts facts)
+    private static IEnumerable<Finding> OfProvider(string provider, DoctorObservations facts)
     {
         const string Rotate = "Run `cpctl certs rotate encryption`.";
         if (provider == EncryptionProviderEntry.NoEncryption)
@@ -80,7 +80,7 @@ internal static class DataProtectionRules
             .Select(message => Finding.Warning(message, "Run `cpctl backup create` now, and check spec.backup."));
 
     /// <summary>Checks for backups through etcd's count of snapshots sent to any tool, because kubeadm records no backups.</summary>
-    private static IEnumerable<Finding> Snapshots(ClusterView view, DoctorFacts facts)
+    private static IEnumerable<Finding> Snapshots(ClusterView view, DoctorObservations facts)
     {
         var members = (
             from metrics in facts.Etcd.Metrics.Values

@@ -6,7 +6,7 @@ namespace Cpctl.Adoption.Doctor;
 internal static class DoctorCheckRunner
 {
     /// <param name="ignored">The checks whose findings are downgraded to notices.</param>
-    public static DoctorReport Of(DoctorFacts facts, IReadOnlyCollection<string> ignored)
+    public static DoctorReport Of(DoctorObservations facts, IReadOnlyCollection<string> ignored)
     {
         var findings = DoctorChecks
             .Definitions.SelectMany(check => check.Run(facts))

@@ -36,7 +36,7 @@ internal sealed record DoctorNode(NodePaths Paths, string Name, IReadOnlyList<St
             : throw Refusal($"{paths.KubernetesDirectory} has no manifest and no certificate of a control plane");
     }
 
-    public IReadOnlyList<InspectedFile> InspectCertificates(DateTimeOffset now) =>
+    public IReadOnlyList<InspectedCertificateFile> InspectCertificates(DateTimeOffset now) =>
         [.. (Kubeadm is null ? OwnCertificates() : KubeadmCertificates.Of(Kubeadm)).Select(file => Inspect(file, now))];
 
     /// <summary>
@@ -69,7 +69,7 @@ internal sealed record DoctorNode(NodePaths Paths, string Name, IReadOnlyList<St
                 path.EndsWith("ca.crt", StringComparison.Ordinal) ? CertificateRenewer.Rotation : CertificateRenewer.Agent
             ));
 
-    private static InspectedFile Inspect(CertificateFile file, DateTimeOffset now)
+    private static InspectedCertificateFile Inspect(CertificateFile file, DateTimeOffset now)
     {
         try
         {

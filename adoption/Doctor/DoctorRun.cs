@@ -18,11 +18,11 @@ public sealed class DoctorRun(NodeServices services, StaleStatusCheck staleness)
     {
         using var deadline = new ObservationDeadline(Limit, services.Time, cancellationToken);
         var (node, now) = (DoctorNode.Read(services), services.Time.GetUtcNow());
-        using var apiObserver = new ApiFactsCollector(node, deadline, services.Time, staleness);
+        using var apiObserver = new DoctorApiObserver(node, deadline, services.Time, staleness);
         using var etcdObserver = new EtcdObserver(node, deadline);
         var api = apiObserver.ObserveAsync();
         var etcd = etcdObserver.ObserveAsync(api);
-        var facts = new DoctorFacts
+        var facts = new DoctorObservations
         {
             Now = now,
             Node = node,

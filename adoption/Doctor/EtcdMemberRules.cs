@@ -22,7 +22,7 @@ internal static class EtcdMemberRules
     public static DoctorCheck EtcdAlarms { get; } =
         new("etcd-alarms", "NOSPACE and CORRUPT", facts => facts.Etcd.View.Judge(view => Alarms(view, facts)));
 
-    private static IEnumerable<Finding> Health(ClusterView view, DoctorFacts facts)
+    private static IEnumerable<Finding> Health(ClusterView view, DoctorObservations facts)
     {
         var remedy = facts.Remedy(
             "Check that the member's machine is up, and read etcd's log there: `crictl ps -a --name etcd`, then `crictl logs`.",
@@ -53,7 +53,7 @@ internal static class EtcdMemberRules
         }
     }
 
-    private static IEnumerable<Finding> AgainstNodes(ClusterView view, DoctorFacts facts)
+    private static IEnumerable<Finding> AgainstNodes(ClusterView view, DoctorObservations facts)
     {
         if (facts.Node.Kubeadm is { HasExternalEtcd: true } || view.Members.Count == 0)
             return [];
@@ -92,7 +92,7 @@ internal static class EtcdMemberRules
             Uri.TryCreate(peer, UriKind.Absolute, out var url) && node.Status?.Addresses.Any(own => own.Address == url.IdnHost) == true
         );
 
-    private static IEnumerable<Finding> Alarms(ClusterView view, DoctorFacts facts)
+    private static IEnumerable<Finding> Alarms(ClusterView view, DoctorObservations facts)
     {
         if (view.Members.All(member => member.Status is null))
             return [DoctorCheck.Unchecked("no etcd member answers")];
@@ -129,7 +129,7 @@ internal static class EtcdMemberRules
     /// <summary>Returns the messages of the etcd problems with the given reason code, as <c>cpctl status</c> shows them.</summary>
     private static IEnumerable<string> Problems(ClusterView view, string reason) =>
         EtcdHealthRules
-            .Problems(MembershipStatus.Of(view, [], knownEpoch: null), nodes: null)
+            .Problems(EtcdClusterStatusBuilder.Of(view, [], knownEpoch: null), nodes: null)
             .Where(problem => problem.Reason == reason)
             .Select(problem => problem.Message);
 }

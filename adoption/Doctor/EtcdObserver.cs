@@ -32,7 +32,7 @@ internal sealed class EtcdObserver(DoctorNode node, ObservationDeadline deadline
     private readonly EtcdClientPool _pool = new(node.Kubeadm?.EtcdClient ?? EtcdCredentialFiles.Agent(node.Paths), Timeouts);
 
     /// <param name="api">Awaited only if the local etcd member is silent, to find the other members' URLs in etcd's mirror pods.</param>
-    public async Task<EtcdFacts> ObserveAsync(Task<ApiFacts> api)
+    public async Task<EtcdFacts> ObserveAsync(Task<ApiObservations> api)
     {
         var near = node.Kubeadm?.EtcdServers ?? [EtcdUrls.Local];
         var view = await ViewAsync(near);
@@ -53,10 +53,10 @@ internal sealed class EtcdObserver(DoctorNode node, ObservationDeadline deadline
 
     public void Dispose() => _pool.Dispose();
 
-    private Task<ObservedFact<ClusterView>> ViewAsync(IReadOnlyCollection<string> endpoints) =>
+    private Task<ObservationResult<ClusterView>> ViewAsync(IReadOnlyCollection<string> endpoints) =>
         deadline.ObserveAsync("etcd", token => new ClusterObserver(_pool).ObserveAsync(endpoints, token));
 
-    private async Task<(ulong, ObservedFact<IReadOnlyDictionary<string, double>>)> MetricsAsync(ObservedMember member) =>
+    private async Task<(ulong, ObservationResult<IReadOnlyDictionary<string, double>>)> MetricsAsync(ObservedMember member) =>
         (
             member.Id,
             await deadline.ObserveAsync($"the metrics of etcd member {member.Info.Display}", token =>

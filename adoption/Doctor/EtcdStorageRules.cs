@@ -23,7 +23,10 @@ internal static class EtcdStorageRules
     public static DoctorCheck EtcdRelease { get; } =
         new("etcd-release", "A release with a known fault", facts => EachMember(facts, Release));
 
-    private static IEnumerable<Finding> EachMember(DoctorFacts facts, Func<ObservedMember, DoctorFacts, IEnumerable<Finding>> rule) =>
+    private static IEnumerable<Finding> EachMember(
+        DoctorObservations facts,
+        Func<ObservedMember, DoctorObservations, IEnumerable<Finding>> rule
+    ) =>
         facts.Etcd.View.Judge(view =>
             view.Members.Count == 0
                 ? [DoctorCheck.Unchecked("no etcd member answers")]
@@ -34,7 +37,7 @@ internal static class EtcdStorageRules
                 )
         );
 
-    private static IEnumerable<Finding> Size(ObservedMember member, DoctorFacts facts)
+    private static IEnumerable<Finding> Size(ObservedMember member, DoctorObservations facts)
     {
         var metrics = facts.Etcd.Metrics[member.Id];
         if (metrics.Value is null || !metrics.Value.TryGetValue(EtcdObserver.Quota, out var quota))
@@ -54,7 +57,7 @@ internal static class EtcdStorageRules
         }
     }
 
-    private static IEnumerable<Finding> Fragmentation(ObservedMember member, DoctorFacts facts)
+    private static IEnumerable<Finding> Fragmentation(ObservedMember member, DoctorObservations facts)
     {
         if (Defaults.IsFragmented(member))
         {
@@ -66,7 +69,7 @@ internal static class EtcdStorageRules
         }
     }
 
-    private static IEnumerable<Finding> Disk(ObservedMember member, DoctorFacts facts)
+    private static IEnumerable<Finding> Disk(ObservedMember member, DoctorObservations facts)
     {
         var metrics = facts.Etcd.Metrics[member.Id];
         if (metrics.Value is null || LatencyMeter.DiskMillisecondsSinceStart(metrics.Value) is not { } mean)
@@ -85,7 +88,7 @@ internal static class EtcdStorageRules
         }
     }
 
-    private static IEnumerable<Finding> Release(ObservedMember member, DoctorFacts facts) =>
+    private static IEnumerable<Finding> Release(ObservedMember member, DoctorObservations facts) =>
         ReleaseVersion.TryParse(member.Status!.Version) is not { } version
             ? [DoctorCheck.Unchecked($"\"{member.Status.Version}\" is not a release of etcd")]
             : EtcdVersionTable

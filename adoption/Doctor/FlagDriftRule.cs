@@ -30,7 +30,7 @@ internal static partial class FlagDriftRule
             Run
         );
 
-    private static IEnumerable<Finding> Run(DoctorFacts facts) =>
+    private static IEnumerable<Finding> Run(DoctorObservations facts) =>
         facts.Api.Pods.Judge(all =>
             from pod in all.OrderBy(pod => pod.Node, StringComparer.Ordinal)
             group pod by pod.Component into pods

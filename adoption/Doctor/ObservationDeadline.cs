@@ -10,7 +10,7 @@ internal sealed class ObservationDeadline(TimeSpan limit, TimeProvider time, Can
 
     /// <param name="source">Names what is read, for the error message.</param>
     /// <exception cref="OperationCanceledException">The user interrupted the command.</exception>
-    public async Task<ObservedFact<T>> ObserveAsync<T>(string source, Func<CancellationToken, Task<T>> read)
+    public async Task<ObservationResult<T>> ObserveAsync<T>(string source, Func<CancellationToken, Task<T>> read)
         where T : class
     {
         var token = _timeout.Token;

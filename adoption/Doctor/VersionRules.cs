@@ -21,7 +21,7 @@ internal static class VersionRules
             facts.Api.RemovedApis.Judge(uses => uses.Select(use => Removed(use, facts.Api.Version.Value!)))
         );
 
-    private static IEnumerable<Finding> Components(IReadOnlyList<ComponentPod> pods, DoctorFacts facts)
+    private static IEnumerable<Finding> Components(IReadOnlyList<ComponentPod> pods, DoctorObservations facts)
     {
         foreach (var pod in pods.Where(pod => pod.Component != ComponentNames.Etcd && ImageTag.Version(pod.Image) is null))
             yield return DoctorCheck.Unchecked($"the image {pod.Image} names no version");
@@ -51,7 +51,7 @@ internal static class VersionRules
         }
     }
 
-    private static IEnumerable<Finding> Kubelets(IReadOnlyList<KubeNode> nodes, DoctorFacts facts)
+    private static IEnumerable<Finding> Kubelets(IReadOnlyList<KubeNode> nodes, DoctorObservations facts)
     {
         ReleaseVersion[] servers =
         [

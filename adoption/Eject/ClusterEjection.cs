@@ -22,7 +22,7 @@ using Cpctl.Recovery.Destinations;
 namespace Cpctl.Adoption.Eject;
 
 /// <summary><c>cpctl eject</c>: hands a cpctl cluster over to kubeadm with its current settings and keys.</summary>
-public sealed class ClusterEjection(BackupOpenServices access, IUserDialog dialog)
+public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog dialog)
 {
     private const string Refusal = "the cluster can't be ejected";
 
@@ -67,7 +67,7 @@ public sealed class ClusterEjection(BackupOpenServices access, IUserDialog dialo
     internal static IEnumerable<string> Refusals(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> nodes, ClusterView view)
     {
         var (spec, status) = (controlPlane.Spec, controlPlane.Status);
-        if (FirstReleaseOperator.Manages(controlPlane))
+        if (LegacyOperatorCheck.Manages(controlPlane))
             yield return "the cluster runs an earlier cpctl: upgrade it to this one first";
         if (spec.VirtualIP is not null)
             yield return "cpctl's agents hold the virtual address: move the endpoint to a load balancer, and remove spec.virtualIP";
@@ -141,7 +141,7 @@ public sealed class ClusterEjection(BackupOpenServices access, IUserDialog dialo
             Changed = nodes,
             Kubeadm = translation.Translate(
                 earlier?.Data?.GetValueOrDefault("ClusterConfiguration") is { } text
-                    ? KubectlDocuments.FirstDocument(text) as JsonObject
+                    ? KubectlDocumentReader.FirstDocument(text) as JsonObject
                     : null
             ),
         };

@@ -55,7 +55,7 @@ internal static class KubeadmObjectCreator
     {
         var (spec, node) = (record.ReadSpec(), KubeadmNode.Read(services.Paths, services.Host));
         var kubelet = RevisionRenderer
-            .RenderWorker(spec, new ClusterFacts(Guid.Empty, spec.ControlPlaneEndpoint!, spec.Images.Cpctl!))
+            .RenderWorker(spec, new ClusterRenderInputs(Guid.Empty, spec.ControlPlaneEndpoint!, spec.Images.Cpctl!))
             .Files.First(file => file.Path == new NodePaths().KubeletConfigFile);
         var own = KubeadmFileGenerator.Documents(
             record.Kubeadm!.Cluster,

@@ -49,7 +49,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
             Spec = task.Spec,
             KubernetesVersion = task.Spec.Version,
         };
-        var report = await PreflightChecks.OfAdoption(host, work.Cri, work.Services.Time).RunAsync(subject, cancellationToken);
+        var report = await PreflightRunner.OfAdoption(host, work.Cri, work.Services.Time).RunAsync(subject, cancellationToken);
         List<string> problems = [.. report.Blocking.Select(Text), .. Machine(host)];
         List<string> losses = [.. report.Warnings.Where(finding => finding.Check == FirewallCheck.Definition.Name).Select(Text)];
         Kubelet(problems, losses);
@@ -57,7 +57,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
             ControlPlane(problems, losses);
         if (pulls && problems.Count == 0)
         {
-            var facts = new ClusterFacts(Guid.Empty, "", task.Spec.Images.Cpctl!);
+            var facts = new ClusterRenderInputs(Guid.Empty, "", task.Spec.Images.Cpctl!);
             problems.AddRange(
                 await work.PullAsync(task.Node.IsWorker ? [facts.CpctlImage] : Images.All(task.Spec, facts), cancellationToken)
             );
@@ -142,7 +142,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         if (ComponentPod.Components.Any(component => StaticPodManifestFile.PodOf(_node.Manifests, component) is null))
             return;
 
-        var own = KubeadmSpec.Of(_node, _node.ReadEndpoint(), inPlace: true);
+        var own = SpecFromKubeadmNode.Of(_node, _node.ReadEndpoint(), inPlace: true);
         losses.AddRange([.. own.LeftOut, .. RestorePatch.Differences(own.Fields, origin.Derived)]);
         foreach (
             var (what, version, wanted) in new[]

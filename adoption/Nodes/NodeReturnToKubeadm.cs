@@ -180,7 +180,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
             (ComponentNames.Scheduler, ComponentPorts.Scheduler),
         ];
         await Task.WhenAll(components.Select(component => StartAsync(component.Name, Grace, cancellationToken)));
-        using var health = new HealthEndpoints();
+        using var health = new HealthEndpointProbe();
         foreach (var (name, port) in components)
         {
             var pod = StaticPodManifestFile.PodOf(StaticPodManifestFile.ReadAll(_paths), name)!;

@@ -23,7 +23,7 @@ internal sealed class NodeTaskContext : IPhaseProgress, IDisposable
     /// <param name="report">Receives each new line of progress.</param>
     public NodeTaskContext(NodeTask task, NodeServices services, Action<string> report)
     {
-        var socket = RuntimeSocketChoice.Remembered(services.Paths) ?? KubeadmNode.Read(services.Paths, services.Host).RuntimeSocket;
+        var socket = RuntimeSocketSelector.Remembered(services.Paths) ?? KubeadmNode.Read(services.Paths, services.Host).RuntimeSocket;
         (Task, Services, _report) = (task, new(services.Time, services.Host, services.Paths.WithRuntime(socket)), report);
         Cri = new CriClient(Paths.RuntimeSocket, Time);
     }
@@ -40,7 +40,7 @@ internal sealed class NodeTaskContext : IPhaseProgress, IDisposable
 
     public NodeTaskTarget Node => Task.Node;
 
-    public KubeletSupervision Kubelet => new(Services.Host, Paths);
+    public KubeletServiceManager Kubelet => new(Services.Host, Paths);
 
     /// <summary>Stores the task's state, so that the task can resume after a reboot.</summary>
     public void Save(NodeTask task) => NodeTaskFiles.Write(Paths, Task = task);
@@ -53,7 +53,7 @@ internal sealed class NodeTaskContext : IPhaseProgress, IDisposable
         Func<CancellationToken, Task<string?>> missing,
         CancellationToken cancellationToken
     ) =>
-        new KubeletWait(Services, Cri, new Polling(Time, TimeSpan.FromMilliseconds(250)), pods).UntilAsync(
+        new KubeletConditionWaiter(Services, Cri, new Polling(Time, TimeSpan.FromMilliseconds(250)), pods).UntilAsync(
             what,
             GoDuration.Parse(Task.Spec.Rollout.VerifyTimeout),
             missing,
@@ -64,7 +64,7 @@ internal sealed class NodeTaskContext : IPhaseProgress, IDisposable
 
     /// <summary>Stops static pods whose manifests are gone.</summary>
     public Task StopAsync(IReadOnlyCollection<string> pods, TimeSpan grace, CancellationToken cancellationToken) =>
-        new StaticPodStop(Cri, Node.Name, new Polling(Time)).UntilGoneAsync(pods, grace, _ => { }, cancellationToken);
+        new StaticPodStopper(Cri, Node.Name, new Polling(Time)).UntilGoneAsync(pods, grace, _ => { }, cancellationToken);
 
     /// <summary>Runs work that may stop the node's etcd member, while holding the cluster-wide lock for disrupting a node.</summary>
     /// <exception cref="CpctlException">Exit code 3: etcd can't spare the member.</exception>
@@ -84,7 +84,7 @@ internal sealed class NodeTaskContext : IPhaseProgress, IDisposable
     /// <summary>Pulls the images that the node lacks.</summary>
     /// <returns>One sentence for each that can't be pulled.</returns>
     public async Task<IEnumerable<string>> PullAsync(IEnumerable<string> images, CancellationToken cancellationToken) =>
-        from failure in await new ImagePrePull(Services.Host, Cri, Paths).PullAsync(pause: null, images, this, cancellationToken)
+        from failure in await new ImagePrePuller(Services.Host, Cri, Paths).PullAsync(pause: null, images, this, cancellationToken)
         select $"{failure.Key} can't be pulled: {failure.Value}";
 
     public void Report(string message)

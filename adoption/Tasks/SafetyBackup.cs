@@ -17,7 +17,7 @@ internal static class SafetyBackup
     /// <param name="occasion">The suffix of the file's name.</param>
     /// <returns>The path of the backup bundle, which has passed a test restore.</returns>
     public static async Task<string> MakeAsync(
-        BackupOpenServices access,
+        BackupOpenDependencies access,
         string occasion,
         IPhaseProgress progress,
         CancellationToken cancellationToken

@@ -30,7 +30,7 @@ internal static class CertificateReport
         ];
     }
 
-    private static CertificateStatus Status(string name, string path, CertificateFacts facts, string? renewedBy) =>
+    private static CertificateStatus Status(string name, string path, CertificateSummary facts, string? renewedBy) =>
         new()
         {
             Name = name,

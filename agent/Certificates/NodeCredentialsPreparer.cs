@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Agent.Certificates;
 
-/// <inheritdoc cref="INodePreparation"/>
+/// <inheritdoc cref="INodeCredentialsPreparer"/>
 internal sealed class NodeCredentialsPreparer(
     NodePaths paths,
     NodeIdentity node,
@@ -19,12 +19,12 @@ internal sealed class NodeCredentialsPreparer(
     ExpiredClientRestarter expired,
     TimeProvider time,
     ILogger logger
-) : INodePreparation
+) : INodeCredentialsPreparer
 {
     private readonly LocalSignerSetCache _own = new(paths);
     private readonly CpctlHostInstaller _programs = new(paths.BinDirectory);
 
-    public KeysStatus? Keys { get; private set; }
+    public ClusterKeysStatus? Keys { get; private set; }
 
     public NodeSigningKeysStatus? Signers => _own.Describe();
 
@@ -40,10 +40,10 @@ internal sealed class NodeCredentialsPreparer(
         _programs.Publish(CpctlHostInstaller.OfThisProcess());
     }
 
-    public Task RenewCertificatesAsync(CertificateRenewal? asked, CancellationToken cancellationToken) =>
+    public Task RenewCertificatesAsync(CertificateRenewalRequest? asked, CancellationToken cancellationToken) =>
         RenewAsync(asked, atLeast: 0, cancellationToken);
 
-    private async Task RenewAsync(CertificateRenewal? asked, long atLeast, CancellationToken cancellationToken)
+    private async Task RenewAsync(CertificateRenewalRequest? asked, long atLeast, CancellationToken cancellationToken)
     {
         if (RevisionSettingsFile.TryRead(paths) is { } settings && await signers.SyncAsync(atLeast, cancellationToken) is { } current)
         {
@@ -65,6 +65,6 @@ internal sealed class NodeCredentialsPreparer(
         }
     }
 
-    private static Func<string, bool>? Requested(CertificateRenewal? asked) =>
+    private static Func<string, bool>? Requested(CertificateRenewalRequest? asked) =>
         asked is null ? null : name => asked.Names.Count == 0 || asked.Names.Contains(name, StringComparer.Ordinal);
 }

@@ -14,12 +14,12 @@ namespace Cpctl.Agent.Certificates;
 /// 1.31 within a minute. An older kubelet never does, so it is restarted, which does not affect pods.
 /// </summary>
 internal sealed class ServedCertificateCheck(
-    INodePreparation files,
+    INodeCredentialsPreparer files,
     ServedFingerprint served,
     NodePaths paths,
     TimeProvider time,
     ILogger logger
-) : INodePreparation
+) : INodeCredentialsPreparer
 {
     private const string Kubelet = "kubelet";
 
@@ -28,14 +28,14 @@ internal sealed class ServedCertificateCheck(
 
     private (string Fingerprint, long Since)? _unread;
 
-    public KeysStatus? Keys => files.Keys;
+    public ClusterKeysStatus? Keys => files.Keys;
 
     public NodeSigningKeysStatus? Signers => files.Signers;
 
     public IReadOnlyList<CertificateStatus> Certificates { get; private set; } = [];
 
     /// <summary>
-    /// Creates the <see cref="INodePreparation"/> for the node's role, wrapped in this check. A worker gets its certificates from the
+    /// Creates the <see cref="INodeCredentialsPreparer"/> for the node's role, wrapped in this check. A worker gets its certificates from the
     /// operator; a control-plane node issues them with the CA keys on its disk.
     /// </summary>
     /// <param name="committed">The revision that the node runs; null while there is none.</param>
@@ -50,11 +50,11 @@ internal sealed class ServedCertificateCheck(
         ILogger logger
     )
     {
-        INodePreparation files =
+        INodeCredentialsPreparer files =
             node.Role == NodeRole.Worker
-                ? new WorkerPreparation(client, paths, node, committed, expired, time, logger)
+                ? new WorkerCredentialsPreparer(client, paths, node, committed, expired, time, logger)
                 : new NodeCredentialsPreparer(paths, node, Signers(), expired, time, logger);
-        var served = new ServedCertificates(node.Ip, ServedCertificates.PortOf, time);
+        var served = new ServedCertificateReader(node.Ip, ServedCertificateReader.PortOf, time);
         return new ServedCertificateCheck(files, served.FingerprintAsync, paths, time, logger);
 
         SigningKeysFetcher Signers() =>
@@ -67,7 +67,7 @@ internal sealed class ServedCertificateCheck(
         await CompareAsync(cancellationToken);
     }
 
-    public async Task RenewCertificatesAsync(CertificateRenewal? asked, CancellationToken cancellationToken)
+    public async Task RenewCertificatesAsync(CertificateRenewalRequest? asked, CancellationToken cancellationToken)
     {
         await files.RenewCertificatesAsync(asked, cancellationToken);
         await CompareAsync(cancellationToken);

@@ -31,11 +31,17 @@ internal sealed class AgentClusterClient : IAgentApi
         _client = client;
         _node = node.Name;
         _signers = signers;
-        _nodes = new Informer<ControlPlaneNode>(client, ResourceTypes.ControlPlaneNodes, SingleObjectWatch.Named(node.Name), time, logger);
+        _nodes = new Informer<ControlPlaneNode>(
+            client,
+            ResourceTypes.ControlPlaneNodes,
+            SingleObjectWatchOptions.Named(node.Name),
+            time,
+            logger
+        );
         _controlPlanes = new Informer<ControlPlane>(
             client,
             ResourceTypes.ControlPlanes,
-            SingleObjectWatch.Named(ControlPlane.OnlyName),
+            SingleObjectWatchOptions.Named(ControlPlane.OnlyName),
             time,
             logger
         );

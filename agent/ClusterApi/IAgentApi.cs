@@ -34,7 +34,7 @@ internal interface IAgentApi
     ControlPlane? ControlPlane { get; }
 
     /// <summary>The container runtime's registry settings; null until read, and while the spec is invalid or awaits validation.</summary>
-    NodeRegistries? Registries =>
+    NodeImageRegistries? Registries =>
         ControlPlane is { } cluster && !BatchRolloutHold.HoldsAgents(cluster) && Node is { } node
             ? new(cluster.Spec.Registries, node.Spec.PoolRegistries)
             : null;

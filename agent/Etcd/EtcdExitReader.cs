@@ -14,7 +14,11 @@ internal sealed class EtcdExitReader(NodePaths paths, ICri cri, TimeProvider tim
     private static readonly TimeSpan StableAfter = TimeSpan.FromMinutes(1);
 
     /// <param name="lastHealthy">When the member was last healthy. Containers created before then are ignored.</param>
-    public async Task<EtcdExit> FindAsync(IReadOnlyList<RuntimePod> pods, DateTimeOffset lastHealthy, CancellationToken cancellationToken)
+    public async Task<EtcdExitDiagnosis> FindAsync(
+        IReadOnlyList<RuntimePod> pods,
+        DateTimeOffset lastHealthy,
+        CancellationToken cancellationToken
+    )
     {
         // Ignore containers older than membership.json: they ran with an earlier version of that file, so their exits are outdated.
         var written = File.GetLastWriteTimeUtc(paths.MembershipFile);
@@ -25,22 +29,22 @@ internal sealed class EtcdExitReader(NodePaths paths, ICri cri, TimeProvider tim
             )
             .MaxBy(pod => pod.LastExit!.CreatedAt);
         if (run is null || await cri.TryGetContainerAsync(run.LastExit!.ContainerId, cancellationToken) is not { } exit)
-            return EtcdExit.Good;
+            return EtcdExitDiagnosis.Good;
 
         return exit.ExitCode switch
         {
             (int)LaunchExitCode.ForeignData => new(EtcdStartRefusal.ForeignData),
             (int)LaunchExitCode.LostData => new(EtcdStartRefusal.LostData),
-            0 => EtcdExit.Good,
+            0 => EtcdExitDiagnosis.Good,
             _ when lastHealthy > exit.CreatedAt || (run.RunningSince is { } since && time.GetUtcNow() - since > StableAfter) =>
-                EtcdExit.Good,
+                EtcdExitDiagnosis.Good,
             _ => OfLog(ContainerLog.ReadLastLines(paths.At(exit.LogPath), EtcdCorruptionMessages.LinesToRead), run.LastExit.ContainerId),
         };
     }
 
-    private static EtcdExit OfLog(IReadOnlyList<string> lines, string containerId) =>
+    private static EtcdExitDiagnosis OfLog(IReadOnlyList<string> lines, string containerId) =>
         EtcdCorruptionMessages.Find(lines) is { } damage ? new(EtcdStartRefusal.DamagedData, damage)
         : HashMismatchLogParser.AppearIn(lines)
             ? new(EtcdStartRefusal.InconsistentData, ContainerId: containerId, OwnHash: HashMismatchLogParser.OwnHash(lines))
-        : EtcdExit.Good;
+        : EtcdExitDiagnosis.Good;
 }

@@ -16,7 +16,12 @@ internal sealed class EtcdInconsistencyCheck(EtcdClientPool pool, TimeProvider t
     private (string? ContainerId, CorruptionDiagnosis Verdict, long At)? _last;
 
     /// <summary>Decides whether this member or its peers have the wrong data; Unknown when no quorum answers.</summary>
-    public async Task<CorruptionDiagnosis> JudgeAsync(ClusterView view, ulong own, EtcdExit end, CancellationToken cancellationToken)
+    public async Task<CorruptionDiagnosis> JudgeAsync(
+        ClusterView view,
+        ulong own,
+        EtcdExitDiagnosis end,
+        CancellationToken cancellationToken
+    )
     {
         if (!view.IsLinearizable)
             return new CorruptionDiagnosis(MajorityAgreement.Unknown, "no quorum answers");

@@ -47,7 +47,7 @@ internal sealed class EtcdMemberFiles(NodePaths paths, NodeIdentity node, TimePr
     public void WriteIdentity(ClusterView view, long epoch)
     {
         var data = Data;
-        if (data.HasLog && data.TryReadStamp() is { MemberId: { } member } stamp && MemberStates.Remembers(view, stamp))
+        if (data.HasLog && data.TryReadStamp() is { MemberId: { } member } stamp && MemberStateRule.Remembers(view, stamp))
         {
             // Rebuild membership.json from the data directory. Its --initial-cluster is a placeholder: etcd ignores it when it has data.
             new MemberIdentity(

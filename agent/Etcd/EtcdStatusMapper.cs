@@ -10,7 +10,7 @@ internal static class EtcdStatusMapper
     /// <param name="received">Returns how many bytes of the database a joining etcd member has received so far.</param>
     public static EtcdNodeStatus Node(ClusterView view, MemberIdentity? identity, string peerUrl, long epoch, Func<long> received)
     {
-        var own = MemberStates.IdOf(identity) is { } id ? view.Find(id)?.Status : null;
+        var own = MemberStateRule.IdOf(identity) is { } id ? view.Find(id)?.Status : null;
         return new EtcdNodeStatus
         {
             MemberId = identity?.MemberId,

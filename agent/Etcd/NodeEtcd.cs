@@ -50,16 +50,20 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         _metrics = metrics;
     }
 
-    public EtcdClusterStatus? Cluster => _view.Members.Count == 0 ? null : MembershipStatus.Of(_view, [], _hints.Epoch);
+    public EtcdClusterStatus? Cluster => _view.Members.Count == 0 ? null : EtcdClusterStatusBuilder.Of(_view, [], _hints.Epoch);
 
     public EtcdNodeStatus? Node => EtcdStatusMapper.Node(_view, _files.TryLoad(), _files.PeerUrl, _hints.Epoch, _files.Data.ReceivedBytes);
 
     public IReadOnlyList<string> Endpoints => _view.IsLinearizable ? [.. _view.Members.SelectMany(member => member.Info.ClientUrls)] : [];
 
-    public async Task<EtcdFacts> ObserveAsync(IReadOnlyList<RuntimePod> pods, EtcdObserverInputs hints, CancellationToken cancellationToken)
+    public async Task<ObservedEtcdMember> ObserveAsync(
+        IReadOnlyList<RuntimePod> pods,
+        EtcdObserverInputs hints,
+        CancellationToken cancellationToken
+    )
     {
         var identity = _files.Identity();
-        var id = MemberStates.IdOf(identity);
+        var id = MemberStateRule.IdOf(identity);
         _view = (await ObserveClusterAsync(identity, hints, cancellationToken)).WithPublishedStatus(hints.Published);
         hints = _hints;
         _metrics.Record(_view);
@@ -70,20 +74,20 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
             _ => PodHealth.Bad(own?.Problem ?? _view.Problem ?? "it is not a member"),
         };
         var data = _files.Data;
-        var remembers = identity is null && data.HasLog && MemberStates.Remembers(_view, data.TryReadStamp());
+        var remembers = identity is null && data.HasLog && MemberStateRule.Remembers(_view, data.TryReadStamp());
         if (health.IsHealthy)
             _lastHealthy = _time.GetUtcNow();
 
-        var end = health.IsHealthy ? EtcdExit.Good : await _exits.FindAsync(pods, _lastHealthy, cancellationToken);
-        return new EtcdFacts
+        var end = health.IsHealthy ? EtcdExitDiagnosis.Good : await _exits.FindAsync(pods, _lastHealthy, cancellationToken);
+        return new ObservedEtcdMember
         {
             HasIdentity = identity is not null,
             Pending = hints.Pending,
             HasStarted = identity?.HasStarted ?? false,
             SkipsContentCheck = identity?.SkipsContentCheck ?? false,
             HasData = data.HasLog,
-            WrittenFor = ClusterVersion.TryRead(_paths.EtcdDataDirectory),
-            State = remembers ? MemberState.Remembered : MemberStates.Of(_view, identity, _files.PeerUrl, hints.Epoch),
+            WrittenFor = EtcdClusterVersion.TryRead(_paths.EtcdDataDirectory),
+            State = remembers ? EtcdMemberListState.Remembered : MemberStateRule.Of(_view, identity, _files.PeerUrl, hints.Epoch),
             IdentityIsStale =
                 own is { Info.HasStarted: false } && identity!.InitialCluster != _files.Invitation(_view, _hints.Epoch)?.InitialCluster,
             Refusal = end.Refusal,
@@ -113,7 +117,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
 
     public async Task MoveLeadershipAsync(CancellationToken cancellationToken)
     {
-        if (MemberStates.IdOf(_files.TryLoad()) is { } id && _view.SuccessorOf(id) is { } successor)
+        if (MemberStateRule.IdOf(_files.TryLoad()) is { } id && _view.SuccessorOf(id) is { } successor)
             await _pool.At(EtcdUrls.Client(_node.Ip)).MoveLeaderAsync(successor.Id, cancellationToken);
     }
 

@@ -50,7 +50,7 @@ internal sealed class ManifestDirectory(NodePaths paths, TimeProvider time)
     /// <summary>Moves a stray manifest to the archive, where the kubelet does not see it.</summary>
     public void Archive(StrayManifest stray) => new Archive(paths, time).Move(Path.Combine(paths.ManifestsDirectory, stray.FileName));
 
-    public void Write(TargetPod pod) => AtomicFile.Write(paths.Manifest(pod.PodName), pod.Manifest, FileModes.Secret);
+    public void Write(DesiredStaticPod pod) => AtomicFile.Write(paths.Manifest(pod.PodName), pod.Manifest, FileModes.Secret);
 
     private static string Beginning(string path)
     {

@@ -44,7 +44,7 @@ public sealed class ControlPlaneDiskCopy(NodePaths paths, TimeProvider time)
 
     /// <summary>The ControlPlane as saved on this node's disk, however long ago; null when there is no copy.</summary>
     /// <exception cref="InvalidDataException">The file is damaged.</exception>
-    public ControlPlane? Last() => JsonRecord.Load(paths.ControlPlaneFile, ApiJson.Default.ControlPlane);
+    public ControlPlane? Last() => JsonRecordReader.Load(paths.ControlPlaneFile, ApiJson.Default.ControlPlane);
 
     /// <summary>
     /// Whether an annotation belongs in the ControlPlane's copy. One-time requests do not, because they must not run again.

@@ -27,7 +27,7 @@ public sealed class NodeObjectRebuilder(NodePaths paths, NodeIdentity node, Func
     {
         if (
             await client.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, node.Name, cancellationToken) is not null
-            || NodeFromAgentState.SpecOf(paths, node) is not { } spec
+            || StoredNodeStateReader.SpecOf(paths, node) is not { } spec
             || await IsEvictedAsync(client, cancellationToken)
             || await observe(cancellationToken) is not { IsLinearizable: true } members
             || !members.Members.Any(member => member.IsVoter && member.Info.Name == node.Name)

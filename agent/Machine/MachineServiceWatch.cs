@@ -77,7 +77,7 @@ internal sealed class MachineServiceWatch(NodePaths paths, FailureTracker failur
             failures.Succeeded(SpareActivity);
     }
 
-    private static string Describe(MachineServiceTask work) => $"{work.What} has not finished after {GoDuration.Format(work.Elapsed)}";
+    private static string Describe(MachineServiceSlowWork work) => $"{work.What} has not finished after {GoDuration.Format(work.Elapsed)}";
 
     /// <summary>How long a file has not been written, by the monotonic clock: the wall clock may jump.</summary>
     private TimeSpan Unchanged(string file, ref (DateTime Written, long Seen) last)

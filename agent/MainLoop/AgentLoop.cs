@@ -115,7 +115,7 @@ internal sealed class AgentLoop(
     {
         if (parts.Memory.State.Effective is not { } number)
         {
-            statusReporter.Observed(null, WaitKeys.ForOthers("the operator has not assigned a revision yet"));
+            statusReporter.Observed(null, WaitTimerKeys.ForOthers("the operator has not assigned a revision yet"));
             return null;
         }
 
@@ -123,7 +123,9 @@ internal sealed class AgentLoop(
         {
             statusReporter.Observed(
                 null,
-                WaitKeys.ForOthers($"revision {number} is not on this node and can't be fetched from the API server: {revisions.Problem}")
+                WaitTimerKeys.ForOthers(
+                    $"revision {number} is not on this node and can't be fetched from the API server: {revisions.Problem}"
+                )
             );
             return null;
         }
@@ -165,7 +167,7 @@ internal sealed class AgentLoop(
         _clock.Succeeded();
 
         // Poll slowly while an old API server drains: that takes a minute, and each poll sends requests to the API server and etcd.
-        var drains = step is ApplyStep.Wait { Key: WaitKeys.Others, Component: ComponentNames.ApiServer };
+        var drains = step is ApplyStep.Wait { Key: WaitTimerKeys.Others, Component: ComponentNames.ApiServer };
         var isSlow = drains || node.IsCommitted || node.MissingImages.Count > 0 || node.Room is not null;
         var pause = outcome switch
         {
@@ -248,11 +250,12 @@ internal sealed class AgentLoop(
     /// Detects a node that was removed while it was off: neither the API nor an etcd quorum lists it. A node that has never committed a
     /// revision is still being installed and does not count.
     /// </summary>
-    private bool IsRemoved(NodeObservation node) => api.IsForgotten && node is { LastGood: not null, Etcd.State: MemberState.NotListed };
+    private bool IsRemoved(NodeObservation node) =>
+        api.IsForgotten && node is { LastGood: not null, Etcd.State: EtcdMemberListState.NotListed };
 
     /// <summary>Detects a control-plane node that was replaced and made a worker while it was off or cut off.</summary>
     private bool IsDemoted(NodeObservation node) =>
-        parts.ControlPlane is not null && api.Node?.Spec.Role == NodeRoles.Worker && node.Etcd.State == MemberState.NotListed;
+        parts.ControlPlane is not null && api.Node?.Spec.Role == NodeRoles.Worker && node.Etcd.State == EtcdMemberListState.NotListed;
 
     private EtcdObserverInputs Hints(RolloutSpec rollout)
     {
@@ -269,7 +272,7 @@ internal sealed class AgentLoop(
 
     private void Remember(NodeObservation node)
     {
-        if (node.Etcd.State == MemberState.Voter && parts.ControlPlane?.Etcd.Node?.Epoch is { } epoch)
+        if (node.Etcd.State == EtcdMemberListState.Voter && parts.ControlPlane?.Etcd.Node?.Epoch is { } epoch)
             parts.Memory.Update(state => state.Arrived(epoch));
 
         if (
@@ -342,7 +345,7 @@ internal sealed class AgentLoop(
         }
 
         if (_step is ApplyStep.PullImage pull)
-            _clock.WaitFor(WaitKeys.Image(pull.Image));
+            _clock.WaitFor(WaitTimerKeys.Image(pull.Image));
 
         return pause;
     }

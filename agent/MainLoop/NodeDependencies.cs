@@ -22,7 +22,7 @@ internal sealed record NodeDependencies
 
     public required ICri Cri { get; init; }
 
-    public required INodePreparation Preparation { get; init; }
+    public required INodeCredentialsPreparer Preparation { get; init; }
 
     /// <summary>The etcd member and the API server's redirects; null on a worker.</summary>
     public required ControlPlaneDependencies? ControlPlane { get; init; }

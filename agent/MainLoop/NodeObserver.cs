@@ -15,13 +15,13 @@ namespace Cpctl.Agent.MainLoop;
 internal sealed class NodeObserver(
     NodeDependencies parts,
     PodObserver pods,
-    IPodHealth health,
+    IPodHealthProbe health,
     StandbyAgentMarker standby,
     string? selfPodName
 )
 {
     private readonly ContainerExitHistory _ends = new(parts.Cri, parts.Paths);
-    private readonly NeededImages _images = new(parts.Cri);
+    private readonly MissingImageFinder _images = new(parts.Cri);
     private readonly PortConflictWatch _ports = new(parts.Paths, pods, parts.Failures);
 
     public async Task<NodeObservation> ObserveAsync(
@@ -108,7 +108,11 @@ internal sealed class NodeObserver(
         return !File.Exists(path) || File.ReadAllText(path) != file.Text;
     }
 
-    private async Task<EtcdFacts> ObserveEtcdAsync(NodeObservation node, EtcdObserverInputs hints, CancellationToken cancellationToken)
+    private async Task<ObservedEtcdMember> ObserveEtcdAsync(
+        NodeObservation node,
+        EtcdObserverInputs hints,
+        CancellationToken cancellationToken
+    )
     {
         // Don't query etcd before its first pod is written: the install's temporary etcd blocks until it has a leader, delaying that pod.
         var isPodDue =
@@ -116,7 +120,7 @@ internal sealed class NodeObserver(
             && !File.Exists(parts.Paths.MembershipFile)
             && !new DataDirectory(parts.Paths.EtcdDataDirectory).HasLog;
         return parts.ControlPlane is null || isPodDue
-            ? new EtcdFacts()
+            ? new ObservedEtcdMember()
             : await parts.ControlPlane.Etcd.ObserveAsync(node.Pods, hints, cancellationToken);
     }
 

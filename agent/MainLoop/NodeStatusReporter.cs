@@ -176,13 +176,13 @@ internal sealed class NodeStatusReporter(
 internal sealed record AgentStatusSources(
     Func<OperatorStatus?> Operator,
     Func<VirtualIPStatus?> VirtualIP,
-    Func<IReadOnlyList<EndpointStatus>> Endpoints,
+    Func<IReadOnlyList<ApiReachabilityStatus>> Endpoints,
     Func<MachineStatus?> Machine,
     Func<IReadOnlyList<string>> Capabilities,
     string Version
 )
 {
-    public Func<IReadOnlyList<EndpointStatus>> UnreachableApiServers { get; init; } = () => [];
+    public Func<IReadOnlyList<ApiReachabilityStatus>> UnreachableApiServers { get; init; } = () => [];
 
     /// <summary>
     /// When each separately observed part of the node's status was last refreshed. An entry is null if the node's role lacks that part.

@@ -21,7 +21,7 @@ internal sealed class RegistryCredentialsUpdater(NodeDependencies parts, TimePro
     /// <returns>Why the node keeps its current credentials; null if it has taken the new ones, or waits for its turn.</returns>
     public async Task<string?> FollowAsync(PendingCredentials offered, bool isTurn, bool isUrgent, CancellationToken cancellationToken)
     {
-        var kubelet = new KubeletCredentials(parts.Paths, time);
+        var kubelet = new KubeletRegistryCredentials(parts.Paths, time);
         try
         {
             if (offered.File is { } file && kubelet.Preview(file) is { } change)

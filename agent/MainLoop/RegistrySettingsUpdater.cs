@@ -61,7 +61,7 @@ internal sealed class RegistrySettingsUpdater(string nodeName, NodeDependencies 
             if (!isTurn)
                 return;
 
-            if (await TryAsync(NodeRegistries.Read(present), NodeRegistries.Read(wanted), cancellationToken) is { } failure)
+            if (await TryAsync(NodeImageRegistries.Read(present), NodeImageRegistries.Read(wanted), cancellationToken) is { } failure)
             {
                 memory.FailedRegistries = (id, retry, failure);
                 await UseAsync(present, cancellationToken);
@@ -74,7 +74,7 @@ internal sealed class RegistrySettingsUpdater(string nodeName, NodeDependencies 
     }
 
     /// <summary>Tests new registry settings with image pulls. Returns why they do not work; null if they do.</summary>
-    private async Task<string?> TryAsync(NodeRegistries present, NodeRegistries wanted, CancellationToken cancellationToken)
+    private async Task<string?> TryAsync(NodeImageRegistries present, NodeImageRegistries wanted, CancellationToken cancellationToken)
     {
         var proof = new RegistryPullTest(parts.Cri, new ImagePuller(parts.Cri, parts.Paths.RegistryCredentialsFile), time);
         var samples = await proof.SamplesAsync(present.Merge(), wanted.Merge(), cancellationToken);
@@ -84,7 +84,7 @@ internal sealed class RegistrySettingsUpdater(string nodeName, NodeDependencies 
 
     private async Task UseAsync(string settings, CancellationToken cancellationToken)
     {
-        if (await parts.Registries.KeepAsync(NodeRegistries.Read(settings), cancellationToken))
+        if (await parts.Registries.KeepAsync(NodeImageRegistries.Read(settings), cancellationToken))
             parts.Memory.ImageProblem = null;
     }
 }

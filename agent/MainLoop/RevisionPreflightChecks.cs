@@ -52,7 +52,7 @@ internal sealed class RevisionPreflightChecks(
         return node;
     }
 
-    private async Task<NodeCapacityFacts?> RoomAsync(NodeObservation node, CancellationToken cancellationToken)
+    private async Task<FreeNodeCapacity?> RoomAsync(NodeObservation node, CancellationToken cancellationToken)
     {
         try
         {
@@ -84,7 +84,7 @@ internal sealed class RevisionPreflightChecks(
         }
 
         ResourceAmounts Allocatable(Func<string, string> read) =>
-            KubeletReservation.Allocatable(capacity, read(paths.KubeletConfigFile), read(paths.KubeletEnvironmentFile));
+            KubeletAllocatable.Allocatable(capacity, read(paths.KubeletConfigFile), read(paths.KubeletEnvironmentFile));
 
         string Wanted(string path) => node.Target.KubeletFiles.FirstOrDefault(file => paths.At(file.Path) == path)?.Text ?? "";
     }

@@ -195,7 +195,7 @@ internal sealed class StepExecutor(
     /// <summary>
     /// Starts a static pod by writing its configuration and then its manifest, on which the kubelet acts as soon as it appears.
     /// </summary>
-    private void Start(TargetPod pod, TargetRevision target)
+    private void Start(DesiredStaticPod pod, TargetRevision target)
     {
         foreach (var file in target.FilesOf(pod.Component))
         {

@@ -55,7 +55,7 @@ internal sealed class WaitTimer(TimeProvider time)
         _current = key;
 
         // Any other wait resets the minReady timer, because the node must be healthy without interruption.
-        if (key != WaitKeys.Settled)
-            _waited.Remove(WaitKeys.Settled);
+        if (key != WaitTimerKeys.Settled)
+            _waited.Remove(WaitTimerKeys.Settled);
     }
 }

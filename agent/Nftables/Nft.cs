@@ -119,8 +119,8 @@ internal sealed partial class Nft(IReadOnlyList<string> program, TimeProvider ti
     {
         try
         {
-            return Programs.Start(
-                new ProcessStartInfo(Programs.FindSystemTool(program[0]) ?? program[0], arguments)
+            return ExternalPrograms.Start(
+                new ProcessStartInfo(ExternalPrograms.FindSystemTool(program[0]) ?? program[0], arguments)
                 {
                     UseShellExecute = false,
                     RedirectStandardInput = true,

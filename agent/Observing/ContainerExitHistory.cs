@@ -18,7 +18,7 @@ internal sealed class ContainerExitHistory(ICri cri, NodePaths paths)
 
     /// <returns>The exits of the target's started pods, by pod name, oldest first.</returns>
     public async Task<IReadOnlyDictionary<string, IReadOnlyList<ContainerTermination>>> ObserveAsync(
-        IReadOnlyList<TargetPod> started,
+        IReadOnlyList<DesiredStaticPod> started,
         IReadOnlyList<RuntimePod> runs,
         CancellationToken cancellationToken
     )
@@ -61,11 +61,11 @@ internal sealed class ContainerExitHistory(ICri cri, NodePaths paths)
     {
         try
         {
-            return ExitCause.Of(exit.Reason, exit.Message, ContainerLog.ReadLastLines(paths.At(exit.LogPath), int.MaxValue));
+            return ExitCauseFinder.Of(exit.Reason, exit.Message, ContainerLog.ReadLastLines(paths.At(exit.LogPath), int.MaxValue));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return ExitCause.Of(exit.Reason, exit.Message, []);
+            return ExitCauseFinder.Of(exit.Reason, exit.Message, []);
         }
     }
 }

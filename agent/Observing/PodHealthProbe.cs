@@ -13,11 +13,11 @@ internal sealed partial class PodHealthProbe(
     Func<int, CancellationToken, Task<bool>> isOwnServer,
     ApiServerSmokeTest proof,
     TokenSignerCheck tokens
-) : IPodHealth, IDisposable
+) : IPodHealthProbe, IDisposable
 {
-    private readonly HealthEndpoints _http = new();
+    private readonly HealthEndpointProbe _http = new();
 
-    public Task<PodHealth> ProbeAsync(TargetPod pod, int slot, bool prove, int? present, CancellationToken cancellationToken) =>
+    public Task<PodHealth> ProbeAsync(DesiredStaticPod pod, int slot, bool prove, int? present, CancellationToken cancellationToken) =>
         pod.Component switch
         {
             ComponentNames.ApiServer => AskApiServerAsync(slot, prove, present, cancellationToken),

@@ -43,7 +43,7 @@ internal sealed class PodObserver(ICri cri, string nodeName)
             live is not null,
             live?.Id,
             containers.Count == 0 ? 0 : containers[^1].Attempt,
-            exited is null ? null : new ContainerExit(exited.Id, exited.CreatedAt)
+            exited is null ? null : new ExitedContainer(exited.Id, exited.CreatedAt)
         );
     }
 

@@ -18,14 +18,14 @@ internal sealed class PortConflictWatch(NodePaths paths, PodObserver pods, Failu
     public async Task<NodeObservation> ObserveAsync(NodeObservation node, CancellationToken cancellationToken)
     {
         // Skip the scan while every container runs: it would find nothing new, and is slow on a busy node.
-        if (_foreign.Count > 0 || node.Target.Pods.Any(pod => PodPorts.Of(node, pod) is not null && !node.IsAlive(pod.PodName)))
+        if (_foreign.Count > 0 || node.Target.Pods.Any(pod => PodPortConflicts.Of(node, pod) is not null && !node.IsAlive(pod.PodName)))
             await FindAsync(node, cancellationToken);
 
         node = node with { TakenPorts = [.. _foreign.Select(socket => socket.Port)] };
 
         // Report the port conflict here, because the cluster's status omits the components of a node that is applying a revision.
-        if (!node.IsCommitted && node.Target.Pods.FirstOrDefault(pod => PodPorts.Problem(node, pod) is not null) is { } blocked)
-            failures.Failed(Activity, $"{blocked.Component} can't listen: {PodPorts.Problem(node, blocked)}");
+        if (!node.IsCommitted && node.Target.Pods.FirstOrDefault(pod => PodPortConflicts.Problem(node, pod) is not null) is { } blocked)
+            failures.Failed(Activity, $"{blocked.Component} can't listen: {PodPortConflicts.Problem(node, blocked)}");
         else
             failures.Succeeded(Activity);
         return node;
@@ -34,12 +34,12 @@ internal sealed class PortConflictWatch(NodePaths paths, PodObserver pods, Failu
     private async Task FindAsync(NodeObservation node, CancellationToken cancellationToken)
     {
         var open = TcpListeners.Read(paths.At("proc"));
-        var suspects = open.Except(_foreign).Where(socket => PodPorts.IsForeign(node, socket.Port, socket.ServesLoopback)).ToList();
+        var suspects = open.Except(_foreign).Where(socket => PodPortConflicts.IsForeign(node, socket.Port, socket.ServesLoopback)).ToList();
         if (suspects.Count > 0)
         {
             // List the containers again, as one may have started or ended. Only a socket open both before and after is a conflict.
             var later = node with { Pods = await pods.ObserveAsync(cancellationToken) };
-            _foreign.UnionWith(suspects.Where(socket => PodPorts.IsForeign(later, socket.Port, socket.ServesLoopback)));
+            _foreign.UnionWith(suspects.Where(socket => PodPortConflicts.IsForeign(later, socket.Port, socket.ServesLoopback)));
             open = TcpListeners.Read(paths.At("proc"));
         }
 

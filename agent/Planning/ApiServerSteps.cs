@@ -26,7 +26,7 @@ internal static class ApiServerSteps
         if (PodReplacementSteps.Settling(node, pod) is { } waiting)
             return FailingKms(node) is { } silent ? WithoutKms(node, silent) : waiting;
 
-        if (PodPorts.Of(node, pod) is { } slot && node.Redirect != slot)
+        if (PodPortConflicts.Of(node, pod) is { } slot && node.Redirect != slot)
             return new ApplyStep.Redirect(slot);
 
         return node.OldManifestsOf(pod).FirstOrDefault() is { } old ? new ApplyStep.RemoveManifest(old.PodName) : null;
@@ -36,7 +36,7 @@ internal static class ApiServerSteps
     /// Whether the node's only API server can move to its other port (slot), because another program has taken the assigned one. False
     /// while the server's container still runs; it exits within seconds, as it can't listen.
     /// </summary>
-    private static bool CanSwitchSlot(NodeObservation node, TargetPod pod) =>
+    private static bool CanSwitchSlot(NodeObservation node, DesiredStaticPod pod) =>
         node.LastGood is not null
         && node.TakenPorts.Contains(node.Target.Slot)
         && !node.TakenPorts.Contains(ApiServerSlots.Other(node.Target.Slot))
@@ -44,7 +44,7 @@ internal static class ApiServerSteps
         && !node.OldManifestsOf(pod).Any()
         && node.StoppingRunOf(ComponentNames.ApiServer) is null;
 
-    private static ApplyStep Starting(NodeObservation node, TargetPod pod)
+    private static ApplyStep Starting(NodeObservation node, DesiredStaticPod pod)
     {
         // The manifest was edited. Overwrite it instead of removing it, because this may be the only API server.
         if (node.Manifest(pod.PodName) is not null)
@@ -63,7 +63,7 @@ internal static class ApiServerSteps
             return new ApplyStep.Restage(ApiServerSlots.Other(node.Target.Slot));
 
         return node.StoppingRunOf(ComponentNames.ApiServer) is { } stopping
-                ? WaitKeys.ForOthers($"{stopping.PodName} has to drain and stop", ComponentNames.ApiServer)
+                ? WaitTimerKeys.ForOthers($"{stopping.PodName} has to drain and stop", ComponentNames.ApiServer)
             : FailingKms(node) is { } silent ? WithoutKms(node, silent)
             : PodReplacementSteps.WithoutPort(node, pod) ?? (ApplyStep)new ApplyStep.WriteManifest(pod);
     }
@@ -80,8 +80,8 @@ internal static class ApiServerSteps
             return new ApplyStep.Redirect(slot);
         var reason = $"the KMS plugin at {silent.Endpoint} can't be used: {silent.Problem}";
         return node.KubeletIsRewritten
-            ? WaitKeys.ForComponent(ComponentNames.ApiServer, reason)
-            : WaitKeys.ForOthers(reason, ComponentNames.ApiServer);
+            ? WaitTimerKeys.ForComponent(ComponentNames.ApiServer, reason)
+            : WaitTimerKeys.ForOthers(reason, ComponentNames.ApiServer);
     }
 
     /// <summary>
@@ -94,7 +94,7 @@ internal static class ApiServerSteps
             .Where(manifest => manifest.Slot is { } slot && !node.TakenPorts.Contains(slot))
             .ToList();
         var proven = servers.Where(manifest => manifest.PodName != node.Target.Pod(ComponentNames.ApiServer)?.PodName).ToList();
-        var isAnyEnough = proven.Count == 0 || WaitKeys.For(node, WaitKeys.Others) >= node.Settings.VerifyTimeout;
+        var isAnyEnough = proven.Count == 0 || WaitTimerKeys.For(node, WaitTimerKeys.Others) >= node.Settings.VerifyTimeout;
         return (proven.Find(IsAlive) ?? (isAnyEnough ? servers.Find(IsAlive) : null))?.Slot;
 
         bool IsAlive(ManifestFile manifest) => node.IsAlive(manifest.PodName);

@@ -53,7 +53,7 @@ internal static class ApplyPlan
             return null;
 
         // Pull images before changing anything, so that an unavailable image never stops a running pod.
-        if (WaitKeys.IsOver(node, WaitKeys.Image(image)))
+        if (WaitTimerKeys.IsOver(node, WaitTimerKeys.Image(image)))
         {
             return new ApplyStep.FallBack(
                 node.Target.Number,
@@ -72,7 +72,7 @@ internal static class ApplyPlan
     internal static ApplyStep Pulling(NodeObservation node, string image, string? component) =>
         node.IsPullBackingOff && node.ImageProblem is { } problem && problem.Image == image
             ? new ApplyStep.Wait(
-                problem.IsRateLimited ? WaitKeys.Others : WaitKeys.Image(image),
+                problem.IsRateLimited ? WaitTimerKeys.Others : WaitTimerKeys.Image(image),
                 $"{Lacks(node, image)}: {problem.Reason}",
                 component
             )
@@ -98,10 +98,10 @@ internal static class ApplyPlan
         if (!node.IsCommitted)
         {
             // A first revision has no fallback, so it is committed as soon as everything is healthy.
-            return node.LastGood is null || WaitKeys.For(node, WaitKeys.Settled) >= node.Settings.MinReady
+            return node.LastGood is null || WaitTimerKeys.For(node, WaitTimerKeys.Settled) >= node.Settings.MinReady
                 ? new ApplyStep.Commit(node.Target.Number)
                 : new ApplyStep.Wait(
-                    WaitKeys.Settled,
+                    WaitTimerKeys.Settled,
                     $"everything is healthy, and must stay so for {node.Settings.MinReady.TotalSeconds:0} s"
                 );
         }
@@ -116,7 +116,7 @@ internal static class ApplyPlan
             return null;
 
         return node.Manifest(ManifestFile.BootstrapEtcd) is not null ? new ApplyStep.ForgetBootstrapEtcd()
-            : node.IsAlive(ManifestFile.BootstrapEtcd) ? WaitKeys.ForOthers("the temporary etcd has not stopped yet")
+            : node.IsAlive(ManifestFile.BootstrapEtcd) ? WaitTimerKeys.ForOthers("the temporary etcd has not stopped yet")
             : node.HasBootstrapData ? new ApplyStep.ArchiveBootstrapData()
             : new ApplyStep.ForgetBootstrapEtcd();
     }
@@ -126,10 +126,10 @@ internal static class ApplyPlan
     /// return to.
     /// </summary>
     private static string? FallBackReason(ApplyStep.Wait wait, NodeObservation node) =>
-        node is not { LastGood: not null, IsCommitted: false } || !WaitKeys.CanFail(wait.Key) ? null
-        : WaitKeys.IsOver(node, wait.Key)
+        node is not { LastGood: not null, IsCommitted: false } || !WaitTimerKeys.CanFail(wait.Key) ? null
+        : WaitTimerKeys.IsOver(node, wait.Key)
             ? $"{wait.Component} was not ready after {node.Settings.VerifyTimeout.TotalSeconds:0} s: {wait.Reason}"
-        : EndsOf(wait, node) is { } ends && CrashLoop.Of(ends) is { } loop
+        : EndsOf(wait, node) is { } ends && CrashLoopDetector.Of(ends) is { } loop
             ? $"{wait.Component} does not become ready, {loop}: {wait.Reason}"
         : null;
 

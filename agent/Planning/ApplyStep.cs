@@ -73,7 +73,7 @@ internal abstract record ApplyStep
     }
 
     /// <summary>Writes the pod's configuration and then its manifest.</summary>
-    public sealed record WriteManifest(TargetPod Pod) : ApplyStep
+    public sealed record WriteManifest(DesiredStaticPod Pod) : ApplyStep
     {
         public override string Text => $"start {Pod.PodName}";
     }

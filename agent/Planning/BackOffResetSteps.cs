@@ -29,13 +29,13 @@ internal static class BackOffResetSteps
             : null;
 
     /// <summary>The pods whose restart back-off may be cut short, because the components that they depend on are healthy.</summary>
-    private static IEnumerable<TargetPod> Startable(ApplyStep.Wait wait, NodeObservation node) =>
+    private static IEnumerable<DesiredStaticPod> Startable(ApplyStep.Wait wait, NodeObservation node) =>
         wait.Component == ComponentNames.Etcd ? []
         : Clients.Contains(wait.Component, StringComparer.Ordinal)
             ? node.Target.Pods.Where(pod => Clients.Contains(pod.Component, StringComparer.Ordinal))
         : node.Target.Pods.Where(pod => pod.Component == wait.Component);
 
-    private static bool IsHeldBack(TargetPod pod, NodeObservation node) =>
+    private static bool IsHeldBack(DesiredStaticPod pod, NodeObservation node) =>
         !node.IsAlive(pod.PodName)
         && node.Pods.Any(run => run.PodName == pod.PodName && run.LastExit is not null)
         && node.Ends.GetValueOrDefault(pod.PodName) is [.., var last]

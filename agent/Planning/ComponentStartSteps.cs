@@ -21,10 +21,10 @@ internal static class ComponentStartSteps
         return EtcdFailoverSteps.OpenForLearner(node);
     }
 
-    private static bool IsMissing(NodeObservation node, TargetPod pod) =>
+    private static bool IsMissing(NodeObservation node, DesiredStaticPod pod) =>
         !node.ManifestsOf(pod.Component).Any() && !node.HasLiveRunOf(pod.Component);
 
-    private static bool MayStart(NodeObservation node, TargetPod pod) =>
+    private static bool MayStart(NodeObservation node, DesiredStaticPod pod) =>
         pod.Component switch
         {
             ComponentNames.Etcd => false,
@@ -32,7 +32,7 @@ internal static class ComponentStartSteps
             // Start the API server only when an etcd can answer it. Otherwise it exits, and the kubelet backs off.
             ComponentNames.ApiServer => node.IsFirstInstall
                 || node is { LastGood: null, Failover: EtcdFailoverState.Open, Etcd.Refusal: EtcdStartRefusal.None }
-                || node.Etcd is { State: MemberState.Voter or MemberState.Unknown, Health.IsHealthy: true },
+                || node.Etcd is { State: EtcdMemberListState.Voter or EtcdMemberListState.Unknown, Health.IsHealthy: true },
 
             // A running agent is not started here: it is replaced side by side (see AgentUpgradeSteps).
             ComponentNames.Agent => node.SelfPodName is not null,
@@ -50,7 +50,7 @@ internal static class ComponentStartSteps
     /// last minutes.
     /// </summary>
     private static bool IsAboutToServe(NodeObservation node) =>
-        (node.LastGood is not null || node.IsFirstInstall || node.Etcd.State == MemberState.Voter)
+        (node.LastGood is not null || node.IsFirstInstall || node.Etcd.State == EtcdMemberListState.Voter)
         && node.Target.Pod(ComponentNames.ApiServer) is { } server
         && node.RunOf(server) is not null;
 }

@@ -54,7 +54,7 @@ internal static class DisruptionPermitRule
     public static ApplyStep Refused(NodeObservation node, NeededDisruptionPermit grant, string objection)
     {
         var component = grant.StopsEtcd ? ComponentNames.Etcd : node.RestartNext;
-        return EtcdFailoverSteps.Close(node) ?? WaitKeys.ForOthers($"{component} can't be restarted now: {objection}", component);
+        return EtcdFailoverSteps.Close(node) ?? WaitTimerKeys.ForOthers($"{component} can't be restarted now: {objection}", component);
     }
 
     private static NeededDisruptionPermit Rollout(long revision, bool stopsEtcd) =>

@@ -10,7 +10,7 @@ internal static class EtcdDowngradeCheck
 {
     /// <returns>Why the target revision's etcd can't read the data; null if it can, or if there is no data.</returns>
     public static string? Problem(NodeObservation node) =>
-        node.Etcd.WrittenFor is { } data && node.Target.EtcdVersion is { } wanted && !ClusterVersion.CanBeReadBy(data, wanted)
+        node.Etcd.WrittenFor is { } data && node.Target.EtcdVersion is { } wanted && !EtcdClusterVersion.CanBeReadBy(data, wanted)
             ? $"etcd's data was written for {data.Major}.{data.Minor}, which {wanted} can't read"
             : null;
 }

@@ -21,7 +21,7 @@ internal static class EtcdFailoverSteps
     /// </summary>
     public static ApplyStep? OpenForLearner(NodeObservation node) =>
         node is { LastGood: null, HasBootstrapData: false, Failover: EtcdFailoverState.Closed or EtcdFailoverState.Left }
-        && node.Etcd is { State: MemberState.Learner, Backends.Count: > 0 }
+        && node.Etcd is { State: EtcdMemberListState.Learner, Backends.Count: > 0 }
         && node.HasLiveRunOf(ComponentNames.Etcd)
         && EtcdDowngradeCheck.Problem(node) is null
             ? new ApplyStep.OpenFailover(node.Etcd.Backends)
@@ -51,7 +51,8 @@ internal static class EtcdFailoverSteps
         node.Etcd.IsHealthyVoter && (node.ManifestsOf(ComponentNames.ControllerManager).Any() || node.Etcd.BootstrapMemberIsGone);
 
     private static bool IsMember(NodeObservation node) =>
-        !node.IsLeaving && node.Etcd.State is not (MemberState.NotListed or MemberState.Invited or MemberState.Foreign);
+        !node.IsLeaving
+        && node.Etcd.State is not (EtcdMemberListState.NotListed or EtcdMemberListState.Invited or EtcdMemberListState.Foreign);
 
     /// <summary>
     /// Whether the target revision's etcd serves and is not about to be restarted on request. A first install ignores such a request, to
@@ -59,7 +60,7 @@ internal static class EtcdFailoverSteps
     /// </summary>
     private static bool IsBack(NodeObservation node) =>
         node.Target.Pod(ComponentNames.Etcd) is { } pod
-        && node.Etcd is { Health.IsHealthy: true, State: not MemberState.Learner }
+        && node.Etcd is { Health.IsHealthy: true, State: not EtcdMemberListState.Learner }
         && node.IsWritten(pod)
         && node.RunOf(pod) is not null
         && !node.OldManifestsOf(pod).Any()

@@ -24,7 +24,7 @@ internal static class EtcdSteps
     private static ApplyStep? Staying(NodeObservation node, string problem) =>
         !node.IsCommitted && node.LastGood is not null ? new ApplyStep.FallBack(node.Target.Number, ComponentNames.Etcd, problem)
         : node.Etcd.Health.IsHealthy ? EtcdFailoverSteps.Close(node)
-        : WaitKeys.ForOthers(
+        : WaitTimerKeys.ForOthers(
             $"etcd is not healthy ({node.Etcd.Health.Message}) and can't return to its previous version: {problem}",
             ComponentNames.Etcd
         );
@@ -33,7 +33,7 @@ internal static class EtcdSteps
     /// Writes etcd's manifest early in a first install. The container starts at once and its launcher waits for membership.json, so that
     /// the member catches up while the API server starts.
     /// </summary>
-    private static ApplyStep.WriteManifest? Early(NodeObservation node, TargetPod pod) =>
+    private static ApplyStep.WriteManifest? Early(NodeObservation node, DesiredStaticPod pod) =>
         LacksFirstPod(node) && node.Etcd is { HasIdentity: false, HasData: false } ? new ApplyStep.WriteManifest(pod) : null;
 
     /// <summary>Whether a first install has yet to start this node's permanent etcd pod.</summary>
@@ -47,14 +47,14 @@ internal static class EtcdSteps
     private static ApplyStep WithoutIdentity(NodeObservation node) =>
         node.Etcd.State switch
         {
-            MemberState.Invited when node.Etcd.HasData => Archive(node, identity: false, "it belongs to no member of this cluster"),
-            MemberState.Invited or MemberState.Remembered => new ApplyStep.WriteMemberIdentity(),
-            MemberState.NotListed => WaitKeys.ForOthers(
+            EtcdMemberListState.Invited when node.Etcd.HasData => Archive(node, identity: false, "it belongs to no member of this cluster"),
+            EtcdMemberListState.Invited or EtcdMemberListState.Remembered => new ApplyStep.WriteMemberIdentity(),
+            EtcdMemberListState.NotListed => WaitTimerKeys.ForOthers(
                 node.Etcd.Pending ?? "the operator has not added this node's etcd member yet",
                 ComponentNames.Etcd
             ),
-            MemberState.Unknown => WaitKeys.ForOthers("no etcd member answers yet", ComponentNames.Etcd),
-            _ => WaitKeys.ForOthers("this node's former etcd member has not been removed from the cluster yet", ComponentNames.Etcd),
+            EtcdMemberListState.Unknown => WaitTimerKeys.ForOthers("no etcd member answers yet", ComponentNames.Etcd),
+            _ => WaitTimerKeys.ForOthers("this node's former etcd member has not been removed from the cluster yet", ComponentNames.Etcd),
         };
 
     private static ApplyStep? WithIdentity(NodeObservation node)
@@ -62,22 +62,22 @@ internal static class EtcdSteps
         var etcd = node.Etcd;
         switch (etcd.State)
         {
-            case MemberState.Unknown:
+            case EtcdMemberListState.Unknown:
                 // Never archive data unless a quorum answers, whatever the launcher reports.
                 return etcd.Refusal == EtcdStartRefusal.None
                     ? null
-                    : WaitKeys.ForOthers(
+                    : WaitTimerKeys.ForOthers(
                         $"etcd refuses its data ({etcd.Refusal}), and no quorum answers that could confirm this node's membership",
                         ComponentNames.Etcd
                     );
-            case MemberState.NotListed or MemberState.Foreign or MemberState.Invited:
+            case EtcdMemberListState.NotListed or EtcdMemberListState.Foreign or EtcdMemberListState.Invited:
                 return Archive(node, identity: true, "this node's member was removed from the cluster");
         }
 
         return etcd.Refusal switch
         {
             EtcdStartRefusal.InconsistentData => Inconsistent(node),
-            not EtcdStartRefusal.None when etcd.HasNoMajority => WaitKeys.ForOthers(
+            not EtcdStartRefusal.None when etcd.HasNoMajority => WaitTimerKeys.ForOthers(
                 $"etcd refuses its data ({etcd.Refusal}), and the other members differ without a majority: "
                     + "it joins again once `cpctl etcd repair` has repaired them",
                 ComponentNames.Etcd
@@ -112,12 +112,12 @@ internal static class EtcdSteps
                 Skip: true,
                 reason
             ),
-            { Side: MajorityAgreement.Majority, Reason: var reason } => WaitKeys.ForOthers(
+            { Side: MajorityAgreement.Majority, Reason: var reason } => WaitTimerKeys.ForOthers(
                 $"etcd starts again without comparing its data: {reason}; "
                     + "then run `cpctl etcd repair` on a control-plane node to replace the member that is wrong",
                 ComponentNames.Etcd
             ),
-            var verdict => WaitKeys.ForOthers(
+            var verdict => WaitTimerKeys.ForOthers(
                 "etcd found that its content differs from a peer's, and it is unknown which one is wrong: "
                     + $"{verdict?.Reason ?? "the others have not been asked yet"}; "
                     + "its data stays. `cpctl etcd repair` on a control-plane node shows what you can do. "
@@ -138,7 +138,7 @@ internal static class EtcdSteps
             return new ApplyStep.RemoveManifest(manifest.PodName);
 
         return node.LiveRunsOf(ComponentNames.Etcd).FirstOrDefault() is { } run
-            ? WaitKeys.ForComponent(ComponentNames.Etcd, $"{run.PodName} has not stopped yet")
+            ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{run.PodName} has not stopped yet")
             : new ApplyStep.ArchiveEtcd(identity, reason);
     }
 
@@ -152,7 +152,7 @@ internal static class EtcdSteps
             ? new ApplyStep.RemoveManifest(manifest.PodName)
             : null;
 
-    private static ApplyStep? Replacing(NodeObservation node, TargetPod pod)
+    private static ApplyStep? Replacing(NodeObservation node, DesiredStaticPod pod)
     {
         var owner = OwnerOf(node);
         if (node.Manifest(pod.PodName) is { } present && present.Text != pod.Manifest)
@@ -164,19 +164,19 @@ internal static class EtcdSteps
             return others.Find(manifest => others.Count > 1 && manifest.PodName != owner) is { } waiting
                     ? new ApplyStep.RemoveManifest(waiting.PodName)
                 : node.StoppingRunOf(ComponentNames.Etcd) is { } stopping
-                    ? WaitKeys.ForComponent(ComponentNames.Etcd, $"{stopping.PodName} has not stopped yet")
+                    ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{stopping.PodName} has not stopped yet")
                 : new ApplyStep.WriteManifest(pod);
         }
 
         if (others.Count == 0)
         {
             return node.StoppingRunOf(ComponentNames.Etcd) is { } old
-                ? WaitKeys.ForComponent(ComponentNames.Etcd, $"{old.PodName} has not stopped yet")
+                ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{old.PodName} has not stopped yet")
                 : null;
         }
 
         return node.RunOf(pod) is null && owner is not null
-            ? WaitKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not waiting beside {owner} yet")
+            ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not waiting beside {owner} yet")
             : Guarded(node, owner, (others.Find(manifest => manifest.PodName != owner) ?? others[0]).PodName);
     }
 
@@ -200,7 +200,7 @@ internal static class EtcdSteps
     public static ApplyStep? BeforeStop(NodeObservation node) =>
         !node.Etcd.Gate.IsAllowed
             ? EtcdFailoverSteps.Close(node)
-                ?? WaitKeys.ForOthers($"etcd can't be restarted now: {node.Etcd.Gate.Reason}", ComponentNames.Etcd)
+                ?? WaitTimerKeys.ForOthers($"etcd can't be restarted now: {node.Etcd.Gate.Reason}", ComponentNames.Etcd)
         : node.Etcd is { IsLeader: true, HasOtherVoters: true } ? new ApplyStep.MoveLeadership()
         : EtcdFailoverSteps.Open(node);
 
@@ -211,17 +211,17 @@ internal static class EtcdSteps
     public static string? OwnerOf(NodeObservation node) =>
         node.LiveRunsOf(ComponentNames.Etcd).Where(run => run.IsRunning).MinBy(run => run.RunningSince)?.PodName;
 
-    private static ApplyStep.Wait? Settling(NodeObservation node, TargetPod pod)
+    private static ApplyStep.Wait? Settling(NodeObservation node, DesiredStaticPod pod)
     {
         if (node.RunOf(pod) is null)
-            return WaitKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} has not started yet");
+            return WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} has not started yet");
 
         return !node.Etcd.Health.IsHealthy
-                ? WaitKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not healthy: {node.Etcd.Health.Message}")
-            : node.Etcd.State == MemberState.Learner
-                ? WaitKeys.ForOthers("the operator has not promoted this node's learner yet", ComponentNames.Etcd)
+                ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not healthy: {node.Etcd.Health.Message}")
+            : node.Etcd.State == EtcdMemberListState.Learner
+                ? WaitTimerKeys.ForOthers("the operator has not promoted this node's learner yet", ComponentNames.Etcd)
             : !node.IsFirstInstall ? null
-            : node.Etcd.BootstrapMemberLeads ? WaitKeys.ForOthers("the temporary etcd still leads", ComponentNames.Etcd)
-            : WaitKeys.ForOthers("the API server still stores in the temporary etcd", ComponentNames.Etcd);
+            : node.Etcd.BootstrapMemberLeads ? WaitTimerKeys.ForOthers("the temporary etcd still leads", ComponentNames.Etcd)
+            : WaitTimerKeys.ForOthers("the API server still stores in the temporary etcd", ComponentNames.Etcd);
     }
 }

@@ -43,8 +43,8 @@ internal static class KubeletSteps
         if (!node.Kubelet.IsHealthy)
         {
             return node.KubeletIsRewritten
-                ? WaitKeys.ForComponent(ComponentNames.Kubelet, $"the kubelet is not healthy: {node.Kubelet.Message}")
-                : WaitKeys.ForKubelet(
+                ? WaitTimerKeys.ForComponent(ComponentNames.Kubelet, $"the kubelet is not healthy: {node.Kubelet.Message}")
+                : WaitTimerKeys.ForKubelet(
                     $"the kubelet is not healthy, and no pod can be started or stopped without it: {node.Kubelet.Message}"
                 );
         }
@@ -68,7 +68,7 @@ internal static class KubeletSteps
     public static IReadOnlyList<HostPath> UnprovedPaths(NodeObservation node) =>
         [.. UnprovedPods(node).SelectMany(pod => pod.ExtraPaths).Distinct()];
 
-    private static IEnumerable<TargetPod> UnprovedPods(NodeObservation node) =>
+    private static IEnumerable<DesiredStaticPod> UnprovedPods(NodeObservation node) =>
         node.Target.Pods.Where(pod =>
             pod.ExtraPaths.Count > 0
             && StaticPod.Of(pod.Component) is { SideBySide: false }
@@ -78,12 +78,15 @@ internal static class KubeletSteps
 
     private static ApplyStep.Wait NotStarted(NodeObservation node) =>
         UnprovedPods(node).FirstOrDefault() is { } pod
-            ? WaitKeys.ForComponent(
+            ? WaitTimerKeys.ForComponent(
                 pod.Component,
                 "the kubelet does not start a test pod with the host paths of extraVolumes (see its log): "
                     + string.Join(", ", UnprovedPaths(node).Select(path => $"{path.Path} ({path.Type})"))
             )
-            : WaitKeys.ForComponent(ComponentNames.Kubelet, "the kubelet does not start a pod with its new configuration (see its log)");
+            : WaitTimerKeys.ForComponent(
+                ComponentNames.Kubelet,
+                "the kubelet does not start a pod with its new configuration (see its log)"
+            );
 
     /// <summary>
     /// Whether the running kubelet's binary differs from the binary that the target revision names. That happens before the kubelet's
@@ -114,10 +117,13 @@ internal static class KubeletSteps
     private static ApplyStep Proving(NodeObservation node)
     {
         if (node.KubeletRestartIsPending)
-            return WaitKeys.ForComponent(ComponentNames.Kubelet, "the kubelet has not restarted with its new configuration yet");
+            return WaitTimerKeys.ForComponent(ComponentNames.Kubelet, "the kubelet has not restarted with its new configuration yet");
 
         if (IsOtherProgram(node))
-            return WaitKeys.ForComponent(ComponentNames.Kubelet, $"the kubelet has not started from {node.Target.KubeletBinary!.Path} yet");
+            return WaitTimerKeys.ForComponent(
+                ComponentNames.Kubelet,
+                $"the kubelet has not started from {node.Target.KubeletBinary!.Path} yet"
+            );
 
         if (node.Manifest(KubeletTestPodManifest.PodName) is not null)
         {
@@ -126,10 +132,14 @@ internal static class KubeletSteps
                 : NotStarted(node);
         }
 
-        return node.KubeletIsRewritten && WaitKeys.For(node, WaitKeys.KubeletRestart) < RestartTakes
-                ? new ApplyStep.Wait(WaitKeys.KubeletRestart, "the kubelet restarts with its new configuration", ComponentNames.Kubelet)
+        return node.KubeletIsRewritten && WaitTimerKeys.For(node, WaitTimerKeys.KubeletRestart) < RestartTakes
+                ? new ApplyStep.Wait(
+                    WaitTimerKeys.KubeletRestart,
+                    "the kubelet restarts with its new configuration",
+                    ComponentNames.Kubelet
+                )
             : node.IsAlive(KubeletTestPodManifest.PodName)
-                ? WaitKeys.ForOthers($"{KubeletTestPodManifest.PodName} has not stopped yet", ComponentNames.Kubelet)
+                ? WaitTimerKeys.ForOthers($"{KubeletTestPodManifest.PodName} has not stopped yet", ComponentNames.Kubelet)
             : new ApplyStep.StartKubeletProof();
     }
 }

@@ -13,11 +13,11 @@ internal static class NodeLeaveSteps
     public static ApplyStep Next(NodeObservation node) =>
         node.Etcd.State switch
         {
-            MemberState.NotListed => Stopping(node),
-            MemberState.Unknown when !node.Etcd.HasIdentity => new ApplyStep.Left(),
-            MemberState.Unknown => WaitKeys.ForOthers("no quorum of etcd answers", ComponentNames.Etcd),
+            EtcdMemberListState.NotListed => Stopping(node),
+            EtcdMemberListState.Unknown when !node.Etcd.HasIdentity => new ApplyStep.Left(),
+            EtcdMemberListState.Unknown => WaitTimerKeys.ForOthers("no quorum of etcd answers", ComponentNames.Etcd),
             _ => StoppingApiServer(node)
-                ?? WaitKeys.ForOthers("the operator has not removed this node's etcd member yet", ComponentNames.Etcd),
+                ?? WaitTimerKeys.ForOthers("the operator has not removed this node's etcd member yet", ComponentNames.Etcd),
         };
 
     /// <summary>
@@ -28,14 +28,15 @@ internal static class NodeLeaveSteps
 
     /// <summary>Whether a quorum has confirmed that the leaving node is no member, and none of its components but the agent runs.</summary>
     public static bool HasStopped(NodeObservation node) =>
-        node is { IsLeaving: true, IsShuttingDown: false, Etcd.State: MemberState.NotListed }
+        node is { IsLeaving: true, IsShuttingDown: false, Etcd.State: EtcdMemberListState.NotListed }
         && Stopping(node) is ApplyStep.Left
         && !ComponentNames.ApplyOrder.Any(component => component != ComponentNames.Agent && node.HasLiveRunOf(component));
 
     private static ApplyStep? StoppingApiServer(NodeObservation node) =>
         !OthersGoOn(node) ? null
         : node.ManifestsOf(ComponentNames.ApiServer).FirstOrDefault() is { } manifest ? new ApplyStep.RemoveManifest(manifest.PodName)
-        : node.HasLiveRunOf(ComponentNames.ApiServer) ? WaitKeys.ForOthers("its API server has to drain and stop", ComponentNames.ApiServer)
+        : node.HasLiveRunOf(ComponentNames.ApiServer)
+            ? WaitTimerKeys.ForOthers("its API server has to drain and stop", ComponentNames.ApiServer)
         : null;
 
     /// <summary>

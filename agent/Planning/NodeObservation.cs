@@ -42,7 +42,7 @@ internal sealed record NodeObservation
     /// <summary>
     /// The node's resources that are free for cpctl's pods; null unless the next step needs them and the node is registered.
     /// </summary>
-    public NodeCapacityFacts? Room { get; init; }
+    public FreeNodeCapacity? Room { get; init; }
 
     /// <summary>Why a changed virtual IP does not work on this node; null if it does, or the next step does not depend on it.</summary>
     public VirtualIPFault? VirtualIPFault { get; init; }
@@ -110,7 +110,7 @@ internal sealed record NodeObservation
     /// <summary>The API server's port (slot) to which port 6443 is redirected; null if there is no redirect.</summary>
     public int? Redirect { get; init; }
 
-    public EtcdFacts Etcd { get; init; } = new();
+    public ObservedEtcdMember Etcd { get; init; } = new();
 
     /// <summary>Where the etcd connections of this node's API server go.</summary>
     public EtcdFailoverState Failover { get; init; }
@@ -139,7 +139,7 @@ internal sealed record NodeObservation
     /// <summary>The temporary etcd's data directory is still there.</summary>
     public bool HasBootstrapData { get; init; }
 
-    /// <summary>How long the agent has waited for each condition (see <see cref="WaitKeys"/>) while applying the target revision.</summary>
+    /// <summary>How long the agent has waited for each condition (see <see cref="WaitTimerKeys"/>) while applying the target revision.</summary>
     public IReadOnlyDictionary<string, TimeSpan> Waited { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
 
     public RolloutTimeouts Settings { get; init; } = RolloutTimeouts.Default;
@@ -152,10 +152,10 @@ internal sealed record NodeObservation
     public IEnumerable<ManifestFile> ManifestsOf(string component) => Manifests.Where(manifest => manifest.Component == component);
 
     /// <summary>The manifests on disk that run the same component as the given pod, but do not belong to the target revision.</summary>
-    public IEnumerable<ManifestFile> OldManifestsOf(TargetPod pod) =>
+    public IEnumerable<ManifestFile> OldManifestsOf(DesiredStaticPod pod) =>
         ManifestsOf(pod.Component).Where(manifest => manifest.PodName != pod.PodName);
 
-    public bool IsWritten(TargetPod pod) => Manifest(pod.PodName)?.Text == pod.Manifest;
+    public bool IsWritten(DesiredStaticPod pod) => Manifest(pod.PodName)?.Text == pod.Manifest;
 
     public bool IsAlive(string podName) => Pods.Any(run => run.PodName == podName && run.IsAlive);
 
@@ -173,14 +173,14 @@ internal sealed record NodeObservation
     public RuntimePod? StoppingRunOf(string component) => LiveRunsOf(component).FirstOrDefault(run => Manifest(run.PodName) is null);
 
     /// <summary>The pod's container from the target revision, not one of an earlier revision under the same name.</summary>
-    public RuntimePod? RunOf(TargetPod pod) =>
+    public RuntimePod? RunOf(DesiredStaticPod pod) =>
         Pods.FirstOrDefault(run => run.PodName == pod.PodName && run.IsRunning && !IsOutdated(run, pod));
 
     /// <summary>The result of the pod's health probe. If another program holds the pod's port, the pod counts as unhealthy.</summary>
-    public PodHealth HealthOf(TargetPod pod) =>
-        PodPorts.Problem(this, pod) is { } taken
+    public PodHealth HealthOf(DesiredStaticPod pod) =>
+        PodPortConflicts.Problem(this, pod) is { } taken
             ? PodHealth.Bad(taken)
             : Health.GetValueOrDefault(pod.PodName) ?? PodHealth.Bad("it is not running yet");
 
-    private static bool IsOutdated(RuntimePod run, TargetPod pod) => run.Revision is { } revision && revision != pod.Revision;
+    private static bool IsOutdated(RuntimePod run, DesiredStaticPod pod) => run.Revision is { } revision && revision != pod.Revision;
 }

@@ -31,7 +31,7 @@ internal static class PodReplacementSteps
         if (!node.IsWritten(pod))
         {
             return node.StoppingRunOf(component) is { } stopping
-                ? WaitKeys.ForComponent(component, $"{stopping.PodName} has not stopped yet")
+                ? WaitTimerKeys.ForComponent(component, $"{stopping.PodName} has not stopped yet")
                 : new ApplyStep.WriteManifest(pod);
         }
 
@@ -39,21 +39,23 @@ internal static class PodReplacementSteps
     }
 
     /// <summary>Returns a wait step until a pod whose manifest is written has started and is healthy; null once it is.</summary>
-    public static ApplyStep? Settling(NodeObservation node, TargetPod pod)
+    public static ApplyStep? Settling(NodeObservation node, DesiredStaticPod pod)
     {
         if (WithoutPort(node, pod) is { } taken)
             return taken;
 
         if (node.RunOf(pod) is null)
-            return WaitKeys.ForComponent(pod.Component, $"{pod.PodName} has not started yet");
+            return WaitTimerKeys.ForComponent(pod.Component, $"{pod.PodName} has not started yet");
 
         var health = node.HealthOf(pod);
-        return health.IsHealthy ? null : WaitKeys.ForComponent(pod.Component, $"{pod.PodName} is not healthy: {health.Message}");
+        return health.IsHealthy ? null : WaitTimerKeys.ForComponent(pod.Component, $"{pod.PodName} is not healthy: {health.Message}");
     }
 
     /// <summary>
     /// Returns a wait if another program holds the pod's port, which is not the revision's fault; null if the port is free.
     /// </summary>
-    public static ApplyStep.Wait? WithoutPort(NodeObservation node, TargetPod pod) =>
-        PodPorts.Problem(node, pod) is { } problem ? WaitKeys.ForOthers($"{pod.PodName} can't listen: {problem}", pod.Component) : null;
+    public static ApplyStep.Wait? WithoutPort(NodeObservation node, DesiredStaticPod pod) =>
+        PodPortConflicts.Problem(node, pod) is { } problem
+            ? WaitTimerKeys.ForOthers($"{pod.PodName} can't listen: {problem}", pod.Component)
+            : null;
 }

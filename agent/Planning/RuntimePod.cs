@@ -15,14 +15,14 @@ internal sealed record RuntimePod(
     bool IsAlive,
     string? ContainerId,
     int Restarts,
-    ContainerExit? LastExit
+    ExitedContainer? LastExit
 )
 {
     public bool IsRunning => RunningSince is not null;
 }
 
 /// <param name="CreatedAt">When the container was created.</param>
-internal sealed record ContainerExit(string ContainerId, DateTimeOffset CreatedAt);
+internal sealed record ExitedContainer(string ContainerId, DateTimeOffset CreatedAt);
 
 /// <summary>How one container of a pod ended.</summary>
 /// <param name="ExitCode">128 plus the signal's number if the container was killed.</param>

@@ -24,10 +24,10 @@ internal static class StaleMountSteps
             .Where(pod => pod.Component is ComponentNames.Etcd or ComponentNames.ApiServer && !Serves(node, pod))
             .Select(pod => pod.PodName);
 
-    private static IEnumerable<TargetPod> Affected(NodeObservation node) =>
+    private static IEnumerable<DesiredStaticPod> Affected(NodeObservation node) =>
         node.Target.Pods.Where(pod => node.StaleMounts.Contains(pod.PodName, StringComparer.Ordinal) && node.RunOf(pod) is not null);
 
-    private static bool Serves(NodeObservation node, TargetPod pod) =>
+    private static bool Serves(NodeObservation node, DesiredStaticPod pod) =>
         pod.Component switch
         {
             ComponentNames.Etcd => node.Etcd.Health.IsHealthy,

@@ -25,9 +25,9 @@ internal static class StepPreconditions
     public static ApplyStep? Obstacle(ApplyStep step, NodeObservation node) =>
         NeedsCapacity(step, node) && node.Room is { } room ? WithoutRoom(room, node)
         : !NeedsAddress(step, node) || node.VirtualIPFault is not { } fault ? null
-        : fault.IsFinal && WaitKeys.For(node, WaitKeys.Component(VirtualAddress)) >= LateInterface
+        : fault.IsFinal && WaitTimerKeys.For(node, WaitTimerKeys.Component(VirtualAddress)) >= LateInterface
             ? new ApplyStep.FallBack(node.Target.Number, null, $"spec.virtualIP does not fit this node: {fault.Reason}")
-        : WaitKeys.ForComponent(VirtualAddress, fault.Reason);
+        : WaitTimerKeys.ForComponent(VirtualAddress, fault.Reason);
 
     /// <summary>Whether the step makes the kubelet admit a pod, or stops a pod whose successor the kubelet has to admit.</summary>
     public static bool NeedsCapacity(ApplyStep step, NodeObservation node) =>
@@ -44,7 +44,7 @@ internal static class StepPreconditions
     public static bool NeedsAddress(ApplyStep step, NodeObservation node) =>
         IsOnTrial(node)
         && node.Target.Pod(ComponentNames.ApiServer) is not null
-        && step is ApplyStep.Prepare or ApplyStep.Commit or ApplyStep.Wait { Key: WaitKeys.Settled };
+        && step is ApplyStep.Prepare or ApplyStep.Commit or ApplyStep.Wait { Key: WaitTimerKeys.Settled };
 
     /// <summary>
     /// The peak resource requests of cpctl's pods during the rest of the revision's rollout. The kubelet stops counting a static pod when
@@ -69,7 +69,7 @@ internal static class StepPreconditions
     private static bool IsOnTrial(NodeObservation node) =>
         node is { IsCommitted: false, LastGood: not null, IsLeaving: false, IsShuttingDown: false };
 
-    private static ApplyStep.Wait? WithoutRoom(NodeCapacityFacts room, NodeObservation node)
+    private static ApplyStep.Wait? WithoutRoom(FreeNodeCapacity room, NodeObservation node)
     {
         var component = node.Target.Pods.FirstOrDefault(pod => !node.IsWritten(pod))?.Component ?? ComponentNames.Kubelet;
         if (room.Problem is { } problem)
@@ -77,7 +77,7 @@ internal static class StepPreconditions
             return MayRepairApi(node)
                 ? null
                 : new(
-                    WaitKeys.RoomUnknown,
+                    WaitTimerKeys.RoomUnknown,
                     $"it is unknown whether the node has room for revision {node.Target.Number}: {problem}",
                     component
                 );
@@ -85,7 +85,7 @@ internal static class StepPreconditions
 
         return Peak(node).Beyond(room.Available) is { } lack
             ? new(
-                WaitKeys.Room,
+                WaitTimerKeys.Room,
                 $"the node lacks {lack} for revision {node.Target.Number}, and the kubelet would evict a pod "
                     + "(move pods away from the node, or lower their requests)",
                 component
@@ -99,7 +99,7 @@ internal static class StepPreconditions
     /// </summary>
     private static bool MayRepairApi(NodeObservation node) =>
         node.Target.Pod(ComponentNames.ApiServer) is not null
-        && (!node.HasLiveRunOf(ComponentNames.ApiServer) || WaitKeys.IsOver(node, WaitKeys.RoomUnknown));
+        && (!node.HasLiveRunOf(ComponentNames.ApiServer) || WaitTimerKeys.IsOver(node, WaitTimerKeys.RoomUnknown));
 
     private static ResourceAmounts Sum(IEnumerable<ManifestFile> manifests) =>
         manifests.Aggregate(default(ResourceAmounts), (sum, manifest) => sum.Plus(ResourceAmounts.OfManifest(manifest.Text)));
@@ -108,7 +108,7 @@ internal static class StepPreconditions
 /// <summary>The node's allocatable resources that other pods leave for cpctl's static pods.</summary>
 /// <param name="Available">What the other pods leave, under the kubelet's current settings and under the revision's.</param>
 /// <param name="Problem">Why the free capacity could not be read; null if it was.</param>
-internal sealed record NodeCapacityFacts(ResourceAmounts Available, string? Problem = null);
+internal sealed record FreeNodeCapacity(ResourceAmounts Available, string? Problem = null);
 
 /// <summary>Why the revision's virtual IP does not work on this node.</summary>
 /// <param name="Reason">A human-readable clause.</param>

@@ -16,8 +16,8 @@ internal sealed class CredentialsPullTest(ICri cri, TimeProvider time)
     /// <returns>Whether the new credentials repair a refused pull, and which pull they break, if any.</returns>
     /// <exception cref="CriException">The runtime does not answer.</exception>
     public async Task<(bool AreNeeded, string? Failure)> RunAsync(
-        CredentialsFile present,
-        CredentialsFile wanted,
+        DockerConfigCredentials present,
+        DockerConfigCredentials wanted,
         bool isTurn,
         CancellationToken cancellationToken
     )
@@ -45,7 +45,12 @@ internal sealed class CredentialsPullTest(ICri cri, TimeProvider time)
         );
     }
 
-    private async Task<PullFailure?> PullAsync(string image, CredentialsFile file, TimeSpan limit, CancellationToken cancellationToken)
+    private async Task<PullFailure?> PullAsync(
+        string image,
+        DockerConfigCredentials file,
+        TimeSpan limit,
+        CancellationToken cancellationToken
+    )
     {
         using var timeout = new TimeoutToken(limit, time, cancellationToken);
         try

@@ -22,7 +22,7 @@ internal sealed class RegistryCredentialsWatch : IController
 
     private readonly Lock _gate = new();
     private readonly Informer<Secret> _secrets;
-    private readonly KubeletCredentials _credentials;
+    private readonly KubeletRegistryCredentials _credentials;
     private readonly AgentStateStore _memory;
     private readonly Action _changed;
     private readonly TimeProvider _time;
@@ -34,7 +34,7 @@ internal sealed class RegistryCredentialsWatch : IController
     /// <param name="logger">Logs problems with the Secret.</param>
     public RegistryCredentialsWatch(
         IKubernetesClient client,
-        KubeletCredentials credentials,
+        KubeletRegistryCredentials credentials,
         AgentStateStore memory,
         Action changed,
         TimeProvider time,
@@ -42,7 +42,7 @@ internal sealed class RegistryCredentialsWatch : IController
     )
     {
         (_credentials, _memory, _changed, _time, _logger) = (credentials, memory, changed, time, logger);
-        var watched = SingleObjectWatch.Named(RegistryCredentialsSecret.Name) with { Namespace = RevisionSecret.Namespace };
+        var watched = SingleObjectWatchOptions.Named(RegistryCredentialsSecret.Name) with { Namespace = RevisionSecret.Namespace };
         _secrets = new Informer<Secret>(client, ResourceTypes.Secrets, watched, time, logger);
         _secrets.Subscribe(change =>
         {
@@ -64,7 +64,7 @@ internal sealed class RegistryCredentialsWatch : IController
     {
         var version = secret?.Metadata.ResourceVersion;
         var isTaken = version == _memory.State.CredentialsVersion;
-        CredentialsFile? file = null;
+        DockerConfigCredentials? file = null;
         try
         {
             file = secret is null ? null : RegistryCredentialsSecret.Read(secret);

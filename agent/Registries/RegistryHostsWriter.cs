@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Registries;
 
 /// <summary>Keeps containerd's registry settings in line with the cluster's. Problems are reported and do not block other work.</summary>
-internal sealed class RegistryHostsWriter(RegistryHosts hosts, ICri cri, TimeProvider time, ILogger logger)
+internal sealed class RegistryHostsWriter(ContainerdRegistryConfig hosts, ICri cri, TimeProvider time, ILogger logger)
 {
     private const string Activity = "writing the registry settings";
 
@@ -18,7 +18,7 @@ internal sealed class RegistryHostsWriter(RegistryHosts hosts, ICri cri, TimePro
 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
 
-    private NodeRegistries? _kept;
+    private NodeImageRegistries? _kept;
     private long _lookedAt;
 
     /// <summary>Why containerd does not use all registry settings; null when it does.</summary>
@@ -28,7 +28,7 @@ internal sealed class RegistryHostsWriter(RegistryHosts hosts, ICri cri, TimePro
     public bool HasFailed { get; private set; }
 
     /// <summary>Updates containerd's registry files. Returns whether they changed, so that failed pulls are worth a retry.</summary>
-    public async Task<bool> KeepAsync(NodeRegistries wanted, CancellationToken cancellationToken)
+    public async Task<bool> KeepAsync(NodeImageRegistries wanted, CancellationToken cancellationToken)
     {
         if (wanted == _kept && time.GetElapsedTime(_lookedAt) < (HasFailed ? RetryInterval : ResyncInterval))
             return false;
@@ -36,7 +36,7 @@ internal sealed class RegistryHostsWriter(RegistryHosts hosts, ICri cri, TimePro
         var registries = wanted.Merge();
         var (isChanged, problem) = Apply(registries);
         if (problem is null && registries.Count > 0 && !await IsReadAsync(cancellationToken))
-            problem = $"{RegistryHosts.NotRead}. {RegistryHosts.HowToRead}";
+            problem = $"{ContainerdRegistryConfig.NotRead}. {ContainerdRegistryConfig.HowToRead}";
         if (isChanged)
             AgentLog.RegistriesTakenUp(logger);
         if (problem is not null && problem != Problem)

@@ -45,7 +45,7 @@ internal sealed class RegistryPullTest(ICri cri, ImagePuller puller, TimeProvide
         var failures = await Task.WhenAll(candidates.Select(image => PullAsync(image, LimitBefore, cancellationToken)));
         return [.. candidates.Where((_, i) => failures[i] is null).DistinctBy(HostOf, StringComparer.Ordinal)];
 
-        static string? Text(RegistrySpec registry) => NodeRegistries.Write([registry]);
+        static string? Text(RegistrySpec registry) => NodeImageRegistries.Write([registry]);
         static string HostOf(string image) => image.Split('/')[0];
     }
 

@@ -22,7 +22,7 @@ internal sealed class NodeFileMaintenance(
     NodeIdentity node,
     AgentStateStore memory,
     StagedRevisions staged,
-    INodePreparation preparation,
+    INodeCredentialsPreparer preparation,
     FailureTracker failures,
     TimeProvider time,
     ILogger logger
@@ -189,7 +189,7 @@ internal sealed class NodeFileMaintenance(
         }
     }
 
-    /// <summary>The files that <see cref="INodePreparation.PrepareAsync"/> writes, except spare copies.</summary>
+    /// <summary>The files that <see cref="INodeCredentialsPreparer.PrepareAsync"/> writes, except spare copies.</summary>
     private IEnumerable<string> PreparedFiles()
     {
         string[] spares = [paths.SparesOf(paths.StateDirectory).Root, paths.SparesOf(paths.PkiDirectory).Root];

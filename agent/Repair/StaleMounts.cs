@@ -52,7 +52,7 @@ internal sealed partial class StaleMounts(NodePaths paths)
 
     private bool IsComplete(string podName) => _mounts?.Directories[podName].All(Path.Exists) != false;
 
-    private IEnumerable<string> DirectoriesOf(TargetPod pod) =>
+    private IEnumerable<string> DirectoriesOf(DesiredStaticPod pod) =>
         HostPath()
             .Matches(pod.Manifest)
             .Select(match => paths.At(match.Groups["path"].Value))

@@ -22,7 +22,7 @@ internal sealed class NodeEvents(NodeIdentity identity, Func<ControlPlaneNode?> 
     public void Waiting(ApplyStep.Wait? wait, NodeObservation? node)
     {
         var refusal =
-            wait is { Key: WaitKeys.Others, Component: ComponentNames.Etcd }
+            wait is { Key: WaitTimerKeys.Others, Component: ComponentNames.Etcd }
             && node is { Etcd.Gate: { IsAllowed: false } gate }
             && wait.Reason.EndsWith(gate.Reason, StringComparison.Ordinal)
                 ? gate

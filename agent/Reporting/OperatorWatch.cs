@@ -95,8 +95,8 @@ public sealed partial class OperatorWatch(
 
     private async Task ReportAsync(ControlPlane current, CancellationToken cancellationToken)
     {
-        var why = OperatorDownStatus.Why(await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken));
-        if (OperatorDownStatus.Patch(current, why, time.GetUtcNow()) is { } patch)
+        var why = OperatorDownStatusBuilder.Why(await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken));
+        if (OperatorDownStatusBuilder.Patch(current, why, time.GetUtcNow()) is { } patch)
         {
             await client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
             LogSilent(logger, why);

@@ -15,7 +15,7 @@ internal static class StatusBuilder
         ApplyStep? step,
         EtcdNodeStatus? etcd,
         IReadOnlyList<CertificateStatus> certificates,
-        KeysStatus? keys,
+        ClusterKeysStatus? keys,
         string address,
         string version
     ) =>
@@ -74,14 +74,14 @@ internal static class StatusBuilder
         {
             ApplyStep.Idle => isFailed ? AgentPhases.Failed : AgentPhases.Ready,
             _ when isFailed => AgentPhases.FallingBack,
-            ApplyStep.Wait { Key: WaitKeys.Settled } => AgentPhases.Verifying,
-            _ when WaitKeys.IsHeldUp(node, step) && !node.IsCommitted => AgentPhases.Waiting,
+            ApplyStep.Wait { Key: WaitTimerKeys.Settled } => AgentPhases.Verifying,
+            _ when WaitTimerKeys.IsHeldUp(node, step) && !node.IsCommitted => AgentPhases.Waiting,
             ApplyStep.Wait when node.IsCommitted => AgentPhases.Degraded,
             _ => AgentPhases.Applying,
         };
     }
 
-    private static ComponentStatus Component(NodeObservation node, TargetPod pod, ApplyStep? step)
+    private static ComponentStatus Component(NodeObservation node, DesiredStaticPod pod, ApplyStep? step)
     {
         var stays = pod.Component == ComponentNames.Etcd ? EtcdDowngradeCheck.Problem(node) : null;
         var run = node.RunOf(pod) ?? (stays is null ? null : Old(node, pod));
@@ -94,7 +94,7 @@ internal static class StatusBuilder
             : null;
         var message = waiting
             ?? (
-                run is null ? PodPorts.Problem(node, pod) ?? "it is not running yet"
+                run is null ? PodPortConflicts.Problem(node, pod) ?? "it is not running yet"
                 : stays is null ? health.Message
                 : $"it stays on a newer version: {stays}"
             );
@@ -105,26 +105,26 @@ internal static class StatusBuilder
             Ready =
                 run is not null
                 && health.IsHealthy
-                && (pod.Component != ComponentNames.Etcd || node.Etcd.State is MemberState.Voter or MemberState.Unknown),
+                && (pod.Component != ComponentNames.Etcd || node.Etcd.State is EtcdMemberListState.Voter or EtcdMemberListState.Unknown),
             Restarts = run?.Restarts ?? 0,
-            Message = run is null && PodPorts.Problem(node, pod) is null ? message + LastExit(node, pod) : message,
+            Message = run is null && PodPortConflicts.Problem(node, pod) is null ? message + LastExit(node, pod) : message,
         };
     }
 
     /// <summary>A suffix that says how the pod's last container failed; empty if none did.</summary>
-    private static string LastExit(NodeObservation node, TargetPod pod) =>
+    private static string LastExit(NodeObservation node, DesiredStaticPod pod) =>
         node.Ends.GetValueOrDefault(pod.PodName) is [.., { ExitCode: not 0 } end]
             ? $"; its container last exited with code {end.ExitCode}{(end.Cause is null ? "" : $": \"{end.Cause}\"")}"
             : "";
 
-    private static RuntimePod? Old(NodeObservation node, TargetPod pod) =>
+    private static RuntimePod? Old(NodeObservation node, DesiredStaticPod pod) =>
         node.LiveRunsOf(pod.Component).FirstOrDefault(run => run.IsRunning);
 
     /// <summary>The kubelet's status. A kubelet with new settings is ready only when it has started its test pod.</summary>
     private static ComponentStatus Kubelet(NodeObservation node, ApplyStep? step)
     {
         var unproved =
-            node.Kubelet.IsHealthy && step is ApplyStep.Wait wait && wait.Key == WaitKeys.Component(ComponentNames.Kubelet)
+            node.Kubelet.IsHealthy && step is ApplyStep.Wait wait && wait.Key == WaitTimerKeys.Component(ComponentNames.Kubelet)
                 ? wait.Reason
                 : null;
         return new()

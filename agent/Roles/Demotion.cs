@@ -60,10 +60,10 @@ internal sealed class Demotion(
         var worker = (NodeIdentity.TryLoad(paths) ?? node) with { Role = NodeRole.Worker };
         var spec = EffectiveSpec.Proven(cluster).WithEndpointInUse().Spec;
         var image = cluster.Status?.CpctlImage ?? spec.Images.Cpctl ?? observed.Target.Pod(ComponentNames.Agent)!.Images[0];
-        var facts = new ClusterFacts(worker.ClusterId, worker.Endpoint, image);
+        var facts = new ClusterRenderInputs(worker.ClusterId, worker.Endpoint, image);
         var content = RevisionRenderer.RenderWorker(spec, facts, PoolKubelet.Read(own.Spec.PoolKubelet));
         _switch.Begin();
-        CredentialDemotion.Issue(
+        DemotedNodeCredentials.Issue(
             new LocalSignerSetCache(paths).Required(),
             PkiSettings.From(spec, worker.Endpoint),
             worker,

@@ -25,7 +25,7 @@ namespace Cpctl.Agent.Roles;
 internal sealed class Promotion(
     NodePaths paths,
     NodeIdentity node,
-    WorkerApi api,
+    WorkerAgentApi api,
     IKubernetesClient client,
     ICri cri,
     Func<bool> isSettled,
@@ -93,7 +93,7 @@ internal sealed class Promotion(
     private async Task RequestIdentityAsync(ControlPlaneNodeSpec spec, CancellationToken cancellationToken)
     {
         var trusted = await File.ReadAllTextAsync(Path.Combine(paths.PkiDirectory, "ca.crt"), cancellationToken);
-        var join = new NodeJoin(client, _switch.Staging, time);
+        var join = new NodeJoinClient(client, _switch.Staging, time);
         var authorities = AuthorityBundle.Read(trusted);
         if (spec.Role == NodeRoles.Worker || !authorities.Any(one => join.HasIdentity(node.Name, node.Ip, NodeRole.ControlPlane, one)))
             await join.RequestIdentityAsync(node.Name, node.Ip, NodeRole.ControlPlane, authorities[0], waiting: null, cancellationToken);

@@ -64,7 +64,7 @@ internal sealed class RoleSwitch(NodePaths paths, TimeProvider time)
         var settings = PkiSettings.From(NodeSettings.Of(revision), next.Endpoint);
         ForgetRevisions(revision.Number);
         if (next.Role == NodeRole.Worker)
-            CredentialDemotion.Install(settings, next, Staging, paths);
+            DemotedNodeCredentials.Install(settings, next, Staging, paths);
         else
             InstallSigners(settings, next, revision);
 

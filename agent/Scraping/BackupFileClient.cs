@@ -8,7 +8,7 @@ public sealed class BackupFileClient(NodePaths paths, int port)
 {
     private static readonly TimeSpan ConnectLimit = TimeSpan.FromSeconds(5);
 
-    private readonly ScrapeTls _tls = new(paths);
+    private readonly MetricsPortTls _tls = new(paths);
 
     /// <param name="address">The other node's address.</param>
     /// <param name="read">Receives the file's content.</param>

@@ -14,7 +14,7 @@ internal sealed class ComponentMetricsProxy : IDisposable
     private readonly HttpClient _http;
 
     /// <param name="tls">Provides the agent's certificate, because controller manager and scheduler require authentication.</param>
-    public ComponentMetricsProxy(ScrapeTls tls) =>
+    public ComponentMetricsProxy(MetricsPortTls tls) =>
         _http = new HttpClient(
             new SocketsHttpHandler
             {

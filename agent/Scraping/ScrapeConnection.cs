@@ -40,7 +40,7 @@ internal sealed partial class ScrapeConnection(Socket socket, ConnectionPermit p
 
     /// <summary>Serves the client until it is answered, is displaced or runs out of time, then closes the socket. Never throws.</summary>
     /// <param name="http">Kestrel's handling of a connection. Requests find this connection among their features.</param>
-    public async Task ServeAsync(ScrapeTls tls, ConnectionDelegate http, CancellationToken cancellationToken)
+    public async Task ServeAsync(MetricsPortTls tls, ConnectionDelegate http, CancellationToken cancellationToken)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _limit.Token);
         ConnectionClosed = end.Token;
@@ -83,7 +83,7 @@ internal sealed partial class ScrapeConnection(Socket socket, ConnectionPermit p
         return base.DisposeAsync();
     }
 
-    private async Task ExchangeAsync(ScrapeTls tls, ConnectionDelegate http)
+    private async Task ExchangeAsync(MetricsPortTls tls, ConnectionDelegate http)
     {
         await using var client = new SslStream(new NetworkStream(socket));
         await client.AuthenticateAsServerAsync(tls.ServerOptions(user => Holder = user), ConnectionClosed);

@@ -22,12 +22,12 @@ internal sealed class ScrapeHandler : IHttpApplication<IFeatureCollection>, IDis
     public ScrapeHandler(NodePaths paths, IAccessReviews reviews, Func<string> own, TimeProvider time)
     {
         _own = own;
-        Tls = new ScrapeTls(paths);
+        Tls = new MetricsPortTls(paths);
         _access = new ScrapeAuthorizer(reviews, time);
         _components = new ComponentMetricsProxy(Tls);
     }
 
-    public ScrapeTls Tls { get; }
+    public MetricsPortTls Tls { get; }
 
     /// <summary>Answers requests for backups; null to serve metrics alone.</summary>
     public BackupFileServer? Bundles { get; init; }

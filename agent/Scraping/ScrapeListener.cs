@@ -15,7 +15,7 @@ namespace Cpctl.Agent.Scraping;
 /// Accepts the connections of the metrics port for Kestrel. While the limit of connections is reached, further clients wait in the
 /// kernel's queue. Kestrel's own limit would refuse them, so clients without credentials could lock Prometheus out.
 /// </summary>
-internal sealed class ScrapeListener(IPEndPoint address, ScrapeTls tls, TimeProvider time, ILogger logger)
+internal sealed class ScrapeListener(IPEndPoint address, MetricsPortTls tls, TimeProvider time, ILogger logger)
     : IConnectionListenerFactory,
         IConnectionListener
 {

@@ -140,7 +140,7 @@ public sealed class ApiServerSlots : IApiServerSlots
     }
 
     /// <summary>
-    /// Sends new connections to the API server on port <paramref name="slot"/> by <see cref="PortRewrite"/>. Only this method turns port
+    /// Sends new connections to the API server on port <paramref name="slot"/> by <see cref="ApiPortRewriteRules"/>. Only this method turns port
     /// rewriting on for a port, because doing so for the active port would break connections that an earlier cpctl release redirected by
     /// NAT. Uses NAT instead if the kernel refuses the rewrite rules, as newer kernels do in a user namespace.
     /// </summary>
@@ -158,7 +158,7 @@ public sealed class ApiServerSlots : IApiServerSlots
     }
 
     private async Task<IReadOnlyList<int>> RewrittenAsync(CancellationToken cancellationToken) =>
-        PortRewrite.ReadSlots(await _nft.ListAsync(NftScript.Table, cancellationToken));
+        ApiPortRewriteRules.ReadSlots(await _nft.ListAsync(NftScript.Table, cancellationToken));
 
     private async Task<int?> ReadSlotAsync(CancellationToken cancellationToken)
     {

@@ -22,7 +22,7 @@ internal static partial class NftScript
     /// before kube-proxy's rules (-100), and exist even without rules, because established connections are translated only in them.
     /// </summary>
     /// <param name="slot">The slot for new connections; null leaves them to whatever listens on the port itself.</param>
-    /// <param name="rewritten">The slots that are reached by <see cref="PortRewrite"/>. Another slot is reached by NAT.</param>
+    /// <param name="rewritten">The slots that are reached by <see cref="ApiPortRewriteRules"/>. Another slot is reached by NAT.</param>
     internal static string Redirect(int port, int? slot, KubernetesServiceRoute? service = null, IReadOnlyList<int>? rewritten = null)
     {
         rewritten ??= [];
@@ -36,7 +36,7 @@ internal static partial class NftScript
         return $"table inet {Table}\ndelete table inet {Table}\ntable inet {Table} {{\n"
             + Chain("prerouting", "nat hook prerouting priority -110", translated)
             + Chain("output", "nat hook output priority -110", [.. translated, .. loopback])
-            + PortRewrite.Chains(isRewritten ? slot : null, rewritten)
+            + ApiPortRewriteRules.Chains(isRewritten ? slot : null, rewritten)
             + "}\n";
     }
 
@@ -71,7 +71,7 @@ internal static partial class NftScript
 
     /// <summary>
     /// Parses an nft listing for the API server port (slot) to which <paramref name="port"/> is redirected. Null unless two rules agree on
-    /// it: those of prerouting and output, or with <see cref="PortRewrite"/> those of the two loopback addresses.
+    /// it: those of prerouting and output, or with <see cref="ApiPortRewriteRules"/> those of the two loopback addresses.
     /// </summary>
     internal static int? ReadSlot(string listing, int port)
     {

@@ -160,7 +160,7 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
         return manifests.OrderBy(file => order.IndexOf(file.Component));
     }
 
-    private static TargetPod ToPod(RevisionFile file, long revision)
+    private static DesiredStaticPod ToPod(RevisionFile file, long revision)
     {
         var facts = PodStartRequirements.Read(file.Text);
         return new(file.Component, Path.GetFileNameWithoutExtension(file.Path), revision, file.Text, facts.Images, facts.User)
@@ -225,7 +225,7 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
     private static StagedRevisionIndex? ReadIndex(NodePaths paths, long number)
     {
         var path = Path.Combine(paths.Revision(number), IndexName);
-        var index = JsonRecord.Load(path, AgentStateJson.Default.StagedRevisionIndex);
+        var index = JsonRecordReader.Load(path, AgentStateJson.Default.StagedRevisionIndex);
         if (index is { Components: null })
             throw new InvalidDataException($"{path} is damaged: it lists no files");
 

@@ -10,7 +10,7 @@ namespace Cpctl.Agent.State;
 /// <param name="Slot">The port its API server was given when it was staged.</param>
 /// <param name="Pods">Its static pods.</param>
 /// <param name="Files">The other files: configuration that pods mount, and the kubelet's files. Paths are absolute, as on the node.</param>
-internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<TargetPod> Pods, IReadOnlyList<RevisionFile> Files)
+internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<DesiredStaticPod> Pods, IReadOnlyList<RevisionFile> Files)
 {
     private ControlPlaneSpec? Settings { get; } =
         Files.FirstOrDefault(file => file.Component == ComponentNames.Settings) is { } settings ? NodeSettings.Read(settings.Text) : null;
@@ -53,15 +53,15 @@ internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<Targe
     public ReleaseVersion? EtcdVersion => ReleaseVersion.TryParse(Settings?.EtcdVersion);
 
     /// <summary>The pod of a component, or null for one that this revision does not run.</summary>
-    public TargetPod? Pod(string component) => Pods.FirstOrDefault(pod => pod.Component == component);
+    public DesiredStaticPod? Pod(string component) => Pods.FirstOrDefault(pod => pod.Component == component);
 
     /// <summary>A test pod that proves that the kubelet starts pods. It uses the agent's image, which every node has.</summary>
     /// <param name="revision">Distinguishes the pod from earlier ones of the same name.</param>
     /// <param name="paths">Host paths without which the pod must not start.</param>
-    public TargetPod ProofPod(string podName, long revision, IReadOnlyList<HostPath>? paths = null)
+    public DesiredStaticPod ProofPod(string podName, long revision, IReadOnlyList<HostPath>? paths = null)
     {
         var image = Pod(ComponentNames.Agent)!.Images[0];
-        return new TargetPod(podName, podName, revision, KubeletTestPodManifest.Render(image, revision, podName, paths), [image]);
+        return new DesiredStaticPod(podName, podName, revision, KubeletTestPodManifest.Render(image, revision, podName, paths), [image]);
     }
 
     public IEnumerable<RevisionFile> FilesOf(string component) => Files.Where(file => file.Component == component);
@@ -75,7 +75,7 @@ internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<Targe
 /// <param name="Revision">The revision in which the component last changed: the pod's label cpctl.dev/revision.</param>
 /// <param name="Images">Every image it names.</param>
 /// <param name="User">The uid that the container runs as; 0 is root.</param>
-internal sealed record TargetPod(
+internal sealed record DesiredStaticPod(
     string Component,
     string PodName,
     long Revision,

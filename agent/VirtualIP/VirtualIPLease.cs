@@ -10,7 +10,7 @@ namespace Cpctl.Agent.VirtualIP;
 internal sealed class VirtualIPLease(EtcdClientPool pool, Func<IEnumerable<string>> others) : IVirtualIPLease
 {
     /// <summary>The etcd key of the virtual IP's record. It is outside the API server's prefix.</summary>
-    private const string Key = RegistryKeys.VirtualAddress;
+    private const string Key = WellKnownEtcdKeys.VirtualAddress;
 
     /// <summary>The suffix that marks the record as challenged. It follows the holding node's name, which can't contain a space.</summary>
     private const string Challenged = " challenged";

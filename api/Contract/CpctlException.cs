@@ -9,13 +9,13 @@ namespace Cpctl.Api.Contract;
 /// <param name="remedy">What the person can do now.</param>
 /// <param name="inner">The cause, for logs.</param>
 public sealed class CpctlException(ExitCode code, string what, string why, string remedy, Exception? inner = null)
-    : Exception(UrlPasswords.Hide($"{what}: {why}"), inner)
+    : Exception(UrlPasswordRedactor.Hide($"{what}: {why}"), inner)
 {
     public ExitCode Code { get; } = code;
 
-    public string What { get; } = UrlPasswords.Hide(what);
+    public string What { get; } = UrlPasswordRedactor.Hide(what);
 
-    public string Why { get; } = UrlPasswords.Hide(why);
+    public string Why { get; } = UrlPasswordRedactor.Hide(why);
 
-    public string Remedy { get; } = UrlPasswords.Hide(remedy);
+    public string Remedy { get; } = UrlPasswordRedactor.Hide(remedy);
 }

@@ -28,14 +28,14 @@ public sealed class BootstrapRequestResolver(IHost host, ICri cri, NodePaths pat
         public IReadOnlyList<string> Ignored { get; init; } = [];
 
         /// <summary>Credentials for registries that the user gave; null when there are none.</summary>
-        public CredentialsFile? RegistryCredentials { get; init; }
+        public DockerConfigCredentials? RegistryCredentials { get; init; }
     }
 
     /// <exception cref="CpctlException">Exit code 2: bad input. Exit code 3: an installation began with other settings.</exception>
     public async Task<Resolved> ResolveAsync(BootstrapArguments arguments, CancellationToken cancellationToken)
     {
         var provided = Provided(arguments.Authorities);
-        var credentials = arguments.RegistryCredentials is { } file ? CredentialsFile.Read(file) : null;
+        var credentials = arguments.RegistryCredentials is { } file ? DockerConfigCredentials.Read(file) : null;
         var given = (await GivenAsync(arguments, cancellationToken)) with
         {
             Authorities = provided.Authorities.ToDictionary(pair => pair.Key.ToString(), pair => pair.Value.Fingerprint),

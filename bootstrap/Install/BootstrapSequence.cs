@@ -56,9 +56,9 @@ public sealed class BootstrapSequence(NodeServices services, ICri cri)
 
     /// <summary>Runs the preflight checks without changing the machine.</summary>
     public Task<PreflightReport> PreflightAsync(BootstrapRequestResolver.Resolved request, CancellationToken cancellationToken) =>
-        PreflightChecks
+        PreflightRunner
             .Standard(services.Host, cri, services.Time)
-            .RunAsync(InstallPreflight.Subject(request, services.Paths), cancellationToken);
+            .RunAsync(InstallPreflightInput.Subject(request, services.Paths), cancellationToken);
 
     private async Task CheckAsync(BootstrapRequestResolver.Resolved request, IPhaseProgress progress, CancellationToken cancellationToken)
     {

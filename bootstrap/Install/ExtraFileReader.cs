@@ -19,7 +19,7 @@ internal static class ExtraFileReader
             try
             {
                 var text = await File.ReadAllTextAsync(file, cancellationToken);
-                foreach (var document in KubectlDocuments.Documents(text).SelectMany(KubectlDocuments.Objects))
+                foreach (var document in KubectlDocumentReader.Documents(text).SelectMany(KubectlDocumentReader.Objects))
                 {
                     switch ((string?)document?["apiVersion"], (string?)document?["kind"])
                     {

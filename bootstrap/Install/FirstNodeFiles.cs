@@ -54,11 +54,11 @@ public sealed class FirstNodeFiles
         NodePaths paths,
         RestoreOrigin? restored = null,
         IReadOnlyList<RevisionFile>? sourced = null,
-        KeysStatus? keys = null
+        ClusterKeysStatus? keys = null
     )
     {
         var node = new NodeNaming(identity.Name, identity.Ip);
-        var facts = new ClusterFacts(identity.ClusterId, identity.Endpoint, spec.Images.Cpctl ?? "")
+        var facts = new ClusterRenderInputs(identity.ClusterId, identity.Endpoint, spec.Images.Cpctl ?? "")
         {
             SourcedFiles = sourced ?? [],
             Keys = keys,
@@ -77,7 +77,7 @@ public sealed class FirstNodeFiles
     /// <summary>Writes the files that the first pods need, so that the kubelet finds them all when it starts.</summary>
     public void Write(NodePaths paths)
     {
-        HandOver.Begin(paths, _node);
+        EtcdMemberHandOver.Begin(paths, _node);
         NodeDirectory.Ensure(paths.EtcdDataDirectory, FileModes.SecretDirectory);
         NodeDirectory.Ensure(paths.BootstrapEtcdDataDirectory, FileModes.SecretDirectory);
 

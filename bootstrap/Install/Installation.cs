@@ -41,7 +41,7 @@ public sealed class Installation(SavedBootstrapSettings record, Journal journal,
     public ImportedAuthorities Provided { get; init; } = ImportedAuthorities.None;
 
     /// <summary>Credentials for registries that the user gave; null when there are none.</summary>
-    public CredentialsFile? RegistryCredentials { get; init; }
+    public DockerConfigCredentials? RegistryCredentials { get; init; }
 
     /// <summary>The extra files of components from Secrets and ConfigMaps, kept in memory because no API serves those yet.</summary>
     public IReadOnlyList<RevisionFile> SourcedFiles { get; init; } = [];
@@ -95,13 +95,13 @@ public sealed class Installation(SavedBootstrapSettings record, Journal journal,
     }
 
     /// <summary>True once bootstrap's temporary etcd has been removed and the node's permanent member serves the cluster.</summary>
-    public bool IsHandedOver => HandOver.IsComplete(Paths, Journal);
+    public bool IsHandedOver => EtcdMemberHandOver.IsComplete(Paths, Journal);
 
     /// <summary>Whether bootstrap's temporary etcd may still run. It can stop well before the phase that waits for its removal.</summary>
     public bool HasTemporaryEtcd => !IsHandedOver && File.Exists(Paths.Manifest(TemporaryEtcd.PodName));
 
     /// <param name="pods">Name prefixes of the pods whose logs are quoted when the wait fails.</param>
-    public KubeletWait Wait(params string[] pods) => new(new NodeServices(Time, Host, Paths), Cri, Polling, pods);
+    public KubeletConditionWaiter Wait(params string[] pods) => new(new NodeServices(Time, Host, Paths), Cri, Polling, pods);
 
     public void Dispose() => (_api as IDisposable)?.Dispose();
 

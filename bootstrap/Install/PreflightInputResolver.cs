@@ -22,7 +22,7 @@ public sealed class PreflightInputResolver(IHost host, ICri cri, NodePaths paths
                 Image = arguments.Image,
                 ChecksOnly = true,
             };
-            return InstallPreflight.Subject(
+            return InstallPreflightInput.Subject(
                 await new BootstrapRequestResolver(host, cri, paths, time).ResolveAsync(given, cancellationToken) with
                 {
                     Ignored = arguments.Ignored,
@@ -40,7 +40,7 @@ public sealed class PreflightInputResolver(IHost host, ICri cri, NodePaths paths
                 "Use the address in the join command that `cpctl token create` prints."
             );
         }
-        return JoinPreflight.Subject(NodeNaming.From(arguments.NodeName, arguments.NodeIp, host), arguments.IsWorker, paths) with
+        return JoinPreflightInput.Subject(NodeNaming.From(arguments.NodeName, arguments.NodeIp, host), arguments.IsWorker, paths) with
         {
             Endpoint = arguments.Endpoint,
             PodSubnet = arguments.PodSubnet,

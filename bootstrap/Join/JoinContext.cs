@@ -78,7 +78,7 @@ public sealed class JoinContext(JoinInput input, NodePaths paths, IHost host, IC
     }
 
     /// <param name="pods">Name prefixes of the pods whose logs are quoted when the wait fails.</param>
-    public KubeletWait Wait(params string[] pods) => new(new NodeServices(Time, Host, Paths), Cri, Polling, pods);
+    public KubeletConditionWaiter Wait(params string[] pods) => new(new NodeServices(Time, Host, Paths), Cri, Polling, pods);
 
     public void Dispose()
     {

@@ -16,7 +16,7 @@ namespace Cpctl.Bootstrap.Join;
 public sealed record JoinInput(string Host, int Port, BootstrapToken Token, AuthorityPin Pin, NodeNaming Node, NodeRole Role)
 {
     /// <summary>Credentials for registries that the user gave; null when there are none.</summary>
-    public CredentialsFile? RegistryCredentials { get; init; }
+    public DockerConfigCredentials? RegistryCredentials { get; init; }
 
     /// <summary>The host:port of the API of the cluster to join; an IPv6 host is in brackets.</summary>
     public string Endpoint => Host.Contains(':', StringComparison.Ordinal) ? $"[{Host}]:{Port}" : $"{Host}:{Port}";
@@ -53,7 +53,7 @@ public sealed record JoinInput(string Host, int Port, BootstrapToken Token, Auth
         return new JoinInput(host, port, token, pin, node, arguments.IsWorker ? NodeRole.Worker : NodeRole.ControlPlane)
         {
             Ignored = arguments.Ignored,
-            RegistryCredentials = arguments.RegistryCredentials is { } file ? CredentialsFile.Read(file) : null,
+            RegistryCredentials = arguments.RegistryCredentials is { } file ? DockerConfigCredentials.Read(file) : null,
         };
     }
 }

@@ -59,9 +59,12 @@ public sealed class JoinSequence(JoinContext joining)
 
     private async Task CheckAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        var subject = JoinPreflight.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with { Ignored = joining.Input.Ignored };
+        var subject = JoinPreflightInput.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
+        {
+            Ignored = joining.Input.Ignored,
+        };
         // Skip the cgroup driver check here. The cluster's spec sets the driver, so ClusterKeysPhase runs the check once it has the spec.
-        var checks = PreflightChecks.Standard(joining.Host, joining.Cri, joining.Time).Without(CgroupDriverCheck.Definition);
+        var checks = PreflightRunner.Standard(joining.Host, joining.Cri, joining.Time).Without(CgroupDriverCheck.Definition);
         var report = await checks.RunAsync(subject, cancellationToken);
         foreach (var warning in report.Warnings)
             progress.Warn($"{warning.What} ({warning.Remedy})");

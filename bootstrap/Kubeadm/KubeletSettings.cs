@@ -73,7 +73,7 @@ public static class KubeletSettings
     {
         try
         {
-            return KubectlDocuments.FirstDocument(File.ReadAllText(paths.KubeletConfigFile)) as JsonObject;
+            return KubectlDocumentReader.FirstDocument(File.ReadAllText(paths.KubeletConfigFile)) as JsonObject;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or YamlFormatException)
         {

@@ -18,7 +18,7 @@ public sealed record StaticPodManifestFile(string FileName, string Text, Compone
     {
         try
         {
-            return new(fileName, text, ComponentPod.Of(KubectlDocuments.FirstDocument(text)));
+            return new(fileName, text, ComponentPod.Of(KubectlDocumentReader.FirstDocument(text)));
         }
         catch (YamlFormatException)
         {

@@ -20,7 +20,7 @@ namespace Cpctl.Bootstrap.Members;
 public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnlyList<ControlPlaneNode> Nodes, long LatestRevision)
 {
     /// <summary>The etcd key of the Secret with registry credentials (<see cref="RegistryCredentials"/>).</summary>
-    public const string RegistryCredentialsKey = $"{RegistryKeys.Secrets}{RevisionSecret.Namespace}/{RegistryCredentialsSecret.Name}";
+    public const string RegistryCredentialsKey = $"{WellKnownEtcdKeys.Secrets}{RevisionSecret.Namespace}/{RegistryCredentialsSecret.Name}";
 
     /// <summary>The Secret with registry credentials, still encrypted as etcd stores it; null when there is none.</summary>
     public ReadOnlyMemory<byte>? RegistryCredentials { get; init; }
@@ -77,22 +77,22 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
         public void Add(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
         {
             _live = (_live.Keys + 1, _live.Bytes + key.Length + value.Length);
-            if (RegistryKeys.Is(key, RegistryKeys.ControlPlane))
+            if (WellKnownEtcdKeys.Is(key, WellKnownEtcdKeys.ControlPlane))
             {
                 _controlPlane = Parse(key, value, ApiJson.Default.ControlPlane);
             }
-            else if (RegistryKeys.IsBelow(key, RegistryKeys.ControlPlaneNodes))
+            else if (WellKnownEtcdKeys.IsBelow(key, WellKnownEtcdKeys.ControlPlaneNodes))
             {
                 _nodes.Add(Parse(key, value, ApiJson.Default.ControlPlaneNode));
             }
-            else if (RegistryKeys.Is(key, RegistryCredentialsKey))
+            else if (WellKnownEtcdKeys.Is(key, RegistryCredentialsKey))
             {
                 _credentials = value.ToArray();
             }
             else if (
-                RegistryKeys.IsBelow(key, RegistryKeys.Revisions)
+                WellKnownEtcdKeys.IsBelow(key, WellKnownEtcdKeys.Revisions)
                 && long.TryParse(
-                    Encoding.UTF8.GetString(key[RegistryKeys.Revisions.Length..]),
+                    Encoding.UTF8.GetString(key[WellKnownEtcdKeys.Revisions.Length..]),
                     NumberStyles.None,
                     CultureInfo.InvariantCulture,
                     out var number

@@ -33,7 +33,7 @@ public sealed class EtcdMemberLookupViaApi(NodePaths paths, NodeIdentity node, T
                 using var api = new KubernetesClient(access, time, NullLogger.Instance, Limits);
                 var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
                 var nodes = await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken);
-                return KnownEndpoints.Of(nodes, controlPlane);
+                return KnownEtcdEndpoints.Of(nodes, controlPlane);
             }
             catch (Exception e)
                 when (e is CpctlException or KubernetesApiException { Status: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden })

@@ -10,7 +10,7 @@ namespace Cpctl.Bootstrap.Members;
 /// <param name="Members">The member list as last applied to the database.</param>
 /// <param name="ClientUrls">Candidate client URLs, from the member list, the ControlPlane's status and the addresses of the control-plane
 /// nodes.</param>
-public sealed record EtcdMembersOnDisk(IReadOnlyList<MemberInfo> Members, IReadOnlyList<string> ClientUrls)
+public sealed record EtcdMembersOnDisk(IReadOnlyList<EtcdMemberListEntry> Members, IReadOnlyList<string> ClientUrls)
 {
     /// <returns>Null when the database is missing, unreadable or has no members. A damaged database yields the readable part.</returns>
     public static Task<EtcdMembersOnDisk?> TryReadAsync(NodePaths paths, CancellationToken cancellationToken) =>
@@ -37,7 +37,7 @@ public sealed record EtcdMembersOnDisk(IReadOnlyList<MemberInfo> Members, IReadO
         try
         {
             var facts = ControlPlaneInSnapshot.Read(database, cancellationToken);
-            return KnownEndpoints.Of(facts.Nodes, facts.ControlPlane);
+            return KnownEtcdEndpoints.Of(facts.Nodes, facts.ControlPlane);
         }
         catch (InvalidDataException)
         {

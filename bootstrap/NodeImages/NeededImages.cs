@@ -31,7 +31,7 @@ public sealed class NeededImages(IHost host, ICri cri, NodePaths paths)
                 "spec.images.cpctl is not set, the container runtime does not answer, and only a release of cpctl knows a registry",
                 "Set spec.images.cpctl in the configuration, or run this as root on a machine whose containerd has the image."
             );
-        IReadOnlyList<string> own = Images.All(spec, new ClusterFacts(Guid.Empty, spec.ControlPlaneEndpoint ?? "", cpctl));
+        IReadOnlyList<string> own = Images.All(spec, new ClusterRenderInputs(Guid.Empty, spec.ControlPlaneEndpoint ?? "", cpctl));
         if (spec.Images.Pause is { } pause)
             own = [.. own, pause];
         try

@@ -119,7 +119,7 @@ public sealed class BreakGlassAccess(NodeServices services, TextWriter output)
         {
             var own = new ClusterConnectionConfig { Endpoints = [LocalApi.Url, new Uri($"https://{node.Endpoint}")] };
             using var api = new KubernetesClient(
-                ShortLivedAdministrator.Of(own, signers, $"cpctl:administrator:{node.Name}", EventLimit * 2, services.Time),
+                ShortLivedAdminCredentials.Of(own, signers, $"cpctl:administrator:{node.Name}", EventLimit * 2, services.Time),
                 services.Time,
                 NullLogger.Instance,
                 new KubernetesClientOptions { ConnectTimeout = TimeSpan.FromSeconds(2) }

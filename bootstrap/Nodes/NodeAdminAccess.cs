@@ -19,7 +19,7 @@ internal static class NodeAdminAccess
     {
         var access = ClusterConnectionConfig.FromKubeconfig(paths.AdminKubeconfig);
         return SignerSet.TryLoad(paths) is { } signers && NodeIdentity.TryLoad(paths) is { } node
-            ? ShortLivedAdministrator.Of(access, signers, $"cpctl:administrator:{node.Name}", Lifetime, time)
+            ? ShortLivedAdminCredentials.Of(access, signers, $"cpctl:administrator:{node.Name}", Lifetime, time)
             : access;
     }
 }

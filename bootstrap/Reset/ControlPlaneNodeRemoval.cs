@@ -53,7 +53,7 @@ internal sealed class ControlPlaneNodeRemoval(
             "Make sure that another control-plane node answers at the cluster's endpoint, then run the same command again.",
             cancellationToken
         );
-        if (await new OrphanedPods(peers, time).DeleteOnAsync(identity.Name, cancellationToken) is { } warning)
+        if (await new OrphanedPodDeleter(peers, time).DeleteOnAsync(identity.Name, cancellationToken) is { } warning)
             reportProgress(warning);
     }
 

@@ -53,7 +53,7 @@ public sealed class NodeReset(NodeServices services, KubernetesClientOptions opt
         );
     }
 
-    private string Result(ResetFacts situation, string? holder)
+    private string Result(ResetObservations situation, string? holder)
     {
         var done = TerminalLine.Of($"This machine is no longer a node. Its files are in {services.Paths.ArchiveDirectory}.\n");
         if (situation.Identity is not { Role: NodeRole.ControlPlane })
@@ -71,7 +71,7 @@ public sealed class NodeReset(NodeServices services, KubernetesClientOptions opt
             );
     }
 
-    private string Describe(ResetPlan plan, ResetFacts situation)
+    private string Describe(ResetPlan plan, ResetObservations situation)
     {
         var who = situation.Identity is { } identity ? $"node {identity.Name} of cluster {identity.ClusterId}" : "this machine";
         var leave = plan.Kind == ResetKind.LeaveFirst ? "leave etcd and the API, then " : "";

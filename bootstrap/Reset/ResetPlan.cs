@@ -5,7 +5,7 @@ namespace Cpctl.Bootstrap.Reset;
 /// <summary>Decides whether and how a node may be reset. It does no I/O.</summary>
 internal sealed record ResetPlan(ResetKind Kind, string Reason)
 {
-    public static ResetPlan For(ResetFacts situation) =>
+    public static ResetPlan For(ResetObservations situation) =>
         situation switch
         {
             { HasTraces: false } => new(ResetKind.Nothing, "this machine has no files of cpctl"),

@@ -25,19 +25,19 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
     private const string LeavePhase = "leave";
     private const string CleanPhase = "clean-up";
 
-    private readonly ResetFactsCollector _observer = new(services.Paths, services.Time);
+    private readonly ResetObserver _observer = new(services.Paths, services.Time);
 
     public static IReadOnlyList<string> Phases(ResetPlan plan) =>
         plan.Kind == ResetKind.LeaveFirst ? [LeavePhase, CleanPhase] : [CleanPhase];
 
     /// <summary>Reads the node's files and queries etcd's members; changes nothing.</summary>
-    public Task<ResetFacts> ObserveAsync(CancellationToken cancellationToken) => _observer.ObserveAsync(cancellationToken);
+    public Task<ResetObservations> ObserveAsync(CancellationToken cancellationToken) => _observer.ObserveAsync(cancellationToken);
 
     /// <summary>
     /// Returns another node that holds the cluster's CA and signing keys, according to the other nodes' API servers; null when none is
     /// known or none answers.
     /// </summary>
-    public async Task<string?> HolderAsync(ResetFacts situation, CancellationToken cancellationToken)
+    public async Task<string?> HolderAsync(ResetObservations situation, CancellationToken cancellationToken)
     {
         if (situation.Identity is not { Role: NodeRole.ControlPlane } identity || !File.Exists(services.Paths.AdminKubeconfig))
             return null;
@@ -48,7 +48,13 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
             using var peers = await PeersAsync(identity, cancellationToken);
             var nodes = await peers.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken);
             var controlPlane = await peers.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
-            return CaKeyHolders.FindOther(own, identity.Name, nodes, controlPlane?.Status?.Etcd?.Members ?? [], services.Time.GetUtcNow());
+            return CaKeyHolderFinder.FindOther(
+                own,
+                identity.Name,
+                nodes,
+                controlPlane?.Status?.Etcd?.Members ?? [],
+                services.Time.GetUtcNow()
+            );
         }
         catch (Exception e) when (e is CpctlException or KubernetesTransportException or KubernetesApiException or CryptographicException)
         {
@@ -65,7 +71,7 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
     /// <returns>What the user should know about the machine, as a sentence; null when there is nothing to say.</returns>
     public async Task<string?> RunAsync(
         ResetPlan plan,
-        ResetFacts situation,
+        ResetObservations situation,
         bool destroyKeys,
         IPhaseProgress progress,
         CancellationToken cancellationToken
@@ -90,11 +96,11 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
         }
 
         using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
-        var cleaning = new NodeCleaning(
+        var cleaning = new NodeCleaner(
             services.Paths,
             cri,
             slots,
-            new KubeletSupervision(services.Host, services.Paths),
+            new KubeletServiceManager(services.Host, services.Paths),
             polling,
             services.Time
         );

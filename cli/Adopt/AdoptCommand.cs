@@ -16,9 +16,9 @@ internal static class AdoptCommand
     public static Command Create(CliServices services) =>
         new("adopt", "Take a running cluster of kubeadm over in place, or go back.") { Plan(services), Start(services), Abort(services) };
 
-    private static DetailedCommand Plan(CliServices services)
+    private static CommandWithLongHelp Plan(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "plan",
             "Show what an adoption would change, what it would lose, and why it would be refused. Changes nothing.",
             """
@@ -40,9 +40,9 @@ internal static class AdoptCommand
         return command;
     }
 
-    private static DetailedCommand Start(CliServices services)
+    private static CommandWithLongHelp Start(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "start",
             "Take the cluster over without downtime: control-plane nodes one at a time, then workers in batches.",
             """
@@ -83,9 +83,9 @@ internal static class AdoptCommand
         return command;
     }
 
-    private static DetailedCommand Abort(CliServices services)
+    private static CommandWithLongHelp Abort(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "abort",
             "Give every node the files back that it had before the adoption.",
             """

@@ -26,7 +26,7 @@ internal static class AgentProcess
     public static async Task<int> RunAsync(CliServices services, CancellationToken cancellationToken)
     {
         using var loggers = new LineLoggerFactory(services.Console.Error, services.Time);
-        using var trim = new MemoryTrim(services.Time);
+        using var trim = new MemoryTrimmer(services.Time);
         using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
         using var members = new EtcdClientPool(EtcdCredentialFiles.Agent(services.Paths));
         var podName = Environment.GetEnvironmentVariable("CPCTL_POD_NAME");
@@ -100,7 +100,7 @@ internal static class AgentProcess
         return new ObjectRestorerRunner(restorers, services.Time);
 
         Task AdministrateAsync(Func<IKubernetesClient, Task> work) =>
-            new ObjectsFromNodeDisk(services.Paths, node).AdministrateAsync(
+            new NodeDiskObjectRestorer(services.Paths, node).AdministrateAsync(
                 ClusterConnectionConfig.FromKubeconfig(services.Paths.AgentKubeconfig),
                 "agent",
                 work,

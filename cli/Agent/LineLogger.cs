@@ -22,12 +22,13 @@ internal sealed class LineLogger(string category, TextWriter output, TimeProvide
         if (!IsEnabled(logLevel))
             return;
         var now = Rfc3339.Milliseconds(time.GetUtcNow());
-        var line = $"{now} {Name(logLevel)} {category}[{eventId.Id}] {EscapedText.OfLine(UrlPasswords.Hide(formatter(state, exception)))}";
+        var line =
+            $"{now} {Name(logLevel)} {category}[{eventId.Id}] {EscapedText.OfLine(UrlPasswordRedactor.Hide(formatter(state, exception)))}";
         lock (output)
         {
             output.WriteLine(line);
             if (exception is not null)
-                output.WriteLine(new IndentedText(UrlPasswords.Hide(exception.ToString()), 2).Text);
+                output.WriteLine(new IndentedText(UrlPasswordRedactor.Hide(exception.ToString()), 2).Text);
         }
     }
 

@@ -22,7 +22,7 @@ internal static class ApplyCommand
         var noWait = new Option<bool>("--no-wait") { Description = "Do not follow the rollout of settings and versions." };
         var limit = DurationOption.Create("--timeout", "Stop following the rollout after this time. [default: 1h]");
         var dryRun = CommonOptions.DryRun("Ask the hosts and the cluster, and show what would be done. Changes nothing.");
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "apply",
             "Create or change a cluster from one file, over ssh. Run on your own machine.",
             """

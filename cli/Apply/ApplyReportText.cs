@@ -9,7 +9,7 @@ namespace Cpctl.Cli.Apply;
 internal static class ApplyReportText
 {
     /// <returns>The exit code: 0 without errors; the errors' code if they all have the same one and nothing was changed; else 1.</returns>
-    public static int Write(CliConsole console, RunReport report, bool isDryRun)
+    public static int Write(CliConsole console, ClusterRunReport report, bool isDryRun)
     {
         foreach (var warning in report.Warnings)
             console.Error.WriteLine($"warning: {new IndentedText(warning, 2)}");

@@ -12,9 +12,9 @@ internal static class ArchiveCommand
     public static Command Create(CliServices services) =>
         new("archive", "List and prune the archive of this node.") { CreateList(services), CreatePrune(services) };
 
-    private static DetailedCommand CreateList(CliServices services)
+    private static CommandWithLongHelp CreateList(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "list",
             "List the archive of this node.",
             """
@@ -33,9 +33,9 @@ internal static class ArchiveCommand
         return command;
     }
 
-    private static DetailedCommand CreatePrune(CliServices services)
+    private static CommandWithLongHelp CreatePrune(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "prune",
             "Remove old archive entries.",
             """

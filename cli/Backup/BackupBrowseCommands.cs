@@ -19,9 +19,9 @@ internal static class BackupBrowseCommands
     private static readonly TimeSpan UsuallyOpen = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan LongestOpen = TimeSpan.FromHours(24);
 
-    public static DetailedCommand CreateOpen(CliServices services)
+    public static CommandWithLongHelp CreateOpen(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "open",
             "Serve a backup read-only, for kubectl, helm and other tools.",
             """
@@ -52,9 +52,9 @@ internal static class BackupBrowseCommands
         return command;
     }
 
-    public static DetailedCommand CreateDiff(CliServices services)
+    public static CommandWithLongHelp CreateDiff(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "diff",
             "Show how objects differ between a backup and the cluster, or between two moments.",
             """

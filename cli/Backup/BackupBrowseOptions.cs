@@ -54,5 +54,5 @@ internal sealed class BackupBrowseOptions
             services.Console.Error
         );
 
-    private static BackupOpenServices Access(CliServices services) => services.Backups with { Connect = Live(services) };
+    private static BackupOpenDependencies Access(CliServices services) => services.Backups with { Connect = Live(services) };
 }

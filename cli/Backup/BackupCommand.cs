@@ -28,9 +28,9 @@ internal static class BackupCommand
             BackupScheduleCommands.CreateResume(services),
         };
 
-    private static DetailedCommand CreateCreate(CliServices services)
+    private static CommandWithLongHelp CreateCreate(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "create",
             "Create an encrypted backup of the cluster. Runs on a control-plane node; works without the API server.",
             """
@@ -81,9 +81,9 @@ internal static class BackupCommand
         return command;
     }
 
-    private static DetailedCommand CreateInspect(CliServices services)
+    private static CommandWithLongHelp CreateInspect(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "inspect",
             "Check a backup and summarise its contents. Needs neither a cluster nor etcd.",
             """
@@ -112,9 +112,9 @@ internal static class BackupCommand
         return command;
     }
 
-    private static DetailedCommand CreateVerify(CliServices services)
+    private static CommandWithLongHelp CreateVerify(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "verify",
             "Check a backup and print the result in one line; optionally test its restore.",
             """
@@ -159,9 +159,9 @@ internal static class BackupCommand
         return command;
     }
 
-    private static DetailedCommand CreateKeygen(CliServices services)
+    private static CommandWithLongHelp CreateKeygen(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "keygen",
             "Create a recovery key.",
             """

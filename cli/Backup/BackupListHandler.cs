@@ -30,8 +30,8 @@ internal sealed class BackupListHandler(CliServices services)
         // Without an explicit kubeconfig, open a bucket with this machine's AWS settings: ~/.kube/config may point to a lost cluster.
         var access = kubeconfig.IsDefault ? services.Backups : services.BackupsOf(kubeconfig);
         using var store = await new BundleStoreOpener(access).OpenAsync(place, cancellationToken);
-        var bundles = await BackupErrors.ExplainAsync(place, () => store.ListAsync(cancellationToken));
-        var spans = await BackupErrors.ExplainAsync(place, () => RestorableRange.ListAsync(store, bundles, cancellationToken));
+        var bundles = await BackupErrorTranslator.ExplainAsync(place, () => store.ListAsync(cancellationToken));
+        var spans = await BackupErrorTranslator.ExplainAsync(place, () => RestorableRange.ListAsync(store, bundles, cancellationToken));
         BackupListText.Write(services.Console.Out, format, bundles, spans);
         return (int)ExitCode.Done;
     }

@@ -9,9 +9,9 @@ namespace Cpctl.Cli.Backup;
 /// <summary><c>cpctl backup log</c>: lists the changes in a continuous backup.</summary>
 internal static class BackupLogCommand
 {
-    public static DetailedCommand Create(CliServices services)
+    public static CommandWithLongHelp Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "log",
             "List which object was created, changed or deleted when. Needs no cluster.",
             """

@@ -20,7 +20,7 @@ internal sealed class BackupLogHandler(CliServices services)
     )
     {
         var (items, count) = (new JsonArray(), 0);
-        var log = new ChangeLog(services.Backups, text => services.Console.Error.WriteLine($"note: {text}"));
+        var log = new BackupChangeLog(services.Backups, text => services.Console.Error.WriteLine($"note: {text}"));
         await log.ListAsync(source, since, filter, Show, cancellationToken);
         if (format != OutputFormat.Table)
             ResultWriter.Write(services.Console.Out, format, new JsonObject { ["items"] = items });

@@ -20,8 +20,8 @@ internal sealed class BackupPauseHandler(IKubernetesClient api, CliConsole conso
                 "spec.backup of the ControlPlane is not set",
                 "Set spec.backup first; see docs/backup.md, \"Schedule backups\"."
             );
-        if (paused && FirstReleaseOperator.Manages(controlPlane))
-            throw FirstReleaseOperator.Refusal("the backup schedule can't be paused");
+        if (paused && LegacyOperatorCheck.Manages(controlPlane))
+            throw LegacyOperatorCheck.Refusal("the backup schedule can't be paused");
         if (PauseAnnotation.IsBackupPaused(controlPlane) == paused)
         {
             await console.Out.WriteLineAsync($"the backup schedule is already {(paused ? "paused" : "active")}");

@@ -41,9 +41,9 @@ internal static class BackupScheduleCommands
             """
         );
 
-    private static DetailedCommand Create(CliServices services, string name, string description, bool paused, string details)
+    private static CommandWithLongHelp Create(CliServices services, string name, string description, bool paused, string details)
     {
-        var command = new DetailedCommand(name, description, details);
+        var command = new CommandWithLongHelp(name, description, details);
         var dryRun = command.AddOption(CommonOptions.DryRun("Show what would change and where backups are written. Changes nothing."));
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(

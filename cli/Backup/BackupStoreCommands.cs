@@ -10,9 +10,9 @@ namespace Cpctl.Cli.Backup;
 /// <summary>The subcommands of <c>cpctl backup</c> that list, prune and copy stored backup files.</summary>
 internal static class BackupStoreCommands
 {
-    public static DetailedCommand CreateList(CliServices services)
+    public static CommandWithLongHelp CreateList(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "list",
             "List backups.",
             """
@@ -45,9 +45,9 @@ internal static class BackupStoreCommands
         return command;
     }
 
-    public static DetailedCommand CreatePrune(CliServices services)
+    public static CommandWithLongHelp CreatePrune(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "prune",
             "Remove bundles that no retention rule keeps.",
             """
@@ -120,9 +120,9 @@ internal static class BackupStoreCommands
         return command;
     }
 
-    public static DetailedCommand CreateCopy(CliServices services)
+    public static CommandWithLongHelp CreateCopy(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "copy",
             "Copy a bundle and verify the copy.",
             """

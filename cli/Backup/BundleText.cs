@@ -56,7 +56,7 @@ internal static class BundleText
                 + $"on {manifest.Cluster.Node} by cpctl {manifest.CpctlVersion}"
         );
         if (report.Origin is { } origin)
-            output.WriteLine($"  authority {BundleSignerText.Of(origin)}");
+            output.WriteLine($"  authority {BundleSignerDescription.Of(origin)}");
         output.WriteLine(
             $"  etcd {manifest.Snapshot.EtcdVersion}, cluster {manifest.Cluster.EtcdClusterId}, data of {manifest.Snapshot.Member}; "
                 + $"signers, encryption keys and {Files(manifest)}"

@@ -57,7 +57,7 @@ internal static class EtcdDatabaseText
             output.WriteLine($"  and {Number(report.Database.DamageCount - report.Database.Damage.Count)} more");
     }
 
-    private static void WriteMembers(TerminalWriter output, JsonObject about, IReadOnlyList<MemberInfo> members)
+    private static void WriteMembers(TerminalWriter output, JsonObject about, IReadOnlyList<EtcdMemberListEntry> members)
     {
         if (about["clusterId"] is { } cluster)
         {

@@ -10,7 +10,7 @@ internal static class BootstrapCommand
 {
     public static Command Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "bootstrap",
             "Create a control plane with this machine as its first node.",
             """

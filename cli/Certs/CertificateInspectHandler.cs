@@ -19,7 +19,7 @@ internal sealed class CertificateInspectHandler(CliServices services)
     {
         var now = services.Time.GetUtcNow();
         var inspector = new FileInspector(now, authority is null ? null : Authorities(authority));
-        var list = new InspectionList([
+        var list = new PkiFileReportList([
             .. files.Select(file => Reading(file, () => inspector.Inspect(file == ConfigFile.StandardInput ? "/dev/stdin" : file))),
         ]);
         if (format == OutputFormat.Table)
@@ -29,7 +29,7 @@ internal sealed class CertificateInspectHandler(CliServices services)
         }
         else
         {
-            ResultWriter.Write(services.Console.Out, format, list, CertificatesJson.Default.InspectionList);
+            ResultWriter.Write(services.Console.Out, format, list, CertificatesJson.Default.PkiFileReportList);
         }
 
         return (int)(list.Items.All(file => file.Defects.Count == 0) ? ExitCode.Done : ExitCode.Failed);
@@ -97,4 +97,4 @@ internal sealed class CertificateInspectHandler(CliServices services)
 }
 
 /// <summary>The result of <c>cpctl certs inspect</c>: one entry for each inspected file.</summary>
-internal sealed record InspectionList(IReadOnlyList<PkiFileReport> Items);
+internal sealed record PkiFileReportList(IReadOnlyList<PkiFileReport> Items);

@@ -27,7 +27,7 @@ internal sealed class CertificateRotateHandler(CliServices services, ClusterChoi
         CancellationToken cancellationToken
     )
     {
-        var provided = authorities is null ? null : ProvidedAuthorityFiles.Read(name, authorities, services.Time.GetUtcNow());
+        var provided = authorities is null ? null : UserSuppliedCaReader.Read(name, authorities, services.Time.GetUtcNow());
         using var api = ClusterConnection.Open(services, kubeconfig);
         var controlPlane = await ApiErrorTranslator.ExplainAsync(() => new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken));
         var rotation = new RotationRequester(api, name, provided);
@@ -52,8 +52,8 @@ internal sealed class CertificateRotateHandler(CliServices services, ClusterChoi
         await ProgressDisplay.RunAsync(
             services.Console,
             services.Time,
-            RotationWatch.Phases,
-            async progress => done = await new RotationWatch(api, services.Time).FollowAsync(id, progress, cancellationToken),
+            KeyRotationWatcher.Phases,
+            async progress => done = await new KeyRotationWatcher(api, services.Time).FollowAsync(id, progress, cancellationToken),
             cancellationToken
         );
         await ReportAsync(done!, format);

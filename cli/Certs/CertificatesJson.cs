@@ -8,5 +8,5 @@ namespace Cpctl.Cli.Certs;
     UseStringEnumConverter = true
 )]
 [JsonSerializable(typeof(CertificateList))]
-[JsonSerializable(typeof(InspectionList))]
+[JsonSerializable(typeof(PkiFileReportList))]
 internal sealed partial class CertificatesJson : JsonSerializerContext;

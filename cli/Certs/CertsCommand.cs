@@ -20,9 +20,9 @@ internal static class CertsCommand
             CreateBreakGlass(services),
         };
 
-    private static DetailedCommand CreateList(CliServices services)
+    private static CommandWithLongHelp CreateList(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "list",
             "List the certificates of all nodes, including workers.",
             """
@@ -50,9 +50,9 @@ internal static class CertsCommand
         return command;
     }
 
-    private static DetailedCommand CreateBreakGlass(CliServices services)
+    private static CommandWithLongHelp CreateBreakGlass(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "break-glass",
             "Issue a short-lived kubeconfig with group system:masters, for use when RBAC is broken.",
             """
@@ -96,9 +96,9 @@ internal static class CertsCommand
         return command;
     }
 
-    private static DetailedCommand CreateRenew(CliServices services)
+    private static CommandWithLongHelp CreateRenew(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "renew",
             "Renew certificates now, with new keys.",
             """
@@ -137,9 +137,9 @@ internal static class CertsCommand
         return command;
     }
 
-    private static DetailedCommand CreateRotate(CliServices services)
+    private static CommandWithLongHelp CreateRotate(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "rotate",
             "Replace a CA or key, and everything that depends on it.",
             """
@@ -189,9 +189,9 @@ internal static class CertsCommand
         return command;
     }
 
-    private static DetailedCommand CreateInspect(CliServices services)
+    private static CommandWithLongHelp CreateInspect(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "inspect",
             "Describe certificates, keys and kubeconfigs, and check them for problems.",
             """

@@ -9,7 +9,7 @@ internal static class CompletionCommand
 {
     public static Command Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "completion",
             "Print a shell completion script.",
             """

@@ -16,9 +16,9 @@ internal static class ConfigCommand
             CreateMigrate(services),
         };
 
-    private static DetailedCommand CreateValidate(CliServices services)
+    private static CommandWithLongHelp CreateValidate(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "validate",
             "Check a configuration for a new cluster.",
             """
@@ -37,9 +37,9 @@ internal static class ConfigCommand
         return command;
     }
 
-    private static DetailedCommand CreatePrint(CliServices services)
+    private static CommandWithLongHelp CreatePrint(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "print",
             "Print a configuration with every default, as bootstrap would create it.",
             """
@@ -60,9 +60,9 @@ internal static class ConfigCommand
         return command;
     }
 
-    private static DetailedCommand CreateMigrate(CliServices services)
+    private static CommandWithLongHelp CreateMigrate(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "migrate",
             "Print a file with cpctl's objects in the current API version.",
             """

@@ -8,7 +8,7 @@ namespace Cpctl.Cli.Config;
 
 internal static class ConfigInitCommand
 {
-    public static DetailedCommand Create(CliServices services)
+    public static CommandWithLongHelp Create(CliServices services)
     {
         var file = new Argument<string>("file")
         {
@@ -41,7 +41,7 @@ internal static class ConfigInitCommand
             "Further settings: a merge patch of the ControlPlane in YAML or JSON, in which null removes a field."
         );
         var dryRun = CommonOptions.DryRun("Print the configuration, with a placeholder for the new key, and create no file.");
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "init",
             "Write a configuration for a new cluster.",
             """

@@ -115,7 +115,7 @@ internal sealed class ConfigInitHandler(CliServices services)
         if (request.Hosts.Count > 0)
         {
             var lines = new HostProgressDisplay(services.Console, services.Time);
-            var survey = new StarterSurvey(request.Ssh, services.Time, lines);
+            var survey = new InitialConfigSurvey(request.Ssh, services.Time, lines);
             return await lines.ShowAsync(survey.ProposeAsync(given, request.Hosts, cancellationToken), cancellationToken);
         }
 

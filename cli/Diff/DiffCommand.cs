@@ -9,7 +9,7 @@ internal static class DiffCommand
 {
     public static Command Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "diff",
             "Show what a changed configuration would do, before you apply it.",
             """

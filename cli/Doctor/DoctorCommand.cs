@@ -10,7 +10,7 @@ internal static class DoctorCommand
 {
     public static Command Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "doctor",
             "Examine a control plane of kubeadm or cpctl, and list its faults with their remedies. Changes nothing.",
             $"""

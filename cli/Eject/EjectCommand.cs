@@ -11,7 +11,7 @@ internal static class EjectCommand
 {
     public static Command Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "eject",
             "Hand the cluster to kubeadm, with its present settings and keys and without downtime.",
             """

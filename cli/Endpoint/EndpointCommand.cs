@@ -16,9 +16,9 @@ internal static class EndpointCommand
     public static Command Create(CliServices services) =>
         new("endpoint", "Change the address at which people and new nodes reach the API.") { CreateMove(services) };
 
-    private static DetailedCommand CreateMove(CliServices services)
+    private static CommandWithLongHelp CreateMove(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "move",
             "Move the cluster to another endpoint without downtime.",
             """

@@ -21,9 +21,9 @@ internal static class EtcdCommand
             CreateInspect(services),
         };
 
-    private static DetailedCommand CreateStatus(CliServices services)
+    private static CommandWithLongHelp CreateStatus(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "status",
             "Show the health, database size and raft index of every member.",
             """
@@ -37,7 +37,7 @@ internal static class EtcdCommand
             """
         );
         var output = command.AddOption(CommonOptions.Output());
-        command.SetAction((parsed, cancellationToken) => new MembersHandler(services).StatusAsync(output.Of(parsed), cancellationToken));
+        command.SetAction((parsed, cancellationToken) => new EtcdStatusHandler(services).StatusAsync(output.Of(parsed), cancellationToken));
         return command;
     }
 
@@ -45,13 +45,13 @@ internal static class EtcdCommand
     {
         var command = new Command("members", "List the members. Without a quorum, the list comes from a single member.");
         var output = command.AddOption(CommonOptions.Output());
-        command.SetAction((parsed, cancellationToken) => new MembersHandler(services).ListAsync(output.Of(parsed), cancellationToken));
+        command.SetAction((parsed, cancellationToken) => new EtcdStatusHandler(services).ListAsync(output.Of(parsed), cancellationToken));
         return command;
     }
 
-    private static DetailedCommand CreateDefragment(CliServices services)
+    private static CommandWithLongHelp CreateDefragment(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "defrag",
             "Defragment the databases of members, one at a time.",
             """
@@ -98,7 +98,7 @@ internal static class EtcdCommand
         return command;
     }
 
-    private static DetailedCommand CreateAlarms(CliServices services)
+    private static CommandWithLongHelp CreateAlarms(CliServices services)
     {
         var dryRun = CommonOptions.DryRun("Show which alarms would be disarmed. Changes nothing.");
         var disarm = new Command("disarm", "Disarm NOSPACE alarms, for example before you raise the quota.") { dryRun };
@@ -106,7 +106,7 @@ internal static class EtcdCommand
             (parsed, cancellationToken) =>
                 new MemberMaintenance(services, services.Console.Out.WriteLineAsync).DisarmAsync(parsed.GetValue(dryRun), cancellationToken)
         );
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "alarms",
             "List or disarm the alarms that members have raised.",
             """
@@ -121,13 +121,13 @@ internal static class EtcdCommand
         );
         var output = command.AddOption(CommonOptions.Output());
         command.Add(disarm);
-        command.SetAction((parsed, cancellationToken) => new MembersHandler(services).AlarmsAsync(output.Of(parsed), cancellationToken));
+        command.SetAction((parsed, cancellationToken) => new EtcdStatusHandler(services).AlarmsAsync(output.Of(parsed), cancellationToken));
         return command;
     }
 
-    private static DetailedCommand CreateRepair(CliServices services)
+    private static CommandWithLongHelp CreateRepair(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "repair",
             "Replace a member whose keys differ from the others, and disarm the CORRUPT alarm.",
             """
@@ -161,9 +161,9 @@ internal static class EtcdCommand
         return command;
     }
 
-    private static DetailedCommand CreateInspect(CliServices services)
+    private static CommandWithLongHelp CreateInspect(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "inspect",
             "Check the database of a stopped member and summarise its contents.",
             """

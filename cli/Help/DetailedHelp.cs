@@ -24,7 +24,7 @@ internal sealed class DetailedHelp(HelpAction standard) : SynchronousCommandLine
         foreach (var argument in command.Parents.OfType<Command>().SelectMany(parent => parent.Arguments))
             argument.Hidden = true;
         var code = standard.Invoke(parseResult);
-        if (command is DetailedCommand { Details: var details })
+        if (command is CommandWithLongHelp { Details: var details })
             output.WriteLine(details);
         return code;
     }

@@ -17,9 +17,9 @@ internal static class ImagesCommand
             CreateBuildKubelet(services),
         };
 
-    private static DetailedCommand CreateList(CliServices services)
+    private static CommandWithLongHelp CreateList(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "list",
             "Show every image that a configuration needs, and whether this machine has it.",
             """
@@ -48,9 +48,9 @@ internal static class ImagesCommand
         return command;
     }
 
-    private static DetailedCommand CreatePull(CliServices services)
+    private static CommandWithLongHelp CreatePull(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "pull",
             "Have this machine's container runtime pull the images that it lacks.",
             """
@@ -83,9 +83,9 @@ internal static class ImagesCommand
         return command;
     }
 
-    private static DetailedCommand CreateSave(CliServices services)
+    private static CommandWithLongHelp CreateSave(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "save",
             "Write the images into one archive, for machines without a registry.",
             """
@@ -121,9 +121,9 @@ internal static class ImagesCommand
         return command;
     }
 
-    private static DetailedCommand CreateLoad(CliServices services)
+    private static CommandWithLongHelp CreateLoad(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "load",
             "Bring the images of an archive into this machine's container runtime.",
             """
@@ -148,9 +148,9 @@ internal static class ImagesCommand
         return command;
     }
 
-    private static DetailedCommand CreateBuildKubelet(CliServices services)
+    private static CommandWithLongHelp CreateBuildKubelet(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "build-kubelet",
             "Make an image of a kubelet, from which nodes take it.",
             """

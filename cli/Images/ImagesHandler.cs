@@ -27,7 +27,7 @@ internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
     public async Task<int> PullAsync(ImageSelection selection, string? credentials, CancellationToken cancellationToken)
     {
         if (credentials is not null)
-            CredentialsFile.Read(credentials);
+            DockerConfigCredentials.Read(credentials);
         using var cri = await RunningRuntimeAsync(cancellationToken);
         if (dryRun)
         {
@@ -94,7 +94,7 @@ internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
     private async Task PutRegistriesInPlaceAsync(string file, CancellationToken cancellationToken)
     {
         var registries = (await ConfigFile.ReadAsync(file, cancellationToken)).Spec.Registries;
-        if (new RegistryHosts(services.Paths, services.Time).Apply(registries).Problem is { } problem)
+        if (new ContainerdRegistryConfig(services.Paths, services.Time).Apply(registries).Problem is { } problem)
             await services.Console.Error.WriteLineAsync($"warning: {problem}");
     }
 

@@ -10,7 +10,7 @@ internal static class JoinCommand
 {
     public static Command Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "join",
             "Join this machine to a cluster as a control-plane node or a worker.",
             """
@@ -58,7 +58,7 @@ internal static class JoinCommand
                 await new JoinHandler(services.WithRuntime(parsed.GetValue(socket))).RunAsync(
                     new JoinArguments(
                         parsed.GetRequiredValue(endpoint),
-                        await JoinToken.ReadAsync(parsed.GetValue(token), parsed.GetValue(file), services.Console, cancellationToken),
+                        await JoinTokenReader.ReadAsync(parsed.GetValue(token), parsed.GetValue(file), services.Console, cancellationToken),
                         parsed.GetRequiredValue(hash),
                         parsed.GetValue(name),
                         parsed.GetValue(ip),

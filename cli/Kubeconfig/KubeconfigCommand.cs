@@ -19,9 +19,9 @@ internal static class KubeconfigCommand
             CreateRevoke(services),
         };
 
-    private static DetailedCommand CreateUser(CliServices services)
+    private static CommandWithLongHelp CreateUser(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "user",
             "Issue a kubeconfig for a person.",
             """
@@ -80,9 +80,9 @@ internal static class KubeconfigCommand
         return command;
     }
 
-    private static DetailedCommand CreateList(CliServices services)
+    private static CommandWithLongHelp CreateList(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "list",
             "List the users with a kubeconfig that is still valid.",
             """
@@ -103,9 +103,9 @@ internal static class KubeconfigCommand
         return command;
     }
 
-    private static DetailedCommand CreateRevoke(CliServices services)
+    private static CommandWithLongHelp CreateRevoke(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "revoke",
             "Remove the roles that a user received with a kubeconfig.",
             """

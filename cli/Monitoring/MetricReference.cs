@@ -21,7 +21,7 @@ internal static class MetricReference
         ArchivePruner.Removed,
         ArchivePruner.Bytes,
         .. EndpointMetrics.All,
-        AddressHolder.Held,
+        VirtualIPController.Held,
         .. AgentStepMetrics.All,
         .. EtcdMetrics.All,
     ];

@@ -25,7 +25,7 @@ internal sealed class NodeActionHandler(CliServices services, ClusterChoice kube
     public async Task<int> ChangeRoleAsync(string name, string role, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
-        var request = new RoleChangeRequest(api, services.Time, services.Console.Error);
+        var request = new RoleChangeRequester(api, services.Time, services.Console.Error);
         await services.Console.Out.WriteLineAsync(await request.RunAsync(name, role, dryRun, wait, cancellationToken));
         return (int)ExitCode.Done;
     }
@@ -34,7 +34,7 @@ internal sealed class NodeActionHandler(CliServices services, ClusterChoice kube
     public async Task<int> RestartAsync(string name, string? component, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
-        var restart = new NodeRestart(api, services.Time, services.Console.Error);
+        var restart = new NodeRestartRequester(api, services.Time, services.Console.Error);
         await services.Console.Out.WriteLineAsync(await restart.RunAsync(name, component, dryRun, wait, cancellationToken));
         return (int)ExitCode.Done;
     }
@@ -42,7 +42,7 @@ internal sealed class NodeActionHandler(CliServices services, ClusterChoice kube
     public async Task<int> RebootAsync(string[] names, bool skipDrain, bool cancel, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
-        var reboot = new NodeReboot(api, services.Time, services.Console.Error);
+        var reboot = new NodeRebootRequester(api, services.Time, services.Console.Error);
         await services.Console.Out.WriteLineAsync(
             await (
                 cancel
@@ -53,6 +53,6 @@ internal sealed class NodeActionHandler(CliServices services, ClusterChoice kube
         return (int)ExitCode.Done;
     }
 
-    private NodeRemoval Removal(KubernetesClient api, bool skipDrain) =>
+    private NodeRemovalRequester Removal(KubernetesClient api, bool skipDrain) =>
         new(api, services.Time, services.Console.Out, services.Console.Error) { SkipsDrain = skipDrain };
 }

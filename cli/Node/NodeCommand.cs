@@ -23,9 +23,9 @@ internal static class NodeCommand
             UserDataCommand.Create(services),
         };
 
-    private static DetailedCommand CreateRemove(CliServices services)
+    private static CommandWithLongHelp CreateRemove(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "remove",
             "Remove a node from the cluster.",
             """
@@ -64,9 +64,9 @@ internal static class NodeCommand
         return command;
     }
 
-    private static DetailedCommand CreateReplace(CliServices services)
+    private static CommandWithLongHelp CreateReplace(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "replace",
             "Replace a control-plane node by another one.",
             """
@@ -94,12 +94,12 @@ internal static class NodeCommand
         return command;
     }
 
-    private static DetailedCommand CreatePromote(CliServices services) =>
+    private static CommandWithLongHelp CreatePromote(CliServices services) =>
         WithRole(
             services,
             NodeRoles.ControlPlane,
             "Worker to promote.",
-            new DetailedCommand(
+            new CommandWithLongHelp(
                 "promote",
                 "Make a running worker a control-plane node.",
                 """
@@ -112,12 +112,12 @@ internal static class NodeCommand
             )
         );
 
-    private static DetailedCommand CreateDemote(CliServices services) =>
+    private static CommandWithLongHelp CreateDemote(CliServices services) =>
         WithRole(
             services,
             NodeRoles.Worker,
             "Control-plane node to demote; it may be down.",
-            new DetailedCommand(
+            new CommandWithLongHelp(
                 "demote",
                 "Make a control-plane node a worker.",
                 """
@@ -131,7 +131,7 @@ internal static class NodeCommand
             )
         );
 
-    private static DetailedCommand WithRole(CliServices services, string role, string nodeDescription, DetailedCommand command)
+    private static CommandWithLongHelp WithRole(CliServices services, string role, string nodeDescription, CommandWithLongHelp command)
     {
         var name = command.AddArgument<string>("name", nodeDescription);
         var handler = AddActionOptions(command, services);
@@ -141,9 +141,9 @@ internal static class NodeCommand
         return command;
     }
 
-    private static DetailedCommand CreateRestart(CliServices services)
+    private static CommandWithLongHelp CreateRestart(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "restart",
             "Restart components of a control-plane node.",
             """
@@ -171,9 +171,9 @@ internal static class NodeCommand
         return command;
     }
 
-    private static DetailedCommand CreateReboot(CliServices services)
+    private static CommandWithLongHelp CreateReboot(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "reboot",
             "Drain and reboot machines.",
             """
@@ -201,9 +201,9 @@ internal static class NodeCommand
         return command;
     }
 
-    private static DetailedCommand CreatePool(CliServices services)
+    private static CommandWithLongHelp CreatePool(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "pool",
             "Assign a node to a NodePool.",
             """
@@ -238,9 +238,9 @@ internal static class NodeCommand
         return command;
     }
 
-    private static DetailedCommand CreateDescribe(CliServices services)
+    private static CommandWithLongHelp CreateDescribe(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "describe",
             "Show the pool of a node, and which settings of kubelet, registries and machine it has from where.",
             """

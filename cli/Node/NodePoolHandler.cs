@@ -13,7 +13,7 @@ internal sealed class NodePoolHandler(CliServices services, ClusterChoice kubeco
     public async Task<int> AssignAsync(string name, string? pool, bool dryRun, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
-        await new PoolAssignment(api).ChangeAsync(name, pool, dryRun, cancellationToken);
+        await new NodePoolAssigner(api).ChangeAsync(name, pool, dryRun, cancellationToken);
         var verb = dryRun ? "would belong" : "belongs";
         await services.Console.Out.WriteLineAsync(
             pool is null

@@ -17,9 +17,9 @@ internal static class UserDataCommand
 {
     private const string CloudInit = "cloud-init";
 
-    public static DetailedCommand Create(CliServices services)
+    public static CommandWithLongHelp Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "userdata",
             "Print user data with which new machines join as workers at their first boot.",
             """
@@ -46,7 +46,7 @@ internal static class UserDataCommand
                 using var api = ClusterConnection.Open(services, kubeconfig.Of(parsed));
                 var (name, workers) = (parsed.GetRequiredValue(pool), parsed.GetValue(count) ?? 1);
                 var lifetime = parsed.GetValue(ttl) ?? BootstrapTokens.WorkerLifetime;
-                var request = new TokenCreation(api, services.Time)
+                var request = new JoinTokenCreator(api, services.Time)
                 {
                     Count = workers,
                     Warn = new ConsoleDialog(services, "userdata").Warn,

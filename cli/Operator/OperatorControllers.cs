@@ -64,7 +64,7 @@ internal sealed class OperatorControllers(
         new(
             client,
             work => administrate("operator", work),
-            new ObjectsFromNodeDisk(services.Paths, identity),
+            new NodeDiskObjectRestorer(services.Paths, identity),
             status,
             BuildInfo.Version,
             services.Time,
@@ -109,7 +109,7 @@ internal sealed class OperatorControllers(
                 Log<NodeIdentityController>()
             )
         );
-        var progress = new RolloutProgress();
+        var progress = new RolloutDecisionStore();
         var upgrades = UpgradeBackupCoordinator.Of(caches.Revisions, caches.Nodes, caches.Backups, progress, time);
         var cluster = ComposeCluster(caches, recorder, progress, upgrades);
         var members = Owned(new EtcdClientPool(EtcdCredentialFiles.Operator(paths)));
@@ -125,14 +125,14 @@ internal sealed class OperatorControllers(
                 recorder,
                 caches.ControlPlanes,
                 caches.Nodes,
-                new EncryptedObjectsAccess(
+                new ReencryptionClients(
                     new EtcdValueReader(EtcdCredentialFiles.Operator(paths), () =>
-                        KnownEndpoints.Of(caches.Nodes.List(), caches.ControlPlanes.Get(null, ControlPlane.OnlyName))
+                        KnownEtcdEndpoints.Of(caches.Nodes.List(), caches.ControlPlanes.Get(null, ControlPlane.OnlyName))
                     ),
                     work => administrate("encryption", work)
                 ),
                 number => caches.Revisions.Find(number) is { } revision ? RevisionKeys.Of(revision) : null,
-                new OperatorNodeKeys(identity.Name, () => SealingKey.LoadOrCreate(paths), _signers.Required, identity.Endpoint),
+                new OperatorNodeIdentity(identity.Name, () => SealingKey.LoadOrCreate(paths), _signers.Required, identity.Endpoint),
                 time,
                 Log<RotationController>()
             )
@@ -164,7 +164,7 @@ internal sealed class OperatorControllers(
                 time,
                 Log<StorageMigrationController>()
             ),
-            new AdmissionController(client, work => administrate("admission", work), time),
+            new AdmissionReenabler(client, work => administrate("admission", work), time),
             .. cluster,
         ];
     }
@@ -173,7 +173,7 @@ internal sealed class OperatorControllers(
     private IController[] ComposeCluster(
         ClusterCaches caches,
         EventRecorder recorder,
-        RolloutProgress progress,
+        RolloutDecisionStore progress,
         UpgradeBackupCoordinator upgrades
     )
     {
@@ -182,7 +182,7 @@ internal sealed class OperatorControllers(
         var leads = metrics.Leads;
 
         // No fallback for cpctl's image is needed here, because bootstrap writes the image name into the ControlPlane object.
-        var facts = new ClusterFacts(identity.ClusterId, identity.Endpoint, CpctlImage: "");
+        var facts = new ClusterRenderInputs(identity.ClusterId, identity.Endpoint, CpctlImage: "");
         var ofSpec = new SpecRevisionComparison(facts, caches.Nodes.List, time);
         _ = new ClusterMetrics(meter, caches.ControlPlanes, caches.Nodes, caches.Clocks, caches.Revisions, leads);
         _ = new RolloutMetrics(meter, progress, leads, time);
@@ -191,7 +191,7 @@ internal sealed class OperatorControllers(
         var probe = Owned(new ApiServerProbe(Path.Combine(paths.PkiDirectory, "ca.crt")));
 
         var kubeProxy = new KubeProxyInputsReader(client, caches.Nodes, caches.KubeNodes, caches.Revisions, facts, _signers.Current);
-        var addons = new AddOnRollouts(
+        var addons = new AddOnRolloutPlanner(
             client,
             caches.KubeNodes.List,
             kubeProxy.ReadAsync,

@@ -22,7 +22,7 @@ internal static partial class OperatorProcess
     public static async Task<int> RunAsync(CliServices services, CancellationToken cancellationToken)
     {
         using var loggers = new LineLoggerFactory(services.Console.Error, services.Time);
-        using var trim = new MemoryTrim(services.Time);
+        using var trim = new MemoryTrimmer(services.Time);
         var logger = loggers.CreateLogger("operator");
         var identity = NodeIdentity.TryLoad(services.Paths)
             ?? throw new CpctlException(
@@ -33,7 +33,7 @@ internal static partial class OperatorProcess
             );
         LogStarting(logger, BuildInfo.Version, identity.Name);
         using var client = new KubernetesClient(
-            OperatorAccess.Of(services.Paths, identity),
+            OperatorApiAccess.Of(services.Paths, identity),
             services.Time,
             loggers.CreateLogger<KubernetesClient>()
         );
@@ -47,11 +47,11 @@ internal static partial class OperatorProcess
             services.Time,
             loggers
         );
-        var cluster = new ObjectsFromNodeDisk(services.Paths, identity);
+        var cluster = new NodeDiskObjectRestorer(services.Paths, identity);
         using var composition = NewComposition();
         var own = composition.ComposeOwnObjects(() => state.Now(elector.IsLeader, elector.Problem));
         var host = new ControllerHost(
-            [health, own, new Leadership(client, elector, identity.Name, NewComposition, state, services, loggers)],
+            [health, own, new LeaderElectionLoop(client, elector, identity.Name, NewComposition, state, services, loggers)],
             state.Failures,
             services.Time,
             loggers.CreateLogger<ControllerHost>()
@@ -62,7 +62,7 @@ internal static partial class OperatorProcess
         OperatorControllers NewComposition() => new(client, AdministrateAsync, metrics, state, services, identity, loggers);
 
         Task AdministrateAsync(string user, Func<KubernetesClient, Task> work) =>
-            cluster.AdministrateAsync(OperatorAccess.Of(services.Paths, identity), user, work, services.Time, loggers);
+            cluster.AdministrateAsync(OperatorApiAccess.Of(services.Paths, identity), user, work, services.Time, loggers);
     }
 
     private static LeaderElectorOptions LeaseOf(NodeIdentity identity) =>

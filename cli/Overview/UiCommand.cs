@@ -9,9 +9,9 @@ namespace Cpctl.Cli.Overview;
 /// <summary><c>cpctl ui</c>: serves the overview page until it is interrupted.</summary>
 internal static class UiCommand
 {
-    public static DetailedCommand Create(CliServices services)
+    public static CommandWithLongHelp Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "ui",
             "Show the control plane live in a browser.",
             """
@@ -29,7 +29,7 @@ internal static class UiCommand
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             (parsed, cancellationToken) =>
-                LiveView.RunAsync(
+                LiveViewRunner.RunAsync(
                     services,
                     kubeconfig.Of(parsed),
                     async (cluster, token) =>

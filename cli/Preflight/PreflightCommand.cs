@@ -42,7 +42,7 @@ internal static class PreflightCommand
         var fix = new Option<bool>("--fix") { Description = "Correct what a program can correct safely, then check." };
         var dryRun = CommonOptions.DryRun("With --fix: show what would be corrected. Changes nothing.");
         var output = CommonOptions.Output();
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "preflight",
             "Check whether this machine can become a node.",
             """

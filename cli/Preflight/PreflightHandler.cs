@@ -24,11 +24,11 @@ internal sealed class PreflightHandler(CliServices services)
             arguments,
             cancellationToken
         );
-        var checks = PreflightChecks.Standard(services.Host, cri, services.Time);
+        var checks = PreflightRunner.Standard(services.Host, cri, services.Time);
         var report = await checks.RunAsync(subject, cancellationToken);
         if (fix)
         {
-            var fixes = new PreflightFixes(services.Host, services.Time);
+            var fixes = new PreflightFixer(services.Host, services.Time);
             if (report.Code == ExitCode.Refused)
             {
                 services.Console.Error.WriteLine("nothing is fixed: this machine serves another installation");

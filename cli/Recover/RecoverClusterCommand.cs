@@ -13,9 +13,9 @@ namespace Cpctl.Cli.Recover;
 /// <summary><c>cpctl recover -f</c>: runs on the user's workstation and recovers the cluster that a cluster file describes.</summary>
 internal static class RecoverClusterCommand
 {
-    public static DetailedCommand Create(CliServices services)
+    public static CommandWithLongHelp Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "recover",
             "Recover the control plane: with -f from your own machine, or with a subcommand on a surviving node.",
             """

@@ -25,9 +25,9 @@ internal static class RecoverCommand
         return command;
     }
 
-    private static DetailedCommand CreateQuorum(CliServices services)
+    private static CommandWithLongHelp CreateQuorum(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "quorum",
             "Recover from a lost etcd quorum: make this node the only member.",
             """

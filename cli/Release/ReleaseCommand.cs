@@ -20,9 +20,9 @@ internal static class ReleaseCommand
             CreatePublish(services),
         };
 
-    private static DetailedCommand CreateBuild(CliServices services)
+    private static CommandWithLongHelp CreateBuild(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "build",
             "Make an index of releases, or change one.",
             """
@@ -71,9 +71,9 @@ internal static class ReleaseCommand
         return command;
     }
 
-    private static DetailedCommand CreateSign(CliServices services)
+    private static CommandWithLongHelp CreateSign(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "sign",
             "Sign an index of releases, in the format of minisign.",
             """
@@ -89,7 +89,7 @@ internal static class ReleaseCommand
         var password = command.AddText(
             "--password-file",
             "FILE",
-            $"File with the key's password in its first line. [default: ${KeyPassword.Variable}, then the terminal]"
+            $"File with the key's password in its first line. [default: ${KeyPasswordReader.Variable}, then the terminal]"
         );
         var dryRun = command.AddOption(CommonOptions.DryRun("Check the index, the key and its password. Writes nothing."));
         command.SetAction(
@@ -105,9 +105,9 @@ internal static class ReleaseCommand
         return command;
     }
 
-    private static DetailedCommand CreateVerify(CliServices services)
+    private static CommandWithLongHelp CreateVerify(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "verify",
             "Check an index of releases and its signature, as operators do.",
             """
@@ -134,9 +134,9 @@ internal static class ReleaseCommand
         return command;
     }
 
-    private static DetailedCommand CreatePublish(CliServices services)
+    private static CommandWithLongHelp CreatePublish(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "publish",
             "Copy a signed index, and images of its releases, to where clusters or mirrors get them.",
             """

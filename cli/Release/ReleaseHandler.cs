@@ -34,7 +34,7 @@ internal sealed class ReleaseHandler(CliServices services, string? caFile = null
 
     public Task<int> SignAsync(string file, string key, string? passwordFile, bool dryRun, CancellationToken cancellationToken) =>
         RunAsync(
-            channel => channel.SignAsync(file, key, () => KeyPassword.Read(services, passwordFile), cancellationToken),
+            channel => channel.SignAsync(file, key, () => KeyPasswordReader.Read(services, passwordFile), cancellationToken),
             signed => Write($"{file} {(dryRun ? "would be" : "is")} signed: {Summary(signed.Index)}\npublic key: {signed.PublicKey}", []),
             dryRun
         );
@@ -90,9 +90,9 @@ internal sealed class ReleaseHandler(CliServices services, string? caFile = null
         return (int)ExitCode.Done;
     }
 
-    private void Write(string summary, IReadOnlyList<ImageReport> images, ReleaseIndex? index = null)
+    private void Write(string summary, IReadOnlyList<ReleaseImageReport> images, ReleaseIndex? index = null)
     {
-        Out.WriteLine(UrlPasswords.Hide(summary));
+        Out.WriteLine(UrlPasswordRedactor.Hide(summary));
         if (index is not null)
         {
             var releases = new TextTable("RELEASE", "KUBERNETES", "ETCD", "CPCTL", "CHANNELS", "PUBLISHED", "WITHDRAWN");

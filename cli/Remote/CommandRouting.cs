@@ -7,18 +7,18 @@ internal static class CommandRouting
     /// <param name="namesCluster">Whether a kubeconfig, context or cluster file is given that the command itself would not use.</param>
     /// <param name="hasFile">Whether a cluster file (cluster.yaml) is given by an option or by the environment.</param>
     /// <param name="isOnNode">Whether this machine is or was a node. The command then runs locally unless an option forwards it.</param>
-    public static Route Of(CommandLocation place, bool namesNode, bool namesCluster, bool hasFile, bool isOnNode) =>
+    public static CommandRoute Of(CommandLocation place, bool namesNode, bool namesCluster, bool hasFile, bool isOnNode) =>
         place switch
         {
-            CommandLocation.Here or CommandLocation.OnlyOnNode => Route.Local,
-            _ when namesNode || namesCluster => Route.Node,
-            CommandLocation.Api => hasFile ? Route.SshIfApiIsDown : Route.Local,
-            _ when isOnNode || place is CommandLocation.HereOrNode or CommandLocation.NewHost => Route.Local,
-            _ => hasFile ? Route.Node : Route.NodeIfKubeconfig,
+            CommandLocation.Here or CommandLocation.OnlyOnNode => CommandRoute.Local,
+            _ when namesNode || namesCluster => CommandRoute.Node,
+            CommandLocation.Api => hasFile ? CommandRoute.SshIfApiIsDown : CommandRoute.Local,
+            _ when isOnNode || place is CommandLocation.HereOrNode or CommandLocation.NewHost => CommandRoute.Local,
+            _ => hasFile ? CommandRoute.Node : CommandRoute.NodeIfKubeconfig,
         };
 }
 
-internal enum Route
+internal enum CommandRoute
 {
     Local,
     Node,

@@ -85,7 +85,7 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
         {
             return placement.HasTunnel
                 ? await new BackupTunnel(command, transports, streams, services.Time).RunAsync(cancellationToken)
-                : await new RemoteCommandRun(command, transports, streams, services.Time).RunAsync(cancellationToken);
+                : await new RemoteCommandRunner(command, transports, streams, services.Time).RunAsync(cancellationToken);
         }
         catch (CpctlException e) when (hosts is null && e.InnerException is KubernetesTransportException)
         {
@@ -100,7 +100,7 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
     }
 
     /// <param name="access">The API access for asking where the cluster's backups are; null if there is no kubeconfig.</param>
-    internal async Task<RemoteCommand> CommandAsync(string? node, BackupOpenServices? access, CancellationToken cancellationToken)
+    internal async Task<RemoteCommand> CommandAsync(string? node, BackupOpenDependencies? access, CancellationToken cancellationToken)
     {
         var words = Line.Without([.. consumed, Identity]);
         var (backup, failure) = ReadsBackup ? await FindBackupAsync(access, cancellationToken) : (null, null);
@@ -127,7 +127,7 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
     /// The backup, or else the error. It is not thrown yet, because a command that already runs on the node does not need the backup.
     /// </returns>
     private async Task<(BackupLocation? Backup, CpctlException? Failure)> FindBackupAsync(
-        BackupOpenServices? access,
+        BackupOpenDependencies? access,
         CancellationToken cancellationToken
     )
     {
@@ -150,7 +150,7 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
         }
     }
 
-    private FileKeyRequest KeysFor(string location, BackupOpenServices? access)
+    private FileKeyRequest KeysFor(string location, BackupOpenDependencies? access)
     {
         var (path, other, to) = (CommandPath.Of(parsed.CommandResult.Command), Line.Value("other"), Line.Value("--to"));
         var first = new BackupSource(location, At, [.. Line.Tokens(Identity).Select(token => token.Value)]);

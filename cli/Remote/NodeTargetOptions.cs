@@ -101,17 +101,17 @@ internal sealed class NodeTargetOptions
         var route = CommandRouting.Of(place, node is not null, namesCluster, file is not null, isOnNode);
         switch (route)
         {
-            case Route.Local:
-            case Route.SshIfApiIsDown when cluster is not null && await ApiAnswersAsync(cluster, cancellationToken):
+            case CommandRoute.Local:
+            case CommandRoute.SshIfApiIsDown when cluster is not null && await ApiAnswersAsync(cluster, cancellationToken):
                 return await RunHereAsync(parsed, cancellationToken);
-            case Route.NodeIfKubeconfig when KubeconfigProblem(given) is { } problem:
+            case CommandRoute.NodeIfKubeconfig when KubeconfigProblem(given) is { } problem:
                 return await RunWithoutClusterAsync(parsed, problem, cancellationToken);
         }
 
         string?[] consumed = [.. Choices.Concat(_ssh!.All).Where(parsed.CommandResult.Command.Options.Contains).Select(one => one.Name)];
         var carried = new ForwardedCommand(_services, parsed, _placement with { Place = place }, consumed)
         {
-            IsApiDown = route == Route.SshIfApiIsDown,
+            IsApiDown = route == CommandRoute.SshIfApiIsDown,
         };
         return await carried.RunAsync(node, cluster, file, _ssh.Of(parsed), cancellationToken);
     }

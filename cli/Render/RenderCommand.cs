@@ -9,7 +9,7 @@ internal static class RenderCommand
 {
     public static Command Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "render",
             "Write the files that bootstrap would create to a directory.",
             """

@@ -9,7 +9,7 @@ internal static class ResetCommand
 {
     public static Command Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "reset",
             "Remove this node from its cluster and archive its files, or with -f take a whole cluster down.",
             """

@@ -14,7 +14,7 @@ internal static class RestoreCommand
 {
     public static Command Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "restore",
             "Restore a cluster from a backup, on a new machine or in place.",
             """

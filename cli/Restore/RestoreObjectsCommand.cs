@@ -12,9 +12,9 @@ namespace Cpctl.Cli.Restore;
 /// <summary><c>cpctl restore objects</c>: brings chosen objects back while the cluster runs.</summary>
 internal static class RestoreObjectsCommand
 {
-    public static DetailedCommand Create(CliServices services)
+    public static CommandWithLongHelp Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "objects",
             "Restore chosen objects into the running cluster.",
             """

@@ -20,9 +20,9 @@ internal static class RolloutCommand
             CreateUndo(services),
         };
 
-    private static DetailedCommand CreateStatus(CliServices services)
+    private static CommandWithLongHelp CreateStatus(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "status",
             "Show how far a change is on the control plane, workers, pools, kube-proxy and DNS, and what it waits for.",
             """
@@ -62,9 +62,9 @@ internal static class RolloutCommand
         return command;
     }
 
-    private static DetailedCommand CreateDiff(CliServices services)
+    private static CommandWithLongHelp CreateDiff(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "diff",
             "Show the differences between the files of two revisions as a unified diff.",
             """
@@ -108,9 +108,9 @@ internal static class RolloutCommand
         return command;
     }
 
-    private static DetailedCommand CreateRetry(CliServices services)
+    private static CommandWithLongHelp CreateRetry(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "retry",
             "Retry the revision or the change of workers, kube-proxy or DNS that failed.",
             """
@@ -129,9 +129,9 @@ internal static class RolloutCommand
         return command;
     }
 
-    private static DetailedCommand CreateUndo(CliServices services)
+    private static CommandWithLongHelp CreateUndo(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "undo",
             "Return this node to its previous revision, without the API server and the operator.",
             """
@@ -153,5 +153,6 @@ internal static class RolloutCommand
         return command;
     }
 
-    private static RolloutChangeHandler Change(CliServices services, IKubernetesClient api) => new(api, services.Console, services.Time);
+    private static RolloutPauseResumeHandler Change(CliServices services, IKubernetesClient api) =>
+        new(api, services.Console, services.Time);
 }

@@ -15,18 +15,23 @@ internal sealed record CliServices(CliConsole Console, TimeProvider Time, IHost 
     public bool IsRemote { get; init; }
 
     /// <summary>Opens backups for a command that has no --kubeconfig option. It never uses ~/.kube/config.</summary>
-    public BackupOpenServices Backups => BackupsOf(ClusterChoice.WithoutHome);
+    public BackupOpenDependencies Backups => BackupsOf(ClusterChoice.WithoutHome);
 
-    public BackupOpenServices BackupsOf(ClusterChoice cluster) =>
+    public BackupOpenDependencies BackupsOf(ClusterChoice cluster) =>
         new(this, () => ClusterConnection.Open(this, cluster), Console.InIsTerminal ? null : Console.OpenInput);
 
     public static CliServices OfProcess()
     {
         var paths = new NodePaths();
-        return new(CliConsole.OfProcess(), TimeProvider.System, new LinuxHost(), paths.WithRuntime(RuntimeSocketChoice.Remembered(paths)));
+        return new(
+            CliConsole.OfProcess(),
+            TimeProvider.System,
+            new LinuxHost(),
+            paths.WithRuntime(RuntimeSocketSelector.Remembered(paths))
+        );
     }
 
     /// <summary>Returns the services with the container runtime that --cri-socket names, or else the one found on the machine.</summary>
-    /// <exception cref="CpctlException">See <see cref="RuntimeSocketChoice.Choose"/>.</exception>
-    public CliServices WithRuntime(string? socket) => this with { Paths = RuntimeSocketChoice.Choose(Paths, socket) };
+    /// <exception cref="CpctlException">See <see cref="RuntimeSocketSelector.Choose"/>.</exception>
+    public CliServices WithRuntime(string? socket) => this with { Paths = RuntimeSocketSelector.Choose(Paths, socket) };
 }

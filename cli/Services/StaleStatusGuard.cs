@@ -32,10 +32,7 @@ internal sealed class StaleStatusGuard(IKubernetesClient api, CliConsole console
             return null;
 
         // Don't wait for a new status update if an agent has already set a condition that says the operator stopped updating it.
-        if (
-            !FirstReleaseOperator.Manages(seen)
-            && seen.Status?.Conditions.Any(one => one.Reason == ConditionReasons.OperatorSilent) == true
-        )
+        if (!LegacyOperatorCheck.Manages(seen) && seen.Status?.Conditions.Any(one => one.Reason == ConditionReasons.OperatorSilent) == true)
         {
             return await ExplainAsync(renewal, cancellationToken);
         }
@@ -55,11 +52,11 @@ internal sealed class StaleStatusGuard(IKubernetesClient api, CliConsole console
 
     /// <summary>
     /// Returns when the operator last updated the ControlPlane's status. An operator of an earlier release
-    /// (<see cref="FirstReleaseOperator"/>) does not update it periodically, so the renewal time of its leader Lease is returned instead.
+    /// (<see cref="LegacyOperatorCheck"/>) does not update it periodically, so the renewal time of its leader Lease is returned instead.
     /// </summary>
     public async Task<OperatorHeartbeat> RenewalAsync(ControlPlane seen, CancellationToken cancellationToken)
     {
-        if (!FirstReleaseOperator.Manages(seen))
+        if (!LegacyOperatorCheck.Manages(seen))
             return OperatorHeartbeat.OfStatus(seen);
         try
         {
@@ -84,7 +81,7 @@ internal sealed class StaleStatusGuard(IKubernetesClient api, CliConsole console
     /// </summary>
     public async Task<string> ExplainAsync(OperatorHeartbeat last, CancellationToken cancellationToken)
     {
-        var told = OperatorDownStatus.Why(await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken));
+        var told = OperatorDownStatusBuilder.Why(await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken));
         return $"no operator works: {last.Text}; "
             + $"{told}{(await RefusalAsync(cancellationToken) is { } refusal ? $"; writes are refused: {refusal}" : "")}";
     }

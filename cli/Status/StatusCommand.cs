@@ -12,7 +12,7 @@ internal static class StatusCommand
 {
     public static Command Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "status",
             "Show the state of the control plane: nodes, revisions, etcd, conditions and certificate expiry.",
             """
@@ -45,7 +45,7 @@ internal static class StatusCommand
         CancellationToken cancellationToken
     ) =>
         format == OutputFormat.Table
-            ? LiveView.RunAsync(services, kubeconfig, new StatusWatch(services.Console, services.Time).RunAsync, cancellationToken)
+            ? LiveViewRunner.RunAsync(services, kubeconfig, new StatusWatch(services.Console, services.Time).RunAsync, cancellationToken)
             : throw new CpctlException(
                 ExitCode.BadInput,
                 "--watch can't be combined with --output",

@@ -9,7 +9,7 @@ internal static class SupportCommand
 {
     public static Command Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "support",
             "Collect a diagnostics archive; secrets are redacted.",
             """

@@ -16,7 +16,7 @@ internal sealed class SupportHandler(CliServices services)
     private SupportFormatters Texts =>
         new(
             ContainerTable,
-            view => Text(writer => ResultWriter.Write(writer, OutputFormat.Json, MembersReport.ToJson(view))),
+            view => Text(writer => ResultWriter.Write(writer, OutputFormat.Json, EtcdMembersText.ToJson(view))),
             async (api, redact, token) => OverviewPage.Filled(await LiveClusterOverview.ReadAsync(api, services.Time, token), redact)
         );
 

@@ -16,14 +16,14 @@ internal static class ErrorText
     /// <summary>Prints an unexpected exception in full, because only its stack trace locates the fault.</summary>
     public static void WriteUnexpected(TerminalWriter error, Exception exception)
     {
-        error.WriteLine($"error: {UrlPasswords.Hide(exception.Message)}");
+        error.WriteLine($"error: {UrlPasswordRedactor.Hide(exception.Message)}");
         WriteBlock(error, "why", "this is an unexpected error; the details below show where it occurred");
         WriteBlock(
             error,
             "do",
             "Run the same command again: it continues where it stopped. If it fails again, report the error with these lines."
         );
-        error.WriteLine($"{new IndentedText(UrlPasswords.Hide(exception.ToString()), 2)}");
+        error.WriteLine($"{new IndentedText(UrlPasswordRedactor.Hide(exception.ToString()), 2)}");
     }
 
     private static void WriteBlock(TerminalWriter error, string label, string text)

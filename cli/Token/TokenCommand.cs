@@ -10,9 +10,9 @@ internal static class TokenCommand
     public static Command Create(CliServices services) =>
         new("token", "Create, list and delete join tokens.") { CreateCreate(services), CreateList(services), CreateDelete(services) };
 
-    private static DetailedCommand CreateCreate(CliServices services)
+    private static CommandWithLongHelp CreateCreate(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "create",
             "Create a join token and print the complete join command.",
             """

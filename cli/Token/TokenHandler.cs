@@ -27,7 +27,7 @@ internal sealed class TokenHandler(CliServices services, ClusterChoice kubeconfi
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
         var role = isWorker ? NodeRole.Worker : NodeRole.ControlPlane;
-        var request = new TokenCreation(api, services.Time) { Count = count, Warn = new ConsoleDialog(services, "token").Warn };
+        var request = new JoinTokenCreator(api, services.Time) { Count = count, Warn = new ConsoleDialog(services, "token").Warn };
         var (token, command) = await request.CreateAsync(role, ttl, description, pool, cancellationToken);
         if (kubeconfig.IsDryRun)
             await services.Console.Error.WriteLineAsync("No token was created: no machine can join with this command.");
@@ -90,7 +90,7 @@ internal sealed class TokenHandler(CliServices services, ClusterChoice kubeconfi
         return (int)ExitCode.Done;
     }
 
-    private static JsonNode ToJson(BootstrapTokenInfo token) =>
+    private static JsonNode ToJson(BootstrapTokenMetadata token) =>
         new JsonObject
         {
             ["id"] = token.Id,
@@ -111,7 +111,7 @@ internal sealed class TokenHandler(CliServices services, ClusterChoice kubeconfi
             _ => null,
         };
 
-    private static string Uses(BootstrapTokenInfo token) =>
+    private static string Uses(BootstrapTokenMetadata token) =>
         token switch
         {
             { UsedBy: not null } => "used",
@@ -120,7 +120,7 @@ internal sealed class TokenHandler(CliServices services, ClusterChoice kubeconfi
             _ => "any number",
         };
 
-    private string ExpiryText(BootstrapTokenInfo token) =>
+    private string ExpiryText(BootstrapTokenMetadata token) =>
         token.ExpiresAt switch
         {
             null => "never",

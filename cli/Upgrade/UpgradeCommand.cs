@@ -9,9 +9,9 @@ internal static class UpgradeCommand
 {
     public static Command Create(CliServices services) => new("upgrade", "Check an upgrade before you start it.") { CreatePlan(services) };
 
-    private static DetailedCommand CreatePlan(CliServices services)
+    private static CommandWithLongHelp CreatePlan(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "plan",
             "Show what an upgrade changes, what prevents it, and which clients it affects.",
             """

@@ -10,7 +10,7 @@ internal static class VerifyCommand
 {
     public static Command Create(CliServices services)
     {
-        var command = new DetailedCommand(
+        var command = new CommandWithLongHelp(
             "verify",
             "Test the whole cluster: run pods on every node and use them.",
             """

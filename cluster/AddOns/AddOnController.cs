@@ -24,7 +24,7 @@ public sealed class AddOnController : ControlPlaneController
     private static readonly TimeSpan ResyncInterval = TimeSpan.FromMinutes(5);
 
     private readonly IKubernetesClient _client;
-    private readonly AddOnRollouts _rollouts;
+    private readonly AddOnRolloutPlanner _rollouts;
     private readonly BatchRolloutTracker _board;
     private readonly Action _apply;
     private string _requested = "";
@@ -34,7 +34,7 @@ public sealed class AddOnController : ControlPlaneController
     public AddOnController(
         IKubernetesClient client,
         AddOnCaches caches,
-        AddOnRollouts rollouts,
+        AddOnRolloutPlanner rollouts,
         BatchRolloutTracker board,
         Action apply,
         TimeProvider time,
@@ -49,11 +49,11 @@ public sealed class AddOnController : ControlPlaneController
         Read(caches.RevisionSecrets);
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "addons",
             Reads: ["ControlPlane", "ControlPlaneNode", "Node", "Secret", "ConfigMap", "DaemonSet", "Deployment"],
-            Writes: [MultiWriterFields.Evictions]
+            Writes: [MultiWriterDeclarations.Evictions]
         );
 
     /// <summary>Queues a reconciliation, because the workloads of kube-proxy or DNS may have changed.</summary>

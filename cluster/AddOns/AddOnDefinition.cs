@@ -27,5 +27,5 @@ internal sealed record AddOnDefinition(string Name, string Set, string Kind, str
     public bool IsDaemonSet => Kind == "DaemonSet";
 
     /// <summary>A manifest that only identifies the workload.</summary>
-    public JsonObject Reference => ObjectManifest.Of("apps/v1", Kind, Workload, Namespace);
+    public JsonObject Reference => ObjectManifestBuilder.Of("apps/v1", Kind, Workload, Namespace);
 }

@@ -5,7 +5,7 @@ using Cpctl.KubeClient;
 namespace Cpctl.Cluster.Admission;
 
 /// <summary>
-/// Relaxes the webhooks and admission policies that could keep a recovered cluster from starting, until <see cref="AdmissionController"/>
+/// Relaxes the webhooks and admission policies that could keep a recovered cluster from starting, until <see cref="AdmissionReenabler"/>
 /// enforces them again. These writes do not pass through any webhook.
 /// </summary>
 public static class AdmissionRelaxation

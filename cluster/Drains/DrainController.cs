@@ -32,7 +32,7 @@ public sealed partial class DrainController : ControlPlaneController
         Follow(caches.KubeNodes, change => change.Previous?.Spec?.Unschedulable != change.Object.Spec?.Unschedulable);
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "drains",
             Reads: ["ControlPlane", "NodePool"],
@@ -44,8 +44,8 @@ public sealed partial class DrainController : ControlPlaneController
                     ["spec.unschedulable", "metadata.annotations.cpctl.dev/cordoned-for"],
                     "the cordon of a drain"
                 ),
-                MultiWriterFields.NodeDrain,
-                MultiWriterFields.Evictions,
+                MultiWriterDeclarations.NodeDrain,
+                MultiWriterDeclarations.Evictions,
             ]
         );
 

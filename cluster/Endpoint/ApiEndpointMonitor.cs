@@ -12,7 +12,7 @@ namespace Cpctl.Cluster.Endpoint;
 public sealed class ApiEndpointMonitor(
     NodeRole role,
     Func<ControlPlane?> controlPlane,
-    Func<string, CancellationToken, Task<EndpointStatus>> ask,
+    Func<string, CancellationToken, Task<ApiReachabilityStatus>> ask,
     TimeProvider time
 ) : IController
 {
@@ -30,8 +30,8 @@ public sealed class ApiEndpointMonitor(
     /// <summary>A worker's pause after a successful probe. Each probe is a TLS handshake, and there may be thousands of workers.</summary>
     private static readonly TimeSpan WorkerPause = TimeSpan.FromMinutes(1);
 
-    private volatile IReadOnlyList<EndpointStatus> _status = [];
-    private EndpointStatus? _inUse;
+    private volatile IReadOnlyList<ApiReachabilityStatus> _status = [];
+    private ApiReachabilityStatus? _inUse;
     private long _asked;
     private long? _failingSince;
     private bool _wasReported;
@@ -41,7 +41,7 @@ public sealed class ApiEndpointMonitor(
     public StatusFieldAge Age { get; private set; } = new(StatusFieldFreshness.Endpoints, time, WorkerPause);
 
     /// <summary>The latest probe result for each API endpoint, for the node's status.</summary>
-    public IReadOnlyList<EndpointStatus> Status => _status;
+    public IReadOnlyList<ApiReachabilityStatus> Status => _status;
 
     /// <param name="authorityFile">The PEM file of the cluster's CAs; read for every request, because they can be rotated.</param>
     public static ApiEndpointMonitor Of(NodeRole role, Func<ControlPlane?> controlPlane, string authorityFile, TimeProvider time) =>
@@ -85,7 +85,7 @@ public sealed class ApiEndpointMonitor(
                 _inUse = result with { Fingerprint = null };
         }
 
-        List<EndpointStatus> status = _inUse?.Endpoint == endpoint ? [_inUse] : [];
+        List<ApiReachabilityStatus> status = _inUse?.Endpoint == endpoint ? [_inUse] : [];
         if (cluster.Spec.ControlPlaneEndpoint is { } requested && requested != endpoint)
             status.Add(await ask(requested, cancellationToken));
         _status = status;

@@ -26,18 +26,18 @@ internal static class ApiEndpointProbe
 
     /// <param name="endpoint">host:port.</param>
     /// <param name="authorities">The cluster's CAs, as PEM.</param>
-    public static Task<EndpointStatus> ProbeAsync(string endpoint, string authorities, CancellationToken cancellationToken) =>
+    public static Task<ApiReachabilityStatus> ProbeAsync(string endpoint, string authorities, CancellationToken cancellationToken) =>
         ProbeAsync(endpoint, authorities, Limit, cancellationToken);
 
     /// <inheritdoc cref="ProbeAsync(string, string, CancellationToken)"/>
-    public static async Task<EndpointStatus> ProbeAsync(
+    public static async Task<ApiReachabilityStatus> ProbeAsync(
         string endpoint,
         string authorities,
         TimeSpan limit,
         CancellationToken cancellationToken
     )
     {
-        var result = new EndpointStatus { Endpoint = endpoint };
+        var result = new ApiReachabilityStatus { Endpoint = endpoint };
         using var handler = new SocketsHttpHandler
         {
             UseProxy = false,

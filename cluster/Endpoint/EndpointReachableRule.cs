@@ -14,10 +14,13 @@ public sealed class EndpointReachableRule(Func<IReadOnlyList<ControlPlaneNode>> 
         const string type = ConditionTypes.EndpointReachable;
         var endpoint = controlPlane.Endpoint ?? "";
         var nodes = listNodes();
-        var tried = EndpointReports.Reporting(nodes, now).Where(node => EndpointReports.Of(node, endpoint) is not null).ToList();
+        var tried = ApiReachabilityReports
+            .Reporting(nodes, now)
+            .Where(node => ApiReachabilityReports.Of(node, endpoint) is not null)
+            .ToList();
         if (tried.Count == 0)
             return new ConditionResult(type, ConditionStatus.Unknown, ConditionReasons.Starting, "no node has tried the endpoint yet");
-        if (EndpointReports.Failures(tried, endpoint) is not { } failures)
+        if (ApiReachabilityReports.Failures(tried, endpoint) is not { } failures)
         {
             return ConditionResult.True(
                 type,
@@ -26,7 +29,7 @@ public sealed class EndpointReachableRule(Func<IReadOnlyList<ControlPlaneNode>> 
             );
         }
 
-        var isPartial = tried.Exists(node => EndpointReports.Of(node, endpoint)!.Problem is null);
+        var isPartial = tried.Exists(node => ApiReachabilityReports.Of(node, endpoint)!.Problem is null);
         return ConditionResult.False(type, isPartial ? ConditionReasons.PartlyUnreachable : ConditionReasons.Unreachable, failures);
     }
 

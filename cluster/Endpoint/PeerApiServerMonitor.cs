@@ -15,7 +15,7 @@ namespace Cpctl.Cluster.Endpoint;
 public sealed class PeerApiServerMonitor(
     string node,
     Func<ControlPlane?> controlPlane,
-    Func<string, CancellationToken, Task<EndpointStatus>> probe,
+    Func<string, CancellationToken, Task<ApiReachabilityStatus>> probe,
     TimeProvider time
 ) : IController
 {
@@ -23,14 +23,14 @@ public sealed class PeerApiServerMonitor(
     private static readonly TimeSpan IntervalAfterFailure = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(5);
 
-    private volatile IReadOnlyList<EndpointStatus> _unreachable = [];
+    private volatile IReadOnlyList<ApiReachabilityStatus> _unreachable = [];
 
     public string Name => "peer-api-servers";
 
     public StatusFieldAge Age { get; private set; } = new(StatusFieldFreshness.UnreachableApiServers, time);
 
     /// <summary>The other nodes' API servers that failed their last probe, for this node's status.</summary>
-    public IReadOnlyList<EndpointStatus> Unreachable => _unreachable;
+    public IReadOnlyList<ApiReachabilityStatus> Unreachable => _unreachable;
 
     /// <param name="authorityFile">The PEM file of the cluster's CAs; read for every request, because they can be rotated.</param>
     public static PeerApiServerMonitor Of(string node, Func<ControlPlane?> controlPlane, string authorityFile, TimeProvider time) =>

@@ -15,7 +15,7 @@ public sealed class ClusterEventPublisher : IController
 {
     private readonly Informer<ControlPlane> _controlPlanes;
     private readonly RevisionStore _revisions;
-    private readonly RolloutProgress _progress;
+    private readonly RolloutDecisionStore _progress;
     private readonly EventQueue _events;
     private RolloutStep? _lastStep;
     private long _lastRevision;
@@ -25,7 +25,7 @@ public sealed class ClusterEventPublisher : IController
         Informer<ControlPlane> controlPlanes,
         Informer<Secret> secrets,
         RevisionStore revisions,
-        RolloutProgress progress,
+        RolloutDecisionStore progress,
         EventQueue events
     )
     {
@@ -42,7 +42,7 @@ public sealed class ClusterEventPublisher : IController
         progress.Subscribe(OnRolloutDecision);
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } = new("events", Reads: ["ControlPlane", "Secret"], Writes: []);
+    public static ControllerAccessDeclaration Declaration { get; } = new("events", Reads: ["ControlPlane", "Secret"], Writes: []);
 
     public string Name => Declaration.Name;
 

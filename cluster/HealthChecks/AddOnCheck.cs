@@ -23,7 +23,11 @@ internal static class AddOnCheck
 
     /// <summary>Finds the add-ons (kube-proxy, DNS) that the spec asks for, but whose DaemonSet or Deployment does not exist.</summary>
     /// <param name="seen">The add-ons whose workload has existed before. The others are not reported while rollouts are paused.</param>
-    public static IEnumerable<TimedFinding> Missing(ObservedCluster cluster, IReadOnlyList<AddOn> addOns, IReadOnlySet<string> seen) =>
+    public static IEnumerable<TimedFinding> Missing(
+        ObservedCluster cluster,
+        IReadOnlyList<ObservedAddOn> addOns,
+        IReadOnlySet<string> seen
+    ) =>
         from wanted in new[]
         {
             (Set: ManifestsReference.KubeProxy, What: "DaemonSet of kube-proxy", IsWanted: cluster.Spec.KubeProxy.Enabled),
@@ -38,14 +42,14 @@ internal static class AddOnCheck
             Failing
         );
 
-    public static IEnumerable<TimedFinding> Of(ObservedCluster cluster, AddOn addOn)
+    public static IEnumerable<TimedFinding> Of(ObservedCluster cluster, ObservedAddOn addOn)
     {
         // Skip the check while no control-plane node is in a steady state, because the controller manager and scheduler may be down.
         if (addOn.Pods is null || cluster.Settled.Count == 0)
             yield break;
 
         var pods = addOn.Current.OrderBy(pod => pod.Spec?.NodeName, StringComparer.Ordinal).ToList();
-        var available = pods.Count(AddOn.IsReady);
+        var available = pods.Count(ObservedAddOn.IsReady);
         var counts = $"{addOn.Name} has {available} of {addOn.Desired} pods available";
         if (addOn.LacksPods)
         {
@@ -56,7 +60,7 @@ internal static class AddOnCheck
             yield return new TimedFinding(addOn.Name, ConditionReasons.PodsUnavailable, $"{counts}: {cause}", Failing);
         }
 
-        foreach (var pod in pods.Where(pod => !AddOn.IsReady(pod) && IsExpected(pod, cluster, isNeeded: available == 0)))
+        foreach (var pod in pods.Where(pod => !ObservedAddOn.IsReady(pod) && IsExpected(pod, cluster, isNeeded: available == 0)))
         {
             var node = pod.Spec?.NodeName;
             var cause = Cause(pod, addOn.Warnings, cluster);
@@ -64,7 +68,7 @@ internal static class AddOnCheck
                 $"{addOn.Name}/{node}",
                 ConditionReasons.PodsUnavailable,
                 $"{counts}: its pod {(node is null ? "has no node" : $"on {node} is not ready")}: {cause ?? "it does not start"} "
-                    + $"(see `kubectl -n {AddOn.Namespace} describe pod {pod.Metadata.Name}` and its log)",
+                    + $"(see `kubectl -n {ObservedAddOn.Namespace} describe pod {pod.Metadata.Name}` and its log)",
                 cause is not null ? Failing + cluster.GraceOf(node)
                     : IsOrdinaryStart(pod, cluster, isNeeded: available == 0) ? Starting
                     : Unexplained

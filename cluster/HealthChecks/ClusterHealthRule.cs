@@ -115,14 +115,14 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
 
         // Remember whether the cluster ever had a network plugin: only then is a missing one a fault. A newly elected operator also infers
         // that from a status message that already reports the loss.
-        _hadNetwork |= kubeNodes.Any(node => node.IsReady()) || reported.Contains(NodeCheck.NetworkRemedy, StringComparison.Ordinal);
+        _hadNetwork |= kubeNodes.Any(node => node.IsReady()) || reported.Contains(NodeHealthCheck.NetworkRemedy, StringComparison.Ordinal);
         var cluster = new ObservedCluster(controlPlane, nodes, kubeNodes, time.GetUtcNow())
         {
             HasNoNetworkPlugin = !_hadNetwork && KubeNode.HaveNoNetworkPlugin(kubeNodes),
         };
         (_workers, _hasNoNetworkPlugin) = (cluster.Workers.Count(), cluster.HasNoNetworkPlugin);
         _retiredWorkers = [.. cluster.SilentWorkers.Except(cluster.Workers.Select(node => node.Metadata.Name!), StringComparer.Ordinal)];
-        if (_ofNodes.Observe([.. NodeCheck.Of(cluster), .. ApiServerCheck.Of(cluster)], reported))
+        if (_ofNodes.Observe([.. NodeHealthCheck.Of(cluster), .. ApiServerCheck.Of(cluster)], reported))
             _changed?.Invoke();
 
         try

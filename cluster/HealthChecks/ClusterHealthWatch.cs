@@ -10,7 +10,7 @@ public sealed class ClusterHealthWatch(ClusterHealthRule rule, ClusterHealthCach
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "outcome-checks",
             Reads: ["ControlPlane", "ControlPlaneNode", "Node", "Lease", "DaemonSet", "Deployment", "Pod", "Event", "NetworkPolicy"],

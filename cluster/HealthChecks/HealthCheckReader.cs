@@ -27,12 +27,12 @@ internal sealed class HealthCheckReader(IKubernetesClient client, Action reapply
         List<TimedFinding> findings = [];
         foreach (var component in StuckComponentCheck.WithLease(cluster.Spec))
         {
-            var lease = await client.TryGetAsync(ResourceTypes.Leases, AddOn.Namespace, component, cancellationToken);
+            var lease = await client.TryGetAsync(ResourceTypes.Leases, ObservedAddOn.Namespace, component, cancellationToken);
             findings.AddRange(StuckComponentCheck.OfLease(cluster, component, lease));
         }
 
         findings.AddRange(await CheckSchedulerAsync(cluster, cancellationToken));
-        AddOn[] addOns =
+        ObservedAddOn[] addOns =
         [
             .. await ReadAsync(ResourceTypes.DaemonSets, cluster, cancellationToken),
             .. await ReadAsync(ResourceTypes.Deployments, cluster, cancellationToken),
@@ -73,18 +73,18 @@ internal sealed class HealthCheckReader(IKubernetesClient client, Action reapply
         return findings;
     }
 
-    private async Task<IReadOnlyList<AddOn>> ReadAsync(
+    private async Task<IReadOnlyList<ObservedAddOn>> ReadAsync(
         ResourceType<Workload> type,
         ObservedCluster cluster,
         CancellationToken cancellationToken
     )
     {
         var set = type == ResourceTypes.DaemonSets ? ManifestsReference.KubeProxy : ManifestsReference.Dns;
-        var own = Cached with { LabelSelector = $"{ManifestForApply.Label}={set}" };
-        List<AddOn> addOns = [];
-        foreach (var workload in (await client.ListAsync(type, AddOn.Namespace, own, cancellationToken)).Items)
+        var own = Cached with { LabelSelector = $"{ManifestApplyPreparer.Label}={set}" };
+        List<ObservedAddOn> addOns = [];
+        foreach (var workload in (await client.ListAsync(type, ObservedAddOn.Namespace, own, cancellationToken)).Items)
         {
-            var addOn = new AddOn(set, workload with { Kind = type.Kind }, null);
+            var addOn = new ObservedAddOn(set, workload with { Kind = type.Kind }, null);
             var isLargeAndWell =
                 addOn is { IsDaemonSet: true, Desired: > ShortList }
                 && workload.Status.NumberAvailable >= addOn.Desired - cluster.KubeNodes.Count(node => !node.IsReady());
@@ -94,17 +94,23 @@ internal sealed class HealthCheckReader(IKubernetesClient client, Action reapply
         return addOns;
     }
 
-    private async Task<AddOn> WithPodsAsync(AddOn addOn, ObservedCluster cluster, CancellationToken cancellationToken)
+    private async Task<ObservedAddOn> WithPodsAsync(ObservedAddOn addOn, ObservedCluster cluster, CancellationToken cancellationToken)
     {
         if (addOn.Workload.Spec.Selector?.MatchLabels is not { Count: > 0 } labels)
             return addOn;
 
         var selection = Cached with { LabelSelector = string.Join(',', labels.Select(label => $"{label.Key}={label.Value}")) };
-        var found = addOn with { Pods = (await client.ListAsync(ResourceTypes.Pods, AddOn.Namespace, selection, cancellationToken)).Items };
+        var found = addOn with
+        {
+            Pods = (await client.ListAsync(ResourceTypes.Pods, ObservedAddOn.Namespace, selection, cancellationToken)).Items,
+        };
         if (!found.Workload.IsUnobserved && !AddOnCheck.Of(cluster, found).Any())
             return found;
 
         var warnings = new ListOptions { FieldSelector = "type=Warning" };
-        return found with { Warnings = await client.ListSelectedAsync(ResourceTypes.Events, AddOn.Namespace, warnings, cancellationToken) };
+        return found with
+        {
+            Warnings = await client.ListSelectedAsync(ResourceTypes.Events, ObservedAddOn.Namespace, warnings, cancellationToken),
+        };
     }
 }

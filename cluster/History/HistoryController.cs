@@ -28,7 +28,7 @@ public sealed class HistoryController : ControlPlaneController
         Follow(nodes, change => Differs(change, CurrentActivities.Of));
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "history",
             Reads: ["ControlPlane", "ControlPlaneNode"],
@@ -59,7 +59,7 @@ public sealed class HistoryController : ControlPlaneController
         )
         {
             var data = new JsonObject { [OperationHistory.Key] = OperationHistory.Write(next) };
-            var content = ObjectManifest.OfConfigMap(OperationHistory.Name, WellKnownNames.SystemNamespace, data);
+            var content = ObjectManifestBuilder.OfConfigMap(OperationHistory.Name, WellKnownNames.SystemNamespace, data);
             await _client.ApplyAsync(content, "cpctl-history", cancellationToken);
         }
 

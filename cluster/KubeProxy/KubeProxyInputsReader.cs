@@ -20,7 +20,7 @@ public sealed class KubeProxyInputsReader
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly Informer<KubeNode> _kubeNodes;
     private readonly RevisionStore _revisions;
-    private readonly ClusterFacts _cluster;
+    private readonly ClusterRenderInputs _cluster;
     private readonly Func<SignerSet?> _signers;
     private readonly ConcurrentDictionary<string, LocalEndpointOutage> _lost = new(StringComparer.Ordinal);
 
@@ -36,7 +36,7 @@ public sealed class KubeProxyInputsReader
         Informer<ControlPlaneNode> nodes,
         Informer<KubeNode> kubeNodes,
         RevisionStore revisions,
-        ClusterFacts cluster,
+        ClusterRenderInputs cluster,
         Func<SignerSet?> signers
     )
     {

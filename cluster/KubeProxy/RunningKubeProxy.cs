@@ -16,7 +16,7 @@ public sealed record RunningKubeProxy(string? Version, bool IsOwn)
     /// <summary>The host:port by which kube-proxy reaches the API; null if there is no DaemonSet or cpctl does not manage it.</summary>
     public string? Endpoint { get; init; }
 
-    private static readonly JsonObject DaemonSet = ObjectManifest.Of(
+    private static readonly JsonObject DaemonSet = ObjectManifestBuilder.Of(
         "apps/v1",
         "DaemonSet",
         KubeProxyManifests.Name,

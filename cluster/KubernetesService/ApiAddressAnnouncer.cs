@@ -16,7 +16,7 @@ public sealed class ApiAddressAnnouncer(Func<IEnumerable<ControlPlaneNode>> node
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
-    public static ControllerReadsAndWrites Declaration { get; } = new("server-announcements", Reads: ["ControlPlaneNode"], Writes: []);
+    public static ControllerAccessDeclaration Declaration { get; } = new("server-announcements", Reads: ["ControlPlaneNode"], Writes: []);
 
     public string Name => Declaration.Name;
 

@@ -41,7 +41,7 @@ public sealed partial class ServiceEndpointsController(
 
     private readonly ReadyApiServerTracker _servers = new();
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "service-endpoints",
             Reads: ["ControlPlane", "ControlPlaneNode"],

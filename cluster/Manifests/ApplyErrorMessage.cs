@@ -21,7 +21,7 @@ internal static partial class ApplyErrorMessage
                 $"{refusal.ServerMessage}; correct the manifest, or exempt the object from this rule",
             { Cause: not null } => ApiRejectionClassifier.Explain(refusal),
             { IsConflict: true } => $"{refusal.ServerMessage}; remove these fields from the manifest; "
-                + $"to overwrite them, remove {ManifestForApply.HashAnnotation} from the object's annotations",
+                + $"to overwrite them, remove {ManifestApplyPreparer.HashAnnotation} from the object's annotations",
             { Status: HttpStatusCode.UnprocessableEntity } when Says(refusal, "immutable") || Says(refusal, "may not change once set") =>
                 $"{refusal.ServerMessage}; delete the object, and it is created again",
             { Status: HttpStatusCode.UnprocessableEntity } when Says(refusal, "provided IP is already allocated") =>

@@ -114,7 +114,7 @@ internal sealed class ManifestApplyPass(IKubernetesClient client, IDynamicClient
     private async Task WriteAsync(ManifestInventory inventory, ManifestInventory stored, CancellationToken cancellationToken)
     {
         if (!JsonNode.DeepEquals(inventory.ToManifest(), stored.ToManifest()))
-            await client.ApplyAsync(inventory.ToManifest(), ManifestForApply.FieldManager, cancellationToken);
+            await client.ApplyAsync(inventory.ToManifest(), ManifestApplyPreparer.FieldManager, cancellationToken);
     }
 
     private async Task ApplyAsync(string set, JsonObject manifest, CancellationToken cancellationToken)
@@ -124,9 +124,9 @@ internal sealed class ManifestApplyPass(IKubernetesClient client, IDynamicClient
         {
             if (await _kinds.FindAsync(reference, cancellationToken) is { } place)
             {
-                var obj = ManifestForApply.Of(set, manifest, place.IsNamespaced);
+                var obj = ManifestApplyPreparer.Of(set, manifest, place.IsNamespaced);
                 var stored = IsHeld(set) ? await admin.TryGetAsync(place.Path, cancellationToken) : null;
-                if (stored is not null && ManifestForApply.TakesOver(stored, obj))
+                if (stored is not null && ManifestApplyPreparer.TakesOver(stored, obj))
                 {
                     _held.Add(reference.ToString());
                 }
@@ -170,14 +170,14 @@ internal sealed class ManifestApplyPass(IKubernetesClient client, IDynamicClient
     {
         try
         {
-            return await admin.ApplyAsync(path, obj, ManifestForApply.FieldManager, force: false, cancellationToken);
+            return await admin.ApplyAsync(path, obj, ManifestApplyPreparer.FieldManager, force: false, cancellationToken);
         }
         catch (KubernetesApiException e) when (e.IsConflict)
         {
             // Always force the apply for kube-proxy and DNS. Only cpctl should write their objects, so edits by others are reverted.
             var stored = isOwn ? null : await admin.TryGetAsync(path, cancellationToken);
-            if (isOwn || ManifestForApply.TakesOver(stored, obj))
-                return await admin.ApplyAsync(path, obj, ManifestForApply.FieldManager, force: true, cancellationToken);
+            if (isOwn || ManifestApplyPreparer.TakesOver(stored, obj))
+                return await admin.ApplyAsync(path, obj, ManifestApplyPreparer.FieldManager, force: true, cancellationToken);
 
             // Leave a webhook or policy binding alone that a recovery has made fail open. The operator undoes that change later.
             if (stored?["metadata"]?["labels"]?[AdmissionRelaxPatches.Key] is not null)

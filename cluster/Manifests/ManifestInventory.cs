@@ -33,7 +33,11 @@ internal sealed record ManifestInventory(IReadOnlyList<(string Set, ManifestObje
         };
 
     public JsonObject ToManifest() =>
-        ObjectManifest.OfConfigMap(Name, WellKnownNames.SystemNamespace, new() { [Key] = ToString(), [ConfigMapsKey] = ConfigMapsText() });
+        ObjectManifestBuilder.OfConfigMap(
+            Name,
+            WellKnownNames.SystemNamespace,
+            new() { [Key] = ToString(), [ConfigMapsKey] = ConfigMapsText() }
+        );
 
     /// <summary>Formats the inventory with one line per applied object: set, API version, kind, namespace and name.</summary>
     public override string ToString() =>

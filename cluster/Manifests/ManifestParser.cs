@@ -15,7 +15,7 @@ public static class ManifestParser
         IReadOnlyList<JsonNode> documents;
         try
         {
-            documents = KubectlDocuments.Documents(text);
+            documents = KubectlDocumentReader.Documents(text);
         }
         catch (YamlFormatException e)
         {
@@ -25,7 +25,8 @@ public static class ManifestParser
         return
         [
             .. documents.SelectMany(
-                (document, index) => KubectlDocuments.Objects(document).Select(one => Checked(one, $"document {index + 1} of {source}"))
+                (document, index) =>
+                    KubectlDocumentReader.Objects(document).Select(one => Checked(one, $"document {index + 1} of {source}"))
             ),
         ];
     }

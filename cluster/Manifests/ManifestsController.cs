@@ -22,7 +22,7 @@ public sealed partial class ManifestsController : ControlPlaneController
     private readonly Func<ControlPlane, CancellationToken, Task<IReadOnlyList<LoadedManifestSet>>> _builtInManifestSets;
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly BatchRolloutTracker _board;
-    private readonly StoppedWorkloads _stopped;
+    private readonly StoppedWorkloadDetector _stopped;
     private readonly ILogger _logger;
     private volatile ManifestsReport? _report;
     private int _failures;
@@ -48,7 +48,7 @@ public sealed partial class ManifestsController : ControlPlaneController
         _builtInManifestSets = builtInManifestSets;
         _nodes = caches.Nodes;
         _board = board;
-        _stopped = new StoppedWorkloads(() => KubeNode.HaveNoNetworkPlugin(caches.KubeNodes.List()), time);
+        _stopped = new StoppedWorkloadDetector(() => KubeNode.HaveNoNetworkPlugin(caches.KubeNodes.List()), time);
         _logger = logger;
         Follow(caches.ControlPlanes, change =>
             ResetBackoffIf(
@@ -73,7 +73,7 @@ public sealed partial class ManifestsController : ControlPlaneController
         );
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "manifests",
             Reads: ["ControlPlane", "ControlPlaneNode", "Node", "Secret", "DaemonSet", "Deployment", "Pod"],

@@ -23,10 +23,10 @@ internal static class PruneRule
     /// proves that the operator applied this very object, not one that another client recreated with the same labels.
     /// </summary>
     private static bool IsOwn(JsonObject metadata) =>
-        metadata["labels"]?[ManifestForApply.Label] is not null
+        metadata["labels"]?[ManifestApplyPreparer.Label] is not null
         && metadata["managedFields"] is JsonArray managers
         && managers.Any(manager =>
-            manager?["manager"]?.ToString() == ManifestForApply.FieldManager && manager?["operation"]?.ToString() == "Apply"
+            manager?["manager"]?.ToString() == ManifestApplyPreparer.FieldManager && manager?["operation"]?.ToString() == "Apply"
         );
 }
 

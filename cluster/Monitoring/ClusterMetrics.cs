@@ -115,7 +115,7 @@ public sealed class ClusterMetrics
         EachNode(meter, Expiry, node => node.Status?.Certificates.Min(certificate => (long?)certificate.NotAfter.ToUnixTimeSeconds()));
         Unreachable.Observe(meter, () =>
             leads() && controlPlanes.List() is [var one, ..] && one.Endpoint is { } endpoint
-                ? nodes.List().Count(node => EndpointReports.Of(node, endpoint)?.Problem is not null)
+                ? nodes.List().Count(node => ApiReachabilityReports.Of(node, endpoint)?.Problem is not null)
                 : null
         );
         EtcdQuota.Observe(meter, () => leads() && controlPlanes.List() is [var one, ..] ? one.Spec.Etcd.QuotaBackendBytes : null);

@@ -38,14 +38,14 @@ public sealed class RolloutMetrics
         "rule"
     );
 
-    private readonly RolloutProgress _progress;
+    private readonly RolloutDecisionStore _progress;
     private readonly Func<bool> _leads;
     private readonly RolloutTimer _clock;
     private readonly Histogram<double> _duration;
     private readonly Counter<double> _refusals;
     private DisruptionBlocker _refusing;
 
-    public RolloutMetrics(Meter meter, RolloutProgress progress, Func<bool> leads, TimeProvider time)
+    public RolloutMetrics(Meter meter, RolloutDecisionStore progress, Func<bool> leads, TimeProvider time)
     {
         _progress = progress;
         _leads = leads;

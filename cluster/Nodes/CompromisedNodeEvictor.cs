@@ -35,7 +35,7 @@ internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<Sign
                     node.Spec.Role == NodeRoles.ControlPlane
                         ? await new SignersSecretStore(client).RecipientAsync(name, cancellationToken)
                         : null,
-                Unrotated = EvictionRotations.Of(node),
+                Unrotated = PostEvictionRotations.Of(node),
             };
         if (known is null)
             await new EvictedNodes(client).PutAsync(evicted, cancellationToken);

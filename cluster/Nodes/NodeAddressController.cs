@@ -53,8 +53,8 @@ public sealed partial class NodeAddressController : KeyedController<string>
         FollowEach(nodes, node => node.Metadata.Name!);
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
-        new("node-addresses", Reads: [], Writes: [MultiWriterFields.NodeAddress, MultiWriterFields.NodeDuplicate]);
+    public static ControllerAccessDeclaration Declaration { get; } =
+        new("node-addresses", Reads: [], Writes: [MultiWriterDeclarations.NodeAddress, MultiWriterDeclarations.NodeDuplicate]);
 
     protected override IEnumerable<string> InitialKeys => _nodes.List().Select(node => node.Metadata.Name!);
 

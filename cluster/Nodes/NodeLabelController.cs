@@ -38,11 +38,11 @@ public sealed partial class NodeLabelController : KeyedController<string>
         FollowEach(nodes, node => node.Metadata.Name!);
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "node-labels",
             Reads: ["ControlPlane", "ControlPlaneNode"],
-            Writes: [MultiWriterFields.NodeLabels, MultiWriterFields.NodeTaints]
+            Writes: [MultiWriterDeclarations.NodeLabels, MultiWriterDeclarations.NodeTaints]
         );
 
     protected override IEnumerable<string> InitialKeys => _nodes.List().Select(node => node.Metadata.Name!);

@@ -55,7 +55,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
         FollowEach(caches.KubeNodes, node => node.Metadata.Name!);
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "node-removal",
             Reads: ["ControlPlane"],
@@ -63,14 +63,14 @@ public sealed partial class NodeRemovalController : KeyedController<string>
             [
                 new(["ControlPlaneNode"], ControllerWriteScope.AnyName, ["spec.registerNode"], "the request to recreate a deleted Node"),
                 new(["Node"], ControllerWriteScope.AnyName, [ControllerWriteScope.Existence], "a removed node's is deleted"),
-                MultiWriterFields.Evictions,
-                MultiWriterFields.NodeLeave,
-                MultiWriterFields.NodeRole,
-                MultiWriterFields.NodeTarget,
-                MultiWriterFields.NodeObjects,
-                MultiWriterFields.Signers,
-                MultiWriterFields.EvictedNodes,
-                MultiWriterFields.BootstrapTokens,
+                MultiWriterDeclarations.Evictions,
+                MultiWriterDeclarations.NodeLeave,
+                MultiWriterDeclarations.NodeRole,
+                MultiWriterDeclarations.NodeTarget,
+                MultiWriterDeclarations.NodeObjects,
+                MultiWriterDeclarations.Signers,
+                MultiWriterDeclarations.EvictedNodes,
+                MultiWriterDeclarations.BootstrapTokens,
             ]
         );
 
@@ -106,7 +106,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
             return ReconcileResult.Done;
 
         var all = _caches.Nodes.List();
-        var view = await _observe(KnownEndpoints.Of(all, _caches.ControlPlanes.Get(null, ControlPlane.OnlyName)), cancellationToken);
+        var view = await _observe(KnownEtcdEndpoints.Of(all, _caches.ControlPlanes.Get(null, ControlPlane.OnlyName)), cancellationToken);
         switch (NodeRemovalPlan.Next(node, _caches.KubeNodes.Get(null, name) is not null, all, view, Time.GetUtcNow()))
         {
             case NodeRemovalStep.Leave leave:
@@ -211,7 +211,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
     private async Task DeleteNodeAsync(string name, CancellationToken cancellationToken)
     {
         await _client.DeleteAsync(ResourceTypes.Nodes, null, name, cancellationToken);
-        if (await new OrphanedPods(_client, Time).DeleteOnAsync(name, cancellationToken) is { } warning)
+        if (await new OrphanedPodDeleter(_client, Time).DeleteOnAsync(name, cancellationToken) is { } warning)
         {
             LogStep(Logger, warning);
             Attempt.Fail(warning);

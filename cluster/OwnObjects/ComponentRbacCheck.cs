@@ -126,5 +126,5 @@ internal sealed record ComponentRbacCheck(IReadOnlyList<JsonObject> Bindings, IR
             .OfType<JsonNode>()
             .ToDictionary(item => (string)item["metadata"]!["name"]!, StringComparer.Ordinal);
 
-    private static JsonObject Manifest(string kind, string name) => ObjectManifest.Of($"{Group}/v1", kind, name);
+    private static JsonObject Manifest(string kind, string name) => ObjectManifestBuilder.Of($"{Group}/v1", kind, name);
 }

@@ -22,7 +22,7 @@ namespace Cpctl.Cluster.OwnObjects;
 public sealed partial class CpctlObjectsController(
     IKubernetesClient client,
     Func<Func<IKubernetesClient, Task>, Task> administrate,
-    ObjectsFromNodeDisk cluster,
+    NodeDiskObjectRestorer cluster,
     Func<OperatorStatus> status,
     string version,
     TimeProvider time,
@@ -39,7 +39,7 @@ public sealed partial class CpctlObjectsController(
     private bool _wasTurn;
     private (ReleaseVersion? Server, CrdRbacVersion Version)? _own;
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "own-objects",
             Reads: ["ControlPlane"],
@@ -82,10 +82,10 @@ public sealed partial class CpctlObjectsController(
                     [],
                     "reserved capacity for operators and agents at the API server: [flow control](conditions.md#flow-control)"
                 ),
-                MultiWriterFields.AgentRoles,
-                MultiWriterFields.ClusterInfo,
-                MultiWriterFields.NodeObjects,
-                MultiWriterFields.Signers,
+                MultiWriterDeclarations.AgentRoles,
+                MultiWriterDeclarations.ClusterInfo,
+                MultiWriterDeclarations.NodeObjects,
+                MultiWriterDeclarations.Signers,
             ]
         );
 
@@ -115,8 +115,8 @@ public sealed partial class CpctlObjectsController(
     {
         var stored = now is { Leads: false, Problem: null }
             ? null
-            : await TryReadAsync<JsonObject>(async () => await client.GetObjectAsync(StuckNamespace.Path, cancellationToken));
-        StuckNamespace.Report(stored);
+            : await TryReadAsync<JsonObject>(async () => await client.GetObjectAsync(StuckNamespaceReporter.Path, cancellationToken));
+        StuckNamespaceReporter.Report(stored);
     }
 
     private async Task EnsureRightsAsync(CancellationToken cancellationToken)
@@ -268,7 +268,7 @@ public sealed partial class CpctlObjectsController(
         CancellationToken cancellationToken
     )
     {
-        var lost = DeletedNodeObjectFinder.Of(controlPlane?.Status, nodes);
+        var lost = DeletedControlPlaneNodeFinder.Of(controlPlane?.Status, nodes);
         if (lost.Count == 0)
             return;
         var age = await NodeCrdAge.AgeAsync(client, time, cancellationToken);

@@ -28,7 +28,7 @@ public static class CrdRbacManifests
 
     /// <summary>A CRD manifest with only a name, for looking the CRD up.</summary>
     public static JsonObject Definition(string name) =>
-        ObjectManifest.Of(ResourceTypes.Definitions.ApiVersion, "CustomResourceDefinition", name);
+        ObjectManifestBuilder.Of(ResourceTypes.Definitions.ApiVersion, "CustomResourceDefinition", name);
 
     /// <summary>
     /// The ConfigMap that tells the operator which CRDs and roles the installer has applied. It records version 0.0.0, because an operator

@@ -18,7 +18,11 @@ internal sealed record CrdRbacVersion(string Version, string Fingerprint)
             : null;
 
     public JsonObject ToManifest() =>
-        ObjectManifest.OfConfigMap(Name, WellKnownNames.SystemNamespace, new() { ["version"] = Version, ["fingerprint"] = Fingerprint });
+        ObjectManifestBuilder.OfConfigMap(
+            Name,
+            WellKnownNames.SystemNamespace,
+            new() { ["version"] = Version, ["fingerprint"] = Fingerprint }
+        );
 
     /// <summary>
     /// Whether <paramref name="own"/> should replace the stored version. Never downgrades: during an upgrade an old operator may lead

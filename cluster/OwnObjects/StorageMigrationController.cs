@@ -34,7 +34,7 @@ public sealed partial class StorageMigrationController(
     /// </summary>
     private readonly Dictionary<string, string> _settled = new(StringComparer.Ordinal);
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "storage-migration",
             Reads: ["ControlPlane", "ControlPlaneNode", "EtcdBackup", "NodePool"],
@@ -104,7 +104,7 @@ public sealed partial class StorageMigrationController(
     /// <summary>Sends an empty patch, which makes the API server rewrite an object that is stored in another version.</summary>
     private static async Task StoreAgainAsync(
         IKubernetesClient admin,
-        ResourceType<PartialObject> type,
+        ResourceType<MetadataOnlyObject> type,
         string name,
         CancellationToken cancellationToken
     )

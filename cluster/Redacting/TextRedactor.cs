@@ -11,7 +11,7 @@ namespace Cpctl.Cluster.Redacting;
 /// </summary>
 public sealed partial class TextRedactor(IReadOnlyCollection<string> secrets)
 {
-    public const string Mark = UrlPasswords.Mark;
+    public const string Mark = UrlPasswordRedactor.Mark;
 
     private const RegexOptions Options = RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
 
@@ -42,7 +42,7 @@ public sealed partial class TextRedactor(IReadOnlyCollection<string> secrets)
         text = RecoveryKey().Replace(text, Mark);
         text = WebToken().Replace(text, Mark);
         text = SecretPatterns.Whole.Aggregate(text, (rest, pattern) => pattern.Replace(rest, Mark));
-        text = UrlPasswords.Hide(text);
+        text = UrlPasswordRedactor.Hide(text);
         return Named.Aggregate(text, (rest, pattern) => pattern.Replace(rest, $"${{kept}}{Mark}"));
     }
 

@@ -17,7 +17,7 @@ public static class RegistryCredentialsSecret
     /// <summary>The key that kubectl create secret docker-registry uses.</summary>
     private const string Key = ".dockerconfigjson";
 
-    public static JsonObject Of(CredentialsFile credentials) =>
+    public static JsonObject Of(DockerConfigCredentials credentials) =>
         new()
         {
             ["apiVersion"] = "v1",
@@ -29,8 +29,8 @@ public static class RegistryCredentialsSecret
 
     /// <exception cref="JsonException">The Secret's .dockerconfigjson is not valid JSON.</exception>
     /// <exception cref="InvalidDataException">The Secret holds no credentials.</exception>
-    public static CredentialsFile Read(Secret secret) =>
-        CredentialsFile.Parse(
+    public static DockerConfigCredentials Read(Secret secret) =>
+        DockerConfigCredentials.Parse(
             Encoding.UTF8.GetString(secret.Data?.GetValueOrDefault(Key) ?? throw new InvalidDataException($"it has no key {Key}"))
         );
 }

@@ -19,7 +19,7 @@ internal sealed class NodeLossTimers
     private Dictionary<string, DateTimeOffset> _promoting = new(StringComparer.Ordinal);
 
     /// <summary>Adds to the state how long each node has been lost (at most the age of its last heartbeat) or in promotion.</summary>
-    public SparePlanInputs Observe(SparePlanInputs state)
+    public RoleChangePlannerInputs Observe(RoleChangePlannerInputs state)
     {
         var (now, counts) = (state.Now, state.View.IsLinearizable && !state.MostLookLost);
         if (counts)
@@ -30,7 +30,7 @@ internal sealed class NodeLossTimers
         var members = counts ? state.Members : [];
         var down = members.Where(node => state.MemberOf(node) is not { IsHealthy: true }).ToList();
         _down = Since(_down, down, now);
-        _promoting = Since(_promoting, members.Where(SparePlanInputs.IsPromoting), now);
+        _promoting = Since(_promoting, members.Where(RoleChangePlannerInputs.IsPromoting), now);
         return state with
         {
             LostFor = down.ToDictionary(node => node.Metadata.Name!, LostFor, StringComparer.Ordinal),

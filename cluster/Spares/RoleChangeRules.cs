@@ -13,12 +13,12 @@ internal static class RoleChangeRules
 
     /// <returns>A warning about promoting this node; null if there is none.</returns>
     /// <exception cref="CpctlException">Exit code 3: the role change is not allowed now.</exception>
-    public static string? ToPromote(ControlPlaneNode node, SparePlanInputs state)
+    public static string? ToPromote(ControlPlaneNode node, RoleChangePlannerInputs state)
     {
         var what = $"{node.Metadata.Name} can't be promoted";
         if (node.Spec.DesiredRole == NodeRoles.Worker)
             throw NodeCommandChecks.Refused(what, "it is being demoted", "Wait until it is a worker.");
-        if (SparePlanInputs.WhyUnfit(node, state.KubeNodeOf(node.Metadata.Name!), state.Now) is { } why)
+        if (RoleChangePlannerInputs.WhyUnfit(node, state.KubeNodeOf(node.Metadata.Name!), state.Now) is { } why)
         {
             throw NodeCommandChecks.Refused(
                 what,
@@ -49,7 +49,7 @@ internal static class RoleChangeRules
     }
 
     /// <inheritdoc cref="ToPromote"/>
-    public static string? ToDemote(ControlPlaneNode node, SparePlanInputs state)
+    public static string? ToDemote(ControlPlaneNode node, RoleChangePlannerInputs state)
     {
         if (node.Spec.Role == NodeRoles.Worker)
             return null; // The request withdraws a promotion that has not begun.
@@ -62,8 +62,8 @@ internal static class RoleChangeRules
             throw NodeCommandChecks.Refused(what, "it is the last control-plane node", "Promote another node first.");
         NodeCommandChecks.ToRemove(name, state.Nodes, Members(state));
         if (node.Status is { Role: null, CurrentRevision: not null })
-            throw FirstReleaseOperator.Refusal(what);
-        if (SparePlanInputs.IsEndpoint(node, state.Cluster))
+            throw LegacyOperatorCheck.Refusal(what);
+        if (RoleChangePlannerInputs.IsEndpoint(node, state.Cluster))
         {
             throw NodeCommandChecks.Refused(
                 what,
@@ -96,5 +96,5 @@ internal static class RoleChangeRules
             ? $"its agent reports: {RepeatedFailureRules.Shorten(failure.Error)}"
             : null;
 
-    private static IReadOnlyList<EtcdMemberStatus> Members(SparePlanInputs state) => state.Cluster.Status?.Etcd?.Members ?? [];
+    private static IReadOnlyList<EtcdMemberStatus> Members(RoleChangePlannerInputs state) => state.Cluster.Status?.Etcd?.Members ?? [];
 }

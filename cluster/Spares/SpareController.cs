@@ -13,7 +13,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cluster.Spares;
 
 /// <summary>
-/// Executes <see cref="SparePlan"/>. It only writes requests into ControlPlaneNodes; the identity, membership and removal controllers do
+/// Executes <see cref="RoleChangePlanner"/>. It only writes requests into ControlPlaneNodes; the identity, membership and removal controllers do
 /// the rest, as for a join or a removal. It writes no Node and no pod, so webhooks for those can't delay a replacement. Runs in the leading
 /// operator.
 /// </summary>
@@ -60,15 +60,15 @@ public sealed partial class SpareController : ControlPlaneController
         Follow(caches.Nodes, change => (change.Object.Spec.DesiredRole ?? change.Previous?.Spec.DesiredRole) is not null);
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "spares",
             Reads: ["Node"],
             Writes:
             [
                 new(["ControlPlane"], "cluster", ["status.controlPlane"], "the number of spares, promotions, and nodes that were given up"),
-                MultiWriterFields.NodeDesiredRole,
-                MultiWriterFields.NodeLeave,
+                MultiWriterDeclarations.NodeDesiredRole,
+                MultiWriterDeclarations.NodeLeave,
             ]
         );
 
@@ -87,14 +87,14 @@ public sealed partial class SpareController : ControlPlaneController
         var state = StateOf(controlPlane);
         if (state.NeedsEtcd)
         {
-            var view = await _observe(KnownEndpoints.Of(state.Nodes, controlPlane), cancellationToken);
+            var view = await _observe(KnownEtcdEndpoints.Of(state.Nodes, controlPlane), cancellationToken);
 
             // Read the state again: observing etcd with a lost member takes seconds, during which an agent may have reported.
             state = StateOf(controlPlane) with { View = view };
         }
 
         state = _timers.Observe(state);
-        var step = SparePlan.Next(state);
+        var step = RoleChangePlanner.Next(state);
         if (step is not (RoleChangeStep.Nothing or RoleChangeStep.Wait))
         {
             await ExecuteAsync(step, cancellationToken);
@@ -114,11 +114,11 @@ public sealed partial class SpareController : ControlPlaneController
         && cached.Uid == written.Uid
         && cached.Generation < written.Generation;
 
-    private SparePlanInputs StateOf(ControlPlane controlPlane)
+    private RoleChangePlannerInputs StateOf(ControlPlane controlPlane)
     {
         var now = Time.GetUtcNow();
         var replaced = controlPlane.Status?.ControlPlane?.Replaced ?? [];
-        return new SparePlanInputs
+        return new RoleChangePlannerInputs
         {
             Cluster = controlPlane,
             Nodes = [.. _caches.Nodes.List().OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)],
@@ -177,12 +177,12 @@ public sealed partial class SpareController : ControlPlaneController
         await _events.RecordAsync(node, severity, reason, message, cancellationToken);
     }
 
-    private async Task ReportAsync(SparePlanInputs state, string? pending, CancellationToken cancellationToken)
+    private async Task ReportAsync(RoleChangePlannerInputs state, string? pending, CancellationToken cancellationToken)
     {
         var status = new SparesAndPromotionsStatus
         {
             Spares = state.Wanted is null ? null : state.Spares.Count,
-            Promoting = [.. state.Nodes.Where(SparePlanInputs.IsPromoting).Select(node => node.Metadata.Name!)],
+            Promoting = [.. state.Nodes.Where(RoleChangePlannerInputs.IsPromoting).Select(node => node.Metadata.Name!)],
             Pending = pending,
             Replaced = state.Replaced,
         };

@@ -12,21 +12,21 @@ internal static class ControlPlaneStatusBuilder
         var previous = inputs.ControlPlane.Status;
         var isProven = IsProven(inputs);
         var spec = SpecValidRule.Decide(inputs);
-        var degraded = DegradedRule.Decide(inputs);
-        var progressing = ProgressingRule.Decide(inputs);
-        var available = AvailableRule.Decide(inputs);
+        var degraded = DegradedConditionRule.Decide(inputs);
+        var progressing = ProgressingConditionRule.Decide(inputs);
+        var available = AvailableConditionRule.Decide(inputs);
         var rollouts = inputs.Waves ?? previous?.Rollouts;
         ConditionResult[] verdicts =
         [
             available,
             progressing,
             degraded,
-            UpgradeableRule.Decide(inputs.ControlPlane.Spec.Version, spec, degraded, progressing),
+            UpgradeableConditionRule.Decide(inputs.ControlPlane.Spec.Version, spec, degraded, progressing),
             EtcdConsistentRule.Decide(inputs),
             .. inputs.Rules.Select(rule => rule.Decide(inputs.ControlPlane, inputs.Now)).OfType<ConditionResult>(),
             RolloutsCompleteRule.Decide(rollouts, generation),
             spec,
-            .. ReadyRule.Decide(available, spec, progressing),
+            .. ReadyConditionRule.Decide(available, spec, progressing),
         ];
         return new ControlPlaneStatus
         {
@@ -54,7 +54,7 @@ internal static class ControlPlaneStatusBuilder
             Endpoint = inputs.Endpoint ?? previous?.Endpoint,
             Nodes =
             [
-                .. inputs.Rollout.Select(node => new NodeRevision
+                .. inputs.Rollout.Select(node => new NodeRevisionStatus
                 {
                     Name = node.Name,
                     CurrentRevision = node.Current,

@@ -29,7 +29,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
     private readonly SpecInputCaches _caches;
     private readonly NodeClocks _clocks;
     private readonly SpecRevisionComparison _ofSpec;
-    private readonly RolloutProgress _progress;
+    private readonly RolloutDecisionStore _progress;
     private readonly IReadOnlyList<IConditionRule> _rules;
     private readonly OperatorState _operatorState;
 
@@ -38,7 +38,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         SpecInputCaches caches,
         NodeClocks clocks,
         SpecRevisionComparison ofSpec,
-        RolloutProgress progress,
+        RolloutDecisionStore progress,
         IReadOnlyList<IConditionRule> rules,
         OperatorState operatorState,
         TimeProvider time,
@@ -65,7 +65,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         progress.Waves.Subscribe(Enqueue);
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "control-plane-status",
             Reads: ["ControlPlaneNode", "Node", "NodePool", "Secret", "ConfigMap"],
@@ -91,7 +91,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
                     ],
                     "the summary of the cluster, with the revision of each node"
                 ),
-                MultiWriterFields.Conditions,
+                MultiWriterDeclarations.Conditions,
             ]
         );
 

@@ -37,7 +37,7 @@ public sealed class ManifestsAppliedRule(Func<ManifestsReport?> lastReport) : IC
             report.Kept.Count == 0
                 ? ""
                 : $"; in no set any more, but kept because others may need them or their data: {string.Join(", ", report.Kept)}"
-                    + $"; delete them with kubectl, or remove their label {ManifestForApply.Label}";
+                    + $"; delete them with kubectl, or remove their label {ManifestApplyPreparer.Label}";
         kept += keptSets;
         if (report.Stopped.Count > 0)
         {

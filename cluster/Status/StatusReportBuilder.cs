@@ -44,7 +44,7 @@ public static class StatusReportBuilder
             .Where(condition => condition == degraded || !IsPartOf(condition, degraded))
             .Select(condition => ProblemOf(condition, silence is not null, now))
             .OfType<string>()
-            .Concat(silence is null && controlPlane.Status is not null ? [] : NodeRules.Judge(controlPlane, nodes, now, cause))
+            .Concat(silence is null && controlPlane.Status is not null ? [] : NodeProblemRules.Judge(controlPlane, nodes, now, cause))
             .ToList();
         problems.InsertRange(0, reports);
         if (silence is not null)
@@ -90,7 +90,7 @@ public static class StatusReportBuilder
         if (report.Waiting is { } waiting)
             problems.Add($"{summary.Name}: its agent waits: {waiting}");
         problems.AddRange(
-            NodeRules.Judge(
+            NodeProblemRules.Judge(
                 new ControlPlane { Status = new ControlPlaneStatus { Etcd = report.Etcd } },
                 [report.Node],
                 report.Time,

@@ -16,13 +16,13 @@ public sealed class UpdateAvailableRule : IConditionRule
                 { Target: { FinishedAt: null } target } => ConditionResult.True(
                     Type,
                     ConditionReasons.ReleaseInstalling,
-                    $"release {ReleaseText.Of(target)} is being "
+                    $"release {ReleaseFormatter.Of(target)} is being "
                         + $"installed{(target.CompletedAt is null ? "" : ": the control plane runs it, and kubelets follow")}"
                 ),
                 { Available: { } release } => ConditionResult.True(
                     Type,
                     ConditionReasons.ReleaseAvailable,
-                    $"release {ReleaseText.Of(release)} is available{Fixes(release)}"
+                    $"release {ReleaseFormatter.Of(release)} is available{Fixes(release)}"
                 ),
                 { Blocked: { Reason: ConditionReasons.IndexUnusable } unusable } => Unknown(unusable.Reason, unusable.Message),
                 null or { Sequence: null } => Unknown(ConditionReasons.Starting, "the index of releases has not been read yet"),

@@ -64,7 +64,7 @@ public sealed class UpgradeInputsReader(IKubernetesClient api)
             [
                 .. nodes.OrderBy(node => node.Metadata.Name, StringComparer.Ordinal).Select(node => NodeOf(node, revisions, machines)),
             ],
-            ApiUses = await new ApiUseReader(api).ReadAsync([.. goingAway], cancellationToken),
+            ApiUses = await new RemovedApiUsageFinder(api).ReadAsync([.. goingAway], cancellationToken),
             NotUpgradeable = NotUpgradeable(controlPlane),
         };
     }

@@ -4,7 +4,7 @@ using Grpc.Core;
 namespace Cpctl.Etcd.Client;
 
 /// <summary>A call to one etcd member failed. The message names the member and repeats what etcd said.</summary>
-public sealed class EtcdException(EtcdFailure failure, Uri endpoint, string reason, Exception? inner = null)
+public sealed class EtcdException(EtcdFailureKind failure, Uri endpoint, string reason, Exception? inner = null)
     : Exception($"etcd at {endpoint.Authority}: {reason}", inner),
         ITimeoutAwareFailure
 {
@@ -20,13 +20,13 @@ public sealed class EtcdException(EtcdFailure failure, Uri endpoint, string reas
         "etcdserver: authentication failed",
     ];
 
-    public EtcdFailure Failure { get; } = failure;
+    public EtcdFailureKind Failure { get; } = failure;
 
     public Uri Endpoint { get; } = endpoint;
 
-    public bool IsTimeout => Failure == EtcdFailure.Timeout;
+    public bool IsTimeout => Failure == EtcdFailureKind.Timeout;
 
-    /// <summary>etcd's error message when <see cref="Failure"/> is <see cref="EtcdFailure.Refused"/>.</summary>
+    /// <summary>etcd's error message when <see cref="Failure"/> is <see cref="EtcdFailureKind.Refused"/>.</summary>
     public string Reason { get; } = reason;
 
     /// <summary>Whether etcd refused a write because its database reached the quota (ErrGRPCNoSpace). Reads still work.</summary>
@@ -46,15 +46,15 @@ public sealed class EtcdException(EtcdFailure failure, Uri endpoint, string reas
             || reason.StartsWith("raft:", StringComparison.Ordinal);
         var failure = error.StatusCode switch
         {
-            StatusCode.DeadlineExceeded or StatusCode.Cancelled => EtcdFailure.Timeout,
-            _ when reason.StartsWith("etcdserver: request timed out", StringComparison.Ordinal) => EtcdFailure.Timeout,
-            StatusCode.Unavailable or StatusCode.Internal when !fromEtcd => EtcdFailure.Unreachable,
-            _ => EtcdFailure.Refused,
+            StatusCode.DeadlineExceeded or StatusCode.Cancelled => EtcdFailureKind.Timeout,
+            _ when reason.StartsWith("etcdserver: request timed out", StringComparison.Ordinal) => EtcdFailureKind.Timeout,
+            StatusCode.Unavailable or StatusCode.Internal when !fromEtcd => EtcdFailureKind.Unreachable,
+            _ => EtcdFailureKind.Refused,
         };
         var text = failure switch
         {
-            EtcdFailure.Timeout when !fromEtcd => "no answer within the deadline",
-            EtcdFailure.Unreachable => RootCause(error),
+            EtcdFailureKind.Timeout when !fromEtcd => "no answer within the deadline",
+            EtcdFailureKind.Unreachable => RootCause(error),
             _ when AuthErrors.Any(said => reason.StartsWith(said, StringComparison.Ordinal)) =>
                 $"authentication is enabled in etcd, which cpctl and the API server do not support ({reason}); "
                     + "disable it with `etcdctl auth disable` as etcd's user root",
@@ -74,7 +74,7 @@ public sealed class EtcdException(EtcdFailure failure, Uri endpoint, string reas
 }
 
 /// <summary>How a call to a member failed. Each kind needs different handling.</summary>
-public enum EtcdFailure
+public enum EtcdFailureKind
 {
     /// <summary>The connection, handshake or stream to the etcd member failed. It is unknown whether a change was made.</summary>
     Unreachable,

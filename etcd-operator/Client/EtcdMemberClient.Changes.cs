@@ -47,9 +47,9 @@ public sealed partial class EtcdMemberClient
         {
             await sent;
             return !await answers.MoveNext(cancellationToken)
-                    ? throw new EtcdException(EtcdFailure.Unreachable, Endpoint, "the watch ended")
-                : answers.Current.CompactRevision > 0 ? throw new EtcdException(EtcdFailure.Refused, Endpoint, EtcdException.Compacted)
-                : answers.Current.Canceled ? throw new EtcdException(EtcdFailure.Refused, Endpoint, answers.Current.CancelReason)
+                    ? throw new EtcdException(EtcdFailureKind.Unreachable, Endpoint, "the watch ended")
+                : answers.Current.CompactRevision > 0 ? throw new EtcdException(EtcdFailureKind.Refused, Endpoint, EtcdException.Compacted)
+                : answers.Current.Canceled ? throw new EtcdException(EtcdFailureKind.Refused, Endpoint, answers.Current.CancelReason)
                 : answers.Current;
         }
         catch (RpcException) when (cancellationToken.IsCancellationRequested)

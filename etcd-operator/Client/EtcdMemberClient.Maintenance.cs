@@ -83,7 +83,7 @@ public sealed partial class EtcdMemberClient
             await CallAsync(o => _maintenance.DowngradeAsync(request, o), _timeouts.Read, cancellationToken);
             return false;
         }
-        catch (EtcdException e) when (e.Failure == EtcdFailure.Refused)
+        catch (EtcdException e) when (e.Failure == EtcdFailureKind.Refused)
         {
             return e.Reason.Contains("downgrade job in progress", StringComparison.Ordinal);
         }

@@ -34,7 +34,7 @@ public sealed partial class EtcdMemberClient
     /// Adds a member without a vote. etcd refuses it unless every voter has been connected for 5 s ("unhealthy cluster") and no other
     /// learner exists.
     /// </summary>
-    public async Task<MemberInfo> AddLearnerAsync(string peerUrl, CancellationToken cancellationToken)
+    public async Task<EtcdMemberListEntry> AddLearnerAsync(string peerUrl, CancellationToken cancellationToken)
     {
         var request = new MemberAddRequest { IsLearner = true };
         request.PeerURLs.Add(peerUrl);
@@ -63,7 +63,7 @@ public sealed partial class EtcdMemberClient
         if (members.Members.FirstOrDefault(m => m.Id == memberId) is { IsLearner: true } learner)
         {
             throw new EtcdException(
-                EtcdFailure.Refused,
+                EtcdFailureKind.Refused,
                 Endpoint,
                 $"{learner.Display} is a learner: its peer URL cannot be changed safely"
             );
@@ -85,6 +85,6 @@ public sealed partial class EtcdMemberClient
     private static MemberList ToList(ResponseHeader header, IEnumerable<Member> members) =>
         new(header.ClusterId, [.. members.Select(ToInfo).OrderBy(m => m.Id)]);
 
-    private static MemberInfo ToInfo(Member member) =>
+    private static EtcdMemberListEntry ToInfo(Member member) =>
         new(member.ID, member.Name, [.. member.PeerURLs], [.. member.ClientURLs], member.IsLearner);
 }

@@ -30,7 +30,7 @@ public sealed partial class EtcdMemberClient
         catch (Exception e)
             when (e is HttpRequestException or IOException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
         {
-            throw new EtcdException(EtcdFailure.Unreachable, Endpoint, $"its metrics can't be read: {e.Message}");
+            throw new EtcdException(EtcdFailureKind.Unreachable, Endpoint, $"its metrics can't be read: {e.Message}");
         }
 
         return series;

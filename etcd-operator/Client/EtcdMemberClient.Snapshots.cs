@@ -34,7 +34,7 @@ public sealed partial class EtcdMemberClient
         catch (OperationCanceledException e)
         {
             throw new EtcdException(
-                EtcdFailure.Timeout,
+                EtcdFailureKind.Timeout,
                 Endpoint,
                 $"the snapshot transfer stalled for {_timeouts.Silence.TotalSeconds:0} s",
                 e

@@ -91,7 +91,7 @@ public sealed partial class EtcdMemberClient : IDisposable
     /// <exception cref="EtcdException">The field is missing, so the server is not etcd.</exception>
     private T Required<T>(T? part)
         where T : class =>
-        part ?? throw new EtcdException(EtcdFailure.Unreachable, Endpoint, "the server is not etcd: a part of its answer is missing");
+        part ?? throw new EtcdException(EtcdFailureKind.Unreachable, Endpoint, "the server is not etcd: a part of its answer is missing");
 
     /// <summary>Runs a call that reads the whole database, on its own channel with keep-alive pings.</summary>
     private async Task<T> LongCallAsync<T>(Func<GrpcChannel, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellationToken)

@@ -43,7 +43,7 @@ internal sealed class BoltFile(IByteSource file)
 
     private byte[]? Find(BoltMeta meta, string bucket, ReadOnlySpan<byte> key)
     {
-        var pages = new BoltPages(file, meta);
+        var pages = new BoltPageReader(file, meta);
         byte[] buffer = [];
         if (
             Lookup(pages, ref buffer, pages.Read(meta.Root, ref buffer), Encoding.UTF8.GetBytes(bucket))
@@ -58,7 +58,7 @@ internal sealed class BoltFile(IByteSource file)
         return Lookup(pages, ref buffer, id != 0 ? pages.Read(id, ref buffer) : new BoltPage(header.AsSpan(BucketHeader)), key);
     }
 
-    private static byte[]? Lookup(BoltPages pages, scoped ref byte[] buffer, BoltPage page, ReadOnlySpan<byte> key)
+    private static byte[]? Lookup(BoltPageReader pages, scoped ref byte[] buffer, BoltPage page, ReadOnlySpan<byte> key)
     {
         for (var depth = 0; depth < DeepestTree; depth++)
         {

@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// Writes a new, compact bbolt file sequentially, which <see cref="BoltWalk"/> and any etcd can read. Holds a few pages per tree level in
+/// Writes a new, compact bbolt file sequentially, which <see cref="BoltWalker"/> and any etcd can read. Holds a few pages per tree level in
 /// memory. Format: go.etcd.io/bbolt, version 2, without a freelist, as etcd writes it.
 /// </summary>
 internal sealed class BoltWriter

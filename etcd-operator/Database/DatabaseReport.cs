@@ -31,7 +31,7 @@ public sealed record DatabaseReport
     /// <summary>The enabled etcd features that Kubernetes does not use, such as etcd's authentication. A restore turns them off.</summary>
     public IReadOnlyList<string> Modes { get; init; } = [];
 
-    public required IReadOnlyList<MemberInfo> Members { get; init; }
+    public required IReadOnlyList<EtcdMemberListEntry> Members { get; init; }
 
     public required IReadOnlyList<BucketUsage> Buckets { get; init; }
 

@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Database;
 
-/// <summary>Receives the buckets and entries of a <see cref="BoltWalk"/> in key order. Spans are valid only during the call.</summary>
+/// <summary>Receives the buckets and entries of a <see cref="BoltWalker"/> in key order. Spans are valid only during the call.</summary>
 internal interface IBoltVisitor
 {
     void Bucket(ReadOnlySpan<byte> name);

@@ -54,7 +54,7 @@ internal sealed class KeyStatistics
         foreach (var (present, bytes) in largest.UnorderedItems)
         {
             var revision = new RevisionKey(present.Main, present.Sub, IsDeletion: false);
-            if (file.TryRead(DatabaseInspection.KeyBucket, revision.ToBytes()) is { } value)
+            if (file.TryRead(DatabaseInspector.KeyBucket, revision.ToBytes()) is { } value)
                 keys.Add(new LargeKey(Encoding.UTF8.GetString(StoredKeyValue.Parse(value).Key), bytes, present.Main));
         }
 

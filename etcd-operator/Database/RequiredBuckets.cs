@@ -6,7 +6,7 @@ namespace Cpctl.Etcd.Database;
 /// </summary>
 internal static class RequiredBuckets
 {
-    private static readonly string[] Names = [DatabaseInspection.KeyBucket, "members", "meta"];
+    private static readonly string[] Names = [DatabaseInspector.KeyBucket, "members", "meta"];
 
     /// <param name="met">Names of the buckets that are there.</param>
     /// <returns>A sentence for each that is missing.</returns>

@@ -9,7 +9,7 @@ public static class SnapshotFile
     {
         using var file = new FileByteSource(path);
         if (!SnapshotHasher.HasTrailer(file))
-            return new SnapshotReport(DatabaseInspection.Run(file, cancellationToken), null);
+            return new SnapshotReport(DatabaseInspector.Run(file, cancellationToken), null);
 
         var (database, digest) = await InspectAsync(file, file, cancellationToken);
         return new SnapshotReport(database, digest.TrailerMatches);
@@ -27,7 +27,7 @@ public static class SnapshotFile
         var digest = Task.Run(() => SnapshotHasher.Hash(beside, cancellationToken), cancellationToken);
         try
         {
-            return (DatabaseInspection.Run(snapshot, cancellationToken), await digest);
+            return (DatabaseInspector.Run(snapshot, cancellationToken), await digest);
         }
         finally
         {
@@ -44,7 +44,7 @@ public static class SnapshotFile
     /// <exception cref="InvalidDataException">It is no etcd database.</exception>
     /// <exception cref="IOException">It can't be read.</exception>
     public static DatabaseReport ReadDatabase(IByteSource snapshot, CancellationToken cancellationToken) =>
-        DatabaseInspection.Run(snapshot, cancellationToken);
+        DatabaseInspector.Run(snapshot, cancellationToken);
 }
 
 /// <param name="TrailerMatches">Whether the content matches the SHA-256 that etcd appended; null when the file has no such trailer.</param>

@@ -99,7 +99,7 @@ public sealed class DataDirectory(string path)
         var temporary = StampFile + ".tmp";
         using (var stream = new FileStream(temporary, FileMode.Create, FileAccess.Write, FileShare.None))
         {
-            JsonSerializer.Serialize(stream, stamp, LaunchJson.Default.DataDirectoryStamp);
+            JsonSerializer.Serialize(stream, stamp, LaunchJsonContext.Default.DataDirectoryStamp);
             stream.Flush(flushToDisk: true);
         }
 
@@ -146,5 +146,7 @@ public sealed class DataDirectory(string path)
         one is not null && other is not null && !string.Equals(one, other, StringComparison.OrdinalIgnoreCase);
 
     private DataDirectoryStamp? ReadStamp() =>
-        File.Exists(StampFile) ? JsonSerializer.Deserialize(File.ReadAllBytes(StampFile), LaunchJson.Default.DataDirectoryStamp) : null;
+        File.Exists(StampFile)
+            ? JsonSerializer.Deserialize(File.ReadAllBytes(StampFile), LaunchJsonContext.Default.DataDirectoryStamp)
+            : null;
 }

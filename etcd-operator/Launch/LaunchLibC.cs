@@ -62,7 +62,7 @@ internal static unsafe partial class LaunchLibC
     /// <exception cref="Win32Exception">The program is not in PATH.</exception>
     internal static Win32Exception Execute(IReadOnlyList<string> command)
     {
-        var program = Programs.Resolve(command[0]);
+        var program = ExternalPrograms.Resolve(command[0]);
 
         // Reset the signals: .NET ignores SIGPIPE, and ignored and blocked signals stay so across exec.
         var none = stackalloc byte[128];

@@ -46,7 +46,7 @@ internal static class LearnerCatchUpRun
     /// <exception cref="System.ComponentModel.Win32Exception">etcd can't be executed.</exception>
     public static async Task<int?> RunAsync(IReadOnlyList<string> command, Func<long> receivedBytes, TextWriter log, TimeProvider time)
     {
-        using var etcd = Programs.Start(
+        using var etcd = ExternalPrograms.Start(
             new ProcessStartInfo(command[0], Arguments(command)) { RedirectStandardError = true, UseShellExecute = false }
         );
         using var ended = new CancellationTokenSource();

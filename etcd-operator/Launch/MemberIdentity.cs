@@ -101,7 +101,7 @@ public sealed record MemberIdentity(
         try
         {
             return
-                JsonSerializer.Deserialize(File.ReadAllBytes(path), LaunchJson.Default.MemberIdentity)
+                JsonSerializer.Deserialize(File.ReadAllBytes(path), LaunchJsonContext.Default.MemberIdentity)
                     is {
                         Name: not null,
                         PeerUrl: not null,
@@ -123,5 +123,5 @@ public sealed record MemberIdentity(
 
     /// <returns>False when the same identity was there already.</returns>
     public bool Save(string path) =>
-        AtomicFile.Write(path, JsonSerializer.SerializeToUtf8Bytes(this, LaunchJson.Default.MemberIdentity), FileModes.Secret);
+        AtomicFile.Write(path, JsonSerializer.SerializeToUtf8Bytes(this, LaunchJsonContext.Default.MemberIdentity), FileModes.Secret);
 }

@@ -25,7 +25,7 @@ public sealed class MaintenanceController(
 
     private readonly MaintenanceOptions _options = options ?? MaintenanceOptions.Default;
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "etcd-maintenance",
             Reads: ["ControlPlaneNode"],
@@ -37,7 +37,7 @@ public sealed class MaintenanceController(
                     ["status.etcd.comparison", "status.etcd.latency"],
                     "whether the members' data agree, and etcd's latency"
                 ),
-                MultiWriterFields.Gate,
+                MultiWriterDeclarations.Gate,
             ]
         );
 

@@ -55,7 +55,7 @@ internal sealed class MaintenanceRound(
                 return false;
             }
 
-            var view = await _observer.ObserveAsync(KnownEndpoints.Of(nodes, controlPlane), cancellationToken);
+            var view = await _observer.ObserveAsync(KnownEtcdEndpoints.Of(nodes, controlPlane), cancellationToken);
             var memory = new MaintenanceHistory(time.GetUtcNow(), _compacted, _defragmented)
             {
                 Compacted = _compactedRevisions,

@@ -26,7 +26,7 @@ public sealed class BootstrapMemberReplacement(
     public async Task RunAsync(Func<Task> leaveTemporary, CancellationToken cancellationToken)
     {
         using var pool = new EtcdClientPool(credentials, MembershipRound.Timeouts);
-        var (observer, executor, history) = (new ClusterObserver(pool), new MembershipExecutor(pool, time), new MemberHistory(time));
+        var (observer, executor, history) = (new ClusterObserver(pool), new MembershipExecutor(pool, time), new MemberStateTracker(time));
         var own = new JoinOrLeaveRequest(nodeName, peerUrl, WantsToJoin: false, WantsToLeave: false, MemberId: null);
         var requests = new MembershipRequests([own], BootstrapMayGo: false);
         var started = time.GetTimestamp();

@@ -6,7 +6,7 @@ namespace Cpctl.Etcd.Membership;
 /// <summary>
 /// Stores in an etcd key which operation may disrupt a control-plane node, so that access needs a quorum but no API server.
 /// </summary>
-public sealed class EtcdGateStore(EtcdClientPool pool) : IGateStore
+public sealed class EtcdGateStore(EtcdClientPool pool) : IDisruptionGateStore
 {
     /// <summary>The etcd key that holds the disruption gate's state. It is outside the API server's prefix.</summary>
     public const string Key = "cpctl.dev/gate";

@@ -10,7 +10,7 @@ namespace Cpctl.Etcd.Membership;
 /// observes the members after it has read the record, so a successful swap proves that no grant began or ended since the observation. Not
 /// thread-safe.
 /// </summary>
-public sealed class GateClient(IGateStore store, TimeProvider time)
+public sealed class GateClient(IDisruptionGateStore store, TimeProvider time)
 {
     /// <summary>The number of compare-and-swap attempts while other processes keep changing the disruption gate's state.</summary>
     private const int Attempts = 3;
@@ -122,7 +122,7 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
             : await SwapAsync(reading, record with { ClusterId = MemberId.ToText(state.View.ClusterId) }, cancellationToken);
 
     private static byte[] Serialize(DisruptionGateRecord record) =>
-        JsonSerializer.SerializeToUtf8Bytes(record, GateJson.Default.DisruptionGateRecord);
+        JsonSerializer.SerializeToUtf8Bytes(record, DisruptionGateJson.Default.DisruptionGateRecord);
 
     /// <summary>
     /// Parses the disruption gate's stored state. A damaged one counts as empty and is overwritten, because it would otherwise block every
@@ -130,7 +130,7 @@ public sealed class GateClient(IGateStore store, TimeProvider time)
     /// </summary>
     private static DisruptionGateRecord Parse(EtcdValue? value)
     {
-        var record = value is null ? null : JsonRecord.TryRead(value.Value.Span, GateJson.Default.DisruptionGateRecord);
+        var record = value is null ? null : JsonRecordReader.TryRead(value.Value.Span, DisruptionGateJson.Default.DisruptionGateRecord);
         return record is null || record.Waiting.Concat<object?>(record.Overdue).Contains(null) ? new() : record;
     }
 

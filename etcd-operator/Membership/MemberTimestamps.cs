@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>The current time and how long members have been in their states, as <see cref="MemberHistory"/> tracks them.</summary>
+/// <summary>The current time and how long members have been in their states, as <see cref="MemberStateTracker"/> tracks them.</summary>
 /// <param name="Now">The time of the view.</param>
 /// <param name="LearnerSince">When each learner was first seen.</param>
 /// <param name="UnhealthySince">When each unhealthy member's current unhealthy period was first observed.</param>

@@ -58,7 +58,7 @@ public sealed class MembershipController : IController
         });
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "etcd-membership",
             Reads: ["ControlPlaneNode", "Secret", "CustomResourceDefinition"],
@@ -78,7 +78,7 @@ public sealed class MembershipController : IController
                     "etcd's members"
                 ),
                 new(["etcd key"], "cpctl.dev/proof-of-service", [], "a test write before a voter is removed"),
-                MultiWriterFields.Gate,
+                MultiWriterDeclarations.Gate,
             ]
         );
 

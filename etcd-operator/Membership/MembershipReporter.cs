@@ -37,9 +37,9 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
             return;
         }
 
-        var patch = MembershipStatus.ToPatch(MembershipStatus.Of(view, nodes, controlPlane.Status?.Etcd?.Epoch, pending));
+        var patch = EtcdClusterStatusBuilder.ToPatch(EtcdClusterStatusBuilder.Of(view, nodes, controlPlane.Status?.Etcd?.Epoch, pending));
         var text = patch.ToJsonString();
-        var stored = controlPlane.Status?.Etcd is { } etcd ? MembershipStatus.ToPatch(etcd).ToJsonString() : null;
+        var stored = controlPlane.Status?.Etcd is { } etcd ? EtcdClusterStatusBuilder.ToPatch(etcd).ToJsonString() : null;
         if (string.Equals(text, stored, StringComparison.Ordinal))
             return;
 
@@ -119,5 +119,5 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
     private static partial void LogWaiting(ILogger logger, string reason);
 
     [LoggerMessage(3003, LogLevel.Warning, "etcd membership step failed and will be retried: {Step}: {Failure}: {Reason}")]
-    private static partial void LogRefused(ILogger logger, string step, EtcdFailure failure, string reason);
+    private static partial void LogRefused(ILogger logger, string step, EtcdFailureKind failure, string reason);
 }

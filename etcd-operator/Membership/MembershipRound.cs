@@ -27,8 +27,8 @@ internal sealed class MembershipRound(
     private readonly ClusterEpochProbe _epochProbe = new(pool, time);
     private readonly MembershipExecutor _executor = new(pool, time);
     private readonly ContentHasher _hasher = new(pool);
-    private readonly DowngradeWatch _downgrade = new(pool, time);
-    private readonly MemberHistory _history = new(time);
+    private readonly EtcdDowngradeDetector _downgrade = new(pool, time);
+    private readonly MemberStateTracker _history = new(time);
     private readonly MembershipReporter _reporter = new(client, events, time, logger);
     private readonly GateClient _gate = new(new EtcdGateStore(pool), time);
 
@@ -49,7 +49,7 @@ internal sealed class MembershipRound(
             ulong? own = MemberId.TryParse(known?.ClusterId, out var id) ? id : null;
             var (choice, seen) = await _epochProbe.ObserveAsync(
                 _observer,
-                KnownEndpoints.Of(nodes, controlPlane),
+                KnownEtcdEndpoints.Of(nodes, controlPlane),
                 own,
                 known?.Epoch ?? 1,
                 cancellationToken

@@ -94,7 +94,7 @@ public sealed class ClusterEpochProbe(EtcdClientPool pool, TimeProvider time)
             return new EndpointClusterEpoch(
                 endpoint,
                 cluster,
-                cluster == own ? null : EpochIn(await member.GetAsync(RegistryKeys.ControlPlane, cancellationToken))
+                cluster == own ? null : EpochIn(await member.GetAsync(WellKnownEtcdKeys.ControlPlane, cancellationToken))
             );
         }
         catch (EtcdException)

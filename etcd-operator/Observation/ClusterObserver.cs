@@ -97,7 +97,7 @@ public sealed class ClusterObserver(EtcdClientPool pool)
         return call.IsCompletedSuccessfully;
     }
 
-    private async Task<ObservedMember> ObserveAsync(MemberInfo info, CancellationToken cancellationToken)
+    private async Task<ObservedMember> ObserveAsync(EtcdMemberListEntry info, CancellationToken cancellationToken)
     {
         if (info.ClientUrl is not { } url)
             return new ObservedMember(info, null, ServesQuorumReads: false, "it has not started yet");
@@ -124,7 +124,10 @@ public sealed class ClusterObserver(EtcdClientPool pool)
         }
         catch (EtcdException e)
         {
-            return new ObservedMember(info, status, ServesQuorumReads: false, e.Message) { IsRefusing = e.Failure == EtcdFailure.Refused };
+            return new ObservedMember(info, status, ServesQuorumReads: false, e.Message)
+            {
+                IsRefusing = e.Failure == EtcdFailureKind.Refused,
+            };
         }
     }
 

@@ -121,7 +121,7 @@ public sealed record ClusterView
 /// <param name="Status">The status that the member reported; null when it did not answer.</param>
 /// <param name="ServesQuorumReads">A linearizable read through it succeeded: always false for a learner.</param>
 /// <param name="Problem">Why it counts as unhealthy; null when healthy.</param>
-public sealed record ObservedMember(MemberInfo Info, MemberStatus? Status, bool ServesQuorumReads, string? Problem)
+public sealed record ObservedMember(EtcdMemberListEntry Info, MemberStatus? Status, bool ServesQuorumReads, string? Problem)
 {
     public ulong Id => Info.Id;
 

@@ -34,7 +34,7 @@ internal sealed class ReplicationProbe(EtcdClientPool pool, TimeProvider time)
     private async Task SeeAsync(EtcdMemberClient member, long revision, CancellationToken cancellationToken)
     {
         if (await new Polling(time, Poll).TryUntilAsync(Limit, CheckAsync, report: null, cancellationToken) is { } missing)
-            throw new EtcdException(EtcdFailure.Timeout, member.Endpoint, $"{missing} within {Limit.TotalSeconds:0} s");
+            throw new EtcdException(EtcdFailureKind.Timeout, member.Endpoint, $"{missing} within {Limit.TotalSeconds:0} s");
 
         async Task<string?> CheckAsync(CancellationToken token) =>
             await member.GetFromThisMemberAsync(Key, token) is { } found && found.ModRevision >= revision

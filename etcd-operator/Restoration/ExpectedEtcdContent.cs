@@ -19,7 +19,7 @@ public sealed record ExpectedEtcdContent(long Keys, long LeasedKeys, uint Hash)
     {
         var meta = BoltMeta.Read(snapshot);
         var visitor = new Visitor(LiveKeyIndex.Of(snapshot, meta, cancellationToken), visit);
-        StrictBoltWalk.Run(snapshot, meta, visitor, cancellationToken);
+        StrictBoltWalker.Run(snapshot, meta, visitor, cancellationToken);
         return visitor.Content;
     }
 

@@ -31,7 +31,7 @@ internal sealed class LiveKeyIndex : IBoltVisitor
             return known;
 
         var present = new LiveKeyIndex();
-        StrictBoltWalk.Run(source, meta, present, cancellationToken);
+        StrictBoltWalker.Run(source, meta, present, cancellationToken);
         indexed?.Present = present;
         return present;
     }
@@ -44,7 +44,10 @@ internal sealed class LiveKeyIndex : IBoltVisitor
 
     void IBoltVisitor.Entry(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
-        if (_isMeta && (key.SequenceEqual(MetaKeys.FinishedCompaction) || key.SequenceEqual(MetaKeys.ScheduledCompaction)))
+        if (
+            _isMeta
+            && (key.SequenceEqual(EtcdMetaBucketKeys.FinishedCompaction) || key.SequenceEqual(EtcdMetaBucketKeys.ScheduledCompaction))
+        )
             Revision = Math.Max(Revision, RevisionKey.Parse(value).Main);
 
         if (!_isKeys)

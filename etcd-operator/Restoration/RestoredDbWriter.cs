@@ -60,7 +60,7 @@ internal sealed class RestoredDbWriter : IBoltVisitor
         var present = LiveKeyIndex.Of(source, meta, cancellationToken);
         var writer = new BoltWriter(output, meta.PageSize);
         var restored = new RestoredDbWriter(writer, present, rule, edit);
-        StrictBoltWalk.Run(source, meta, restored, cancellationToken);
+        StrictBoltWalker.Run(source, meta, restored, cancellationToken);
         restored.Finish(member);
         return new RestoredDbSummary(
             present.Revision,
@@ -90,7 +90,7 @@ internal sealed class RestoredDbWriter : IBoltVisitor
             _leftOut.Add(mode);
         else if (IsCopied(_bucket))
             _writer.Add(key, value);
-        else if (_bucket == "meta" && key.SequenceEqual(MetaKeys.StorageVersion) && HasOwnLayout(value))
+        else if (_bucket == "meta" && key.SequenceEqual(EtcdMetaBucketKeys.StorageVersion) && HasOwnLayout(value))
             _meta[Text(key)] = value.ToArray();
     }
 
@@ -147,11 +147,11 @@ internal sealed class RestoredDbWriter : IBoltVisitor
 
         // Write compaction markers, which make etcd start at the new revision even if no write has that revision.
         var compacted = new RevisionKey(_revision, 0, IsDeletion: false).ToBytes();
-        _meta[Text(MetaKeys.ConsistentIndex)] = BigEndian(RaftStartFiles.Index);
-        _meta[Text(MetaKeys.Term)] = BigEndian(RaftStartFiles.Term);
-        _meta[Text(MetaKeys.FinishedCompaction)] = compacted;
-        _meta[Text(MetaKeys.ScheduledCompaction)] = compacted;
-        _writer.Bucket(MetaKeys.Bucket);
+        _meta[Text(EtcdMetaBucketKeys.ConsistentIndex)] = BigEndian(RaftStartFiles.Index);
+        _meta[Text(EtcdMetaBucketKeys.Term)] = BigEndian(RaftStartFiles.Term);
+        _meta[Text(EtcdMetaBucketKeys.FinishedCompaction)] = compacted;
+        _meta[Text(EtcdMetaBucketKeys.ScheduledCompaction)] = compacted;
+        _writer.Bucket(EtcdMetaBucketKeys.Bucket);
         foreach (var (key, value) in _meta)
             _writer.Add(Encoding.UTF8.GetBytes(key), value);
 

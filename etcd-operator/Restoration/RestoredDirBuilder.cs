@@ -104,10 +104,10 @@ public static class RestoredDirBuilder
     private static void Check(string path, RestoredMember member, RestoredDbSummary expected, CancellationToken cancellationToken)
     {
         using var file = new FileByteSource(Path.Combine(path, "member", "snap", "db"));
-        var report = DatabaseInspection.RunWithoutKeyStatistics(file, cancellationToken);
+        var report = DatabaseInspector.RunWithoutKeyStatistics(file, cancellationToken);
 
         // A restored database has no history, so the bucket "key" must have exactly one entry for each restored key.
-        var keys = report.Buckets.FirstOrDefault(bucket => bucket.Name == DatabaseInspection.KeyBucket)?.Entries;
+        var keys = report.Buckets.FirstOrDefault(bucket => bucket.Name == DatabaseInspector.KeyBucket)?.Entries;
         var owner = WalMetadata.TryRead(path);
         if (
             !report.IsIntact

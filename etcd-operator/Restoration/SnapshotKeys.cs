@@ -12,7 +12,7 @@ public static class SnapshotKeys
     {
         var meta = BoltMeta.Read(source);
         var present = LiveKeyIndex.Of(source, meta, cancellationToken);
-        StrictBoltWalk.Run(source, meta, new Visitor(present, visit), cancellationToken);
+        StrictBoltWalker.Run(source, meta, new Visitor(present, visit), cancellationToken);
     }
 
     private sealed class Visitor(LiveKeyIndex present, KeyVisitor visit) : IBoltVisitor

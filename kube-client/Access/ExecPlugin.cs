@@ -63,7 +63,7 @@ internal sealed record ExecPlugin : ICredentialSource
             if (InteractiveMode == "Always" && !options.PluginMayPrompt)
                 throw new FormatException("it needs user input, and standard input is not a terminal");
             var isInteractive = options.PluginMayPrompt && InteractiveMode != "Never";
-            using var process = Programs.Start(StartInfo(isInteractive));
+            using var process = ExternalPrograms.Start(StartInfo(isInteractive));
             try
             {
                 if (!isInteractive)
@@ -156,11 +156,11 @@ internal sealed record ExecCredential(string? Token, string? CertificatePem, str
     /// <param name="output">JSON or YAML. An empty field counts as a missing one.</param>
     public static ExecCredential Parse(string output)
     {
-        var status = (KubectlDocuments.FirstDocument(output) as JsonObject)?["status"] is JsonObject fields
+        var status = (KubectlDocumentReader.FirstDocument(output) as JsonObject)?["status"] is JsonObject fields
             ? new KubeconfigEntry(fields, "", "its output")
             : throw new FormatException("its output has no status");
         var token = status.Text("token");
-        if (BearerTokens.Problem(token) is { } problem)
+        if (BearerTokenValidator.Problem(token) is { } problem)
             throw new FormatException($"its token {problem}");
         var credential = new ExecCredential(
             token,

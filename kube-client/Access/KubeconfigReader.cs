@@ -41,7 +41,7 @@ internal sealed class KubeconfigReader
     {
         try
         {
-            return KubectlDocuments.FirstDocument(text) switch
+            return KubectlDocumentReader.FirstDocument(text) switch
             {
                 null => null,
                 JsonObject config => new KubeconfigEntry(config, path, path),
@@ -180,7 +180,7 @@ internal sealed class KubeconfigReader
             }
         }
 
-        return BearerTokens.Problem(token) is { } problem ? throw new FormatException($"the token of {user} {problem}") : token;
+        return BearerTokenValidator.Problem(token) is { } problem ? throw new FormatException($"the token of {user} {problem}") : token;
     }
 
     /// <summary>Reads a certificate or key from its inline -data field, or else from the file that the field names.</summary>

@@ -84,7 +84,7 @@ internal sealed class OidcProvider(string file, string? user, KubeconfigEntry st
 
     private static ExecCredential Credential(string token)
     {
-        if (BearerTokens.Problem(token) is not null || token.Split('.') is not [_, var payload, _] || !Base64Url.IsValid(payload))
+        if (BearerTokenValidator.Problem(token) is not null || token.Split('.') is not [_, var payload, _] || !Base64Url.IsValid(payload))
             throw new FormatException("the id-token is not a JSON Web Token");
 
         var seconds = double.Parse(

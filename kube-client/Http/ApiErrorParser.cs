@@ -11,7 +11,7 @@ internal static class ApiErrorParser
     public static async Task<KubernetesApiException> FromAsync(HttpResponseMessage response, CancellationToken cancellationToken)
     {
         var body = await response.Content.ReadAsByteArrayAsync(cancellationToken);
-        var status = JsonRecord.TryRead(body, ApiStatusJson.Default.ApiStatus);
+        var status = JsonRecordReader.TryRead(body, ApiStatusJson.Default.ApiStatus);
         var text = status?.Message ?? Encoding.UTF8.GetString(body.AsSpan(0, Math.Min(body.Length, LongestText))).Trim();
         var message = text.Length > 0 ? text : response.ReasonPhrase ?? "the server gave no reason";
         var wait = response.Headers.RetryAfter?.Delta

@@ -74,7 +74,7 @@ internal sealed class ApiRequestSender(ApiConnection connection, TimeSpan limit,
     /// Returns the Accept header. It requests only metadata when that is all the caller reads, because a CRD has hundreds of KiB of schema.
     /// </summary>
     private static string Accepted<TResult>() =>
-        typeof(TResult) == typeof(PartialObject) ? $"{Json};as=PartialObjectMetadata;g=meta.k8s.io;v=v1,{Json}" : Json;
+        typeof(TResult) == typeof(MetadataOnlyObject) ? $"{Json};as=PartialObjectMetadata;g=meta.k8s.io;v=v1,{Json}" : Json;
 
     private static HttpRequestMessage Request(HttpMethod method, Uri endpoint, string path, byte[]? body, string contentType, string accept)
     {

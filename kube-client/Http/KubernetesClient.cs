@@ -105,7 +105,7 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
         _calls.SendAsync<T>(HttpMethod.Patch, One(type, ns, name, "status"), Body(patch), MergePatch, type.Serializers, cancellationToken);
 
     public Task<JsonObject> ApplyAsync(JsonObject obj, string fieldManager, CancellationToken cancellationToken) =>
-        ApplyAsync(KindUrlTable.PathOf(obj), obj, fieldManager, force: true, cancellationToken);
+        ApplyAsync(ApiPathsByKind.PathOf(obj), obj, fieldManager, force: true, cancellationToken);
 
     public Task<JsonObject> ApplyAsync(string path, JsonObject obj, string fieldManager, bool force, CancellationToken cancellationToken) =>
         _calls.SendAsync<JsonObject>(
@@ -217,12 +217,12 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
         var arguments = string.Concat(command.Select(argument => $"&command={Uri.EscapeDataString(argument)}"));
         var streams = input is null ? "stdout=true&stderr=true" : "stdin=true&stdout=true&stderr=true";
         var path = $"{ResourceTypes.Pods.Path(ns, pod, "exec")}?container={Uri.EscapeDataString(container)}&{streams}{arguments}";
-        using var socket = await _connection.ConnectAsync(path, ExecStream.Protocol, cancellationToken);
+        using var socket = await _connection.ConnectAsync(path, PodExecStream.Protocol, cancellationToken);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var writing = input is null ? Task.CompletedTask : ExecStream.WriteAsync(socket, input, ended.Token);
+        var writing = input is null ? Task.CompletedTask : PodExecStream.WriteAsync(socket, input, ended.Token);
         try
         {
-            return await ExecStream.ReadAsync(socket, output, cancellationToken);
+            return await PodExecStream.ReadAsync(socket, output, cancellationToken);
         }
         finally
         {

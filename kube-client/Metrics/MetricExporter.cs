@@ -48,7 +48,7 @@ public sealed class MetricExporter : IDisposable
                 problem = e.InnerException?.Message;
             }
 
-            return PrometheusText.Of(_families.Values, problem);
+            return PrometheusTextFormatter.Of(_families.Values, problem);
         }
     }
 
@@ -71,7 +71,7 @@ public sealed class MetricExporter : IDisposable
         lock (_gate)
         {
             if (_families.TryGetValue(instrument, out var family))
-                family.Record(PrometheusText.Labels(tags), value);
+                family.Record(PrometheusTextFormatter.Labels(tags), value);
         }
     }
 }

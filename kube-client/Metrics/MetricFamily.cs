@@ -37,7 +37,7 @@ internal sealed class MetricFamily
 
     public void Clear() => _series.Clear();
 
-    /// <param name="labels">As <see cref="PrometheusText.Labels"/> writes them.</param>
+    /// <param name="labels">As <see cref="PrometheusTextFormatter.Labels"/> writes them.</param>
     /// <param name="value">The current value if the metric comes from a callback; otherwise the amount to add.</param>
     public void Record(string labels, double value)
     {

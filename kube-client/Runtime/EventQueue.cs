@@ -19,7 +19,7 @@ public sealed class EventQueue(EventRecorder recorder, TimeProvider time) : ICon
     /// <summary>The age at which a queued event is dropped. The API server itself expires events after an hour.</summary>
     private static readonly TimeSpan Stale = TimeSpan.FromMinutes(30);
 
-    private readonly EventAggregation _folding = new(time);
+    private readonly EventAggregationPolicy _folding = new(time);
     private readonly Lock _gate = new();
     private readonly List<PendingEvent> _pending = [];
 

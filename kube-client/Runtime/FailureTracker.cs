@@ -152,7 +152,7 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
 
     private static string Shorten(string text)
     {
-        var line = UrlPasswords.Hide(text).ReplaceLineEndings(" ").Trim();
+        var line = UrlPasswordRedactor.Hide(text).ReplaceLineEndings(" ").Trim();
         return EscapedText.OfLine(line.Length <= MaxTextLength ? line : $"{line[..MaxTextLength]}...");
     }
 

@@ -211,7 +211,7 @@ internal static class ContainerdConfig
     {
         try
         {
-            return TomlSerializer.Deserialize<TomlTable>(text, ContainerdToml.Default) ?? [];
+            return TomlSerializer.Deserialize<TomlTable>(text, ContainerdTomlContext.Default) ?? [];
         }
         catch (Exception e) when (e is not TomlException)
         {
@@ -220,5 +220,5 @@ internal static class ContainerdConfig
         }
     }
 
-    private static string Write(TomlTable config) => TomlSerializer.Serialize(config, ContainerdToml.Default);
+    private static string Write(TomlTable config) => TomlSerializer.Serialize(config, ContainerdTomlContext.Default);
 }

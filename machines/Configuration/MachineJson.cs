@@ -17,9 +17,9 @@ namespace Cpctl.Machines.Configuration;
 [JsonSerializable(typeof(MachineServiceHeartbeat))]
 public sealed partial class MachineJson : JsonSerializerContext
 {
-    /// <inheritdoc cref="JsonRecord.Load"/>
+    /// <inheritdoc cref="JsonRecordReader.Load"/>
     public static T? Load<T>(string file, JsonTypeInfo<T> type)
-        where T : class => JsonRecord.Load(file, type);
+        where T : class => JsonRecordReader.Load(file, type);
 
     public static void Save<T>(string file, T value, JsonTypeInfo<T> type) =>
         AtomicFile.Write(file, JsonSerializer.SerializeToUtf8Bytes(value, type), FileModes.Secret);

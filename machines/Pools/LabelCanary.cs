@@ -32,7 +32,7 @@ internal sealed record LabelCanary(
 
     /// <summary>Reads a node's canary state; null if it has none, or the annotation is malformed or in another format.</summary>
     public static LabelCanary? Of(ControlPlaneNode node) =>
-        JsonRecord.TryRead(Stored(node), LabelCanaryJson.Default.LabelCanary) is { Format: KnownFormat } trial ? trial : null;
+        JsonRecordReader.TryRead(Stored(node), LabelCanaryJson.Default.LabelCanary) is { Format: KnownFormat } trial ? trial : null;
 
     /// <summary>The patch that stores a canary state, or removes it for null. Returns null if the node needs no change.</summary>
     public static JsonObject? Patch(ControlPlaneNode node, LabelCanary? trial)

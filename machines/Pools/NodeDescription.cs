@@ -22,7 +22,7 @@ public sealed record NodeDescription(
     /// <exception cref="CpctlException">Bad input (exit code 2): there is no such node.</exception>
     public static async Task<NodeDescription> ReadAsync(IKubernetesClient api, string name, CancellationToken cancellationToken)
     {
-        var node = await new PoolAssignment(api).NodeAsync(name, cancellationToken);
+        var node = await new NodePoolAssigner(api).NodeAsync(name, cancellationToken);
         var controlPlane = await ApiErrorTranslator.ExplainAsync(() =>
             api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken)
         );

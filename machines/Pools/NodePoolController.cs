@@ -71,7 +71,7 @@ public sealed partial class NodePoolController : ControlPlaneController
         );
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "node-pools",
             Reads: ["Secret"],
@@ -94,10 +94,10 @@ public sealed partial class NodePoolController : ControlPlaneController
                 ),
                 new(["NodePool"], ControllerWriteScope.AnyName, ["status"], "the progress of the pool's nodes"),
                 new(["ControlPlane"], "cluster", ["status.settingsCanaries"], "the nodes that try other changes, or failed with them"),
-                MultiWriterFields.NodeTaints,
-                MultiWriterFields.NodeLabels,
-                MultiWriterFields.NodeDrain,
-                MultiWriterFields.NodeReboot,
+                MultiWriterDeclarations.NodeTaints,
+                MultiWriterDeclarations.NodeLabels,
+                MultiWriterDeclarations.NodeDrain,
+                MultiWriterDeclarations.NodeReboot,
             ]
         );
 
@@ -222,7 +222,7 @@ public sealed partial class NodePoolController : ControlPlaneController
         {
             foreach (var node in view.Nodes)
             {
-                var given = await GiveRegistriesAsync(node, NodeRegistries.Write(view.Pool.Spec.Registries), cancellationToken);
+                var given = await GiveRegistriesAsync(node, NodeImageRegistries.Write(view.Pool.Spec.Registries), cancellationToken);
                 var trial = view.Marks!.Trials.GetValueOrDefault(node.Metadata.Name!);
                 given = await StoreAsync(given, trial, cancellationToken);
                 if (trial is { FailedAttempt: not null })

@@ -217,7 +217,7 @@ public sealed record PoolRollouts(
     {
         var wanted = PoolKubelet.IdOf(Kubelet);
         var members = Members(Nodes, kubeNodes, now);
-        var (reason, message) = PoolCondition.Of(this, refusal);
+        var (reason, message) = NodePoolAppliedCondition.Of(this, refusal);
         var status = reason == PoolConditionReasons.AsExpected ? ConditionStatus.True : ConditionStatus.False;
         var before = Pool.Status?.Conditions.FirstOrDefault(condition => condition.Type == PoolConditionReasons.Condition);
         return new NodePoolStatus

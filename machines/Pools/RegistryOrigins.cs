@@ -10,7 +10,7 @@ internal static class RegistryOrigins
     /// <param name="node">The node's spec. Its copy of the pool's registries is listed, even if the pool has changed since.</param>
     public static IReadOnlyList<RegistryOrigin> Of(IReadOnlyList<RegistrySpec> cluster, ControlPlaneNodeSpec node)
     {
-        var registries = new NodeRegistries(cluster, node.PoolRegistries);
+        var registries = new NodeImageRegistries(cluster, node.PoolRegistries);
         var ofPool = registries.OfPool.Select(registry => registry.Host).ToHashSet(StringComparer.Ordinal);
         return
         [

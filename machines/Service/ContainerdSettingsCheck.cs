@@ -13,7 +13,7 @@ internal sealed class ContainerdSettingsCheck(NodePaths paths, HostCommandRunner
 
     /// <returns>No changes, ever: cpctl can't fix a setting that containerd ignores, so this method throws instead.</returns>
     /// <exception cref="MachineException">A setting has no effect.</exception>
-    public async Task<IReadOnlyList<MachineChange>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<MachineConfigDifference>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {
         if (wanted.Spec.Containerd is not { } spec)
             return [];

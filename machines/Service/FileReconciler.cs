@@ -14,12 +14,12 @@ internal sealed class FileReconciler(NodePaths paths, MachineChangeLedger ledger
 
     public bool NeedsReboot => ledger.Entries.AtBoot.Any(file => file.Value != BootPart(file.Key));
 
-    public async Task<IReadOnlyList<MachineChange>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<MachineConfigDifference>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {
         var files = DesiredFiles.Of(wanted, Own);
         var changes = ledger
             .Entries.Files.Keys.Except(files.Select(file => file.Path), StringComparer.Ordinal)
-            .Select(path => new MachineChange($"{path} is no longer configured", () => ReleaseAsync(path, cancellationToken)))
+            .Select(path => new MachineConfigDifference($"{path} is no longer configured", () => ReleaseAsync(path, cancellationToken)))
             .ToList();
         foreach (var file in files)
         {

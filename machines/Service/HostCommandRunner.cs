@@ -5,7 +5,7 @@ namespace Cpctl.Machines.Service;
 /// <summary>Runs the host's programs non-interactively, each with a time limit.</summary>
 internal sealed class HostCommandRunner(
     Func<string, IReadOnlyList<string>, CancellationToken, Task<ProgramRunResult>> run,
-    MachineProgress? progress = null
+    MachineServiceActivity? progress = null
 )
 {
     /// <summary>The exit code with which timeout(1) reports that the time limit was reached.</summary>

@@ -8,9 +8,9 @@ namespace Cpctl.Machines.Service;
 /// </summary>
 internal sealed class KernelParameters(NodePaths paths, MachineChangeLedger ledger, HostCommandRunner programs)
 {
-    public async Task<IReadOnlyList<MachineChange>> ModulesAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<MachineConfigDifference>> ModulesAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {
-        var changes = new List<MachineChange>();
+        var changes = new List<MachineConfigDifference>();
         foreach (var module in wanted.Spec.KernelModules.Where(name => !Directory.Exists(paths.At($"sys/module/{name.Replace('-', '_')}"))))
         {
             // Aliases and some built-in modules have no directory. A dry run of modprobe prints nothing if the module is loaded.
@@ -22,11 +22,13 @@ internal sealed class KernelParameters(NodePaths paths, MachineChangeLedger ledg
         return changes;
     }
 
-    public async Task<IReadOnlyList<MachineChange>> SysctlsAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<MachineConfigDifference>> SysctlsAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {
         var changes = ledger
             .Entries.Sysctls.Keys.Except(wanted.Spec.Sysctls.Keys, StringComparer.Ordinal)
-            .Select(name => new MachineChange($"sysctl {name} is no longer configured", () => ReleaseAsync(name, cancellationToken)))
+            .Select(name => new MachineConfigDifference($"sysctl {name} is no longer configured", () =>
+                ReleaseAsync(name, cancellationToken)
+            ))
             .ToList();
         foreach (var (name, value) in wanted.Spec.Sysctls)
         {

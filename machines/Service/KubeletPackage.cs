@@ -12,7 +12,7 @@ internal sealed class KubeletPackage(NodePaths paths, MachineChangeLedger ledger
         KubeletPackageCommands.Of(paths)
         ?? throw new MachineException("a kubelet from a package needs apt or dnf, and the machine has neither");
 
-    public async Task<IReadOnlyList<MachineChange>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<MachineConfigDifference>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {
         if (wanted.KubeletPackage is not { } version)
         {
@@ -31,7 +31,7 @@ internal sealed class KubeletPackage(NodePaths paths, MachineChangeLedger ledger
     /// <summary>
     /// Returns the change that reinstalls the previous kubelet package, when reverting to a configuration that names no version.
     /// </summary>
-    public async Task<IReadOnlyList<MachineChange>> BeforeAsync(MachineConfiguration good, CancellationToken cancellationToken) =>
+    public async Task<IReadOnlyList<MachineConfigDifference>> BeforeAsync(MachineConfiguration good, CancellationToken cancellationToken) =>
         good.KubeletPackage is null && ledger.Entries.KubeletBefore is { } before && before != await InstalledAsync(cancellationToken)
             ? [new($"package kubelet was {before}", () => InstallAsync(before, cancellationToken))]
             : [];

@@ -40,7 +40,10 @@ internal sealed class MachineReconciler
         ];
     }
 
-    private delegate Task<IReadOnlyList<MachineChange>> Comparison(MachineConfiguration wanted, CancellationToken cancellationToken);
+    private delegate Task<IReadOnlyList<MachineConfigDifference>> Comparison(
+        MachineConfiguration wanted,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>Whether a file that takes effect at boot has changed since the machine booted.</summary>
     public bool NeedsReboot => _files.NeedsReboot;
@@ -106,13 +109,13 @@ internal sealed class MachineReconciler
         return differences;
     }
 
-    private static async Task<(IReadOnlyList<MachineChange> Changes, string? Problem)> TryAsync(
+    private static async Task<(IReadOnlyList<MachineConfigDifference> Changes, string? Problem)> TryAsync(
         Comparison part,
         MachineConfiguration wanted,
         CancellationToken cancellationToken
     )
     {
-        IReadOnlyList<MachineChange> changes = [];
+        IReadOnlyList<MachineConfigDifference> changes = [];
         var problem = await MachineException.ProblemOfAsync(async () => changes = await part(wanted, cancellationToken));
         return (changes, problem);
     }
@@ -148,4 +151,4 @@ internal sealed class MachineReconciler
 /// <summary>One way in which the machine differs from its configuration.</summary>
 /// <param name="Difference">A human-readable clause. Never includes the content of a file.</param>
 /// <param name="ApplyAsync">Fixes the difference.</param>
-internal sealed record MachineChange(string Difference, Func<Task> ApplyAsync);
+internal sealed record MachineConfigDifference(string Difference, Func<Task> ApplyAsync);

@@ -33,7 +33,7 @@ public sealed class MachineService
     private readonly MachineChangeLedger _ledger;
     private readonly Systemd _systemd;
     private readonly MachineReconciler _settings;
-    private readonly SystemUpdates _updates;
+    private readonly OsUpdateInstaller _updates;
     private readonly string _boot;
     private MachineState _state;
     private TimeSpan _nextCheck;
@@ -50,7 +50,7 @@ public sealed class MachineService
         _ledger = new MachineChangeLedger(paths);
         _systemd = new Systemd(programs);
         _settings = new MachineReconciler(paths, _ledger, programs, log);
-        _updates = new SystemUpdates(paths, programs, log);
+        _updates = new OsUpdateInstaller(paths, programs, log);
         _state = MachineStateFiles.State(paths, new FileRepair(paths, time, log));
         _boot = BootId.OfMachineService(paths);
         // Delay the first drift check: after a boot, units may not have started yet.
@@ -80,7 +80,7 @@ public sealed class MachineService
     public static async Task RunAsync(
         NodePaths paths,
         TextWriter output,
-        MachineProgress progress,
+        MachineServiceActivity progress,
         TimeProvider time,
         CancellationToken cancellationToken
     )

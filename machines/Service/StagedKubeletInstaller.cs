@@ -17,16 +17,16 @@ internal sealed class StagedKubeletInstaller(NodePaths paths, MachineChangeLedge
             ? Directory.GetFiles(Path.GetDirectoryName(Installed)!, Path.GetFileName(StagedKubelet.PathOf("*" + Before))).FirstOrDefault()
             : null;
 
-    public Task<IReadOnlyList<MachineChange>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<MachineChange>>(
+    public Task<IReadOnlyList<MachineConfigDifference>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<MachineConfigDifference>>(
             wanted.StagedKubelet is { } name && paths.At(StagedKubelet.PathOf(name)) is var staged && File.Exists(staged)
                 ? [new($"kubelet {name} is not installed", () => ReplaceAsync(staged, Previous is null ? staged + Before : null))]
                 : []
         );
 
     /// <summary>Returns the change that puts the previous kubelet back. The failed one is staged again, so that a retry finds it.</summary>
-    public Task<IReadOnlyList<MachineChange>> BeforeAsync(MachineConfiguration _, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<MachineChange>>(
+    public Task<IReadOnlyList<MachineConfigDifference>> BeforeAsync(MachineConfiguration _, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<MachineConfigDifference>>(
             Previous is { } previous ? [new("the kubelet was replaced", () => ReplaceAsync(previous, previous[..^Before.Length]))] : []
         );
 

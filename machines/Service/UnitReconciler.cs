@@ -7,25 +7,29 @@ namespace Cpctl.Machines.Service;
 internal sealed class UnitReconciler(MachineChangeLedger ledger, Systemd systemd)
 {
     /// <summary>Restores the original state of units that are no longer configured.</summary>
-    public Task<IReadOnlyList<MachineChange>> ReleasedAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<MachineChange>>([
+    public Task<IReadOnlyList<MachineConfigDifference>> ReleasedAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<MachineConfigDifference>>([
             .. ledger
                 .Entries.Units.Keys.Except(Managed(wanted).Select(unit => unit.Name), StringComparer.Ordinal)
-                .Select(unit => new MachineChange($"{unit} is no longer configured", () => ReleaseAsync(unit, cancellationToken))),
+                .Select(unit => new MachineConfigDifference($"{unit} is no longer configured", () =>
+                    ReleaseAsync(unit, cancellationToken)
+                )),
         ]);
 
-    public Task<IReadOnlyList<MachineChange>> RestartsAsync(MachineConfiguration _, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<MachineChange>>([
+    public Task<IReadOnlyList<MachineConfigDifference>> RestartsAsync(MachineConfiguration _, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<MachineConfigDifference>>([
             .. ledger
                 .Entries.Restarts.Order(StringComparer.Ordinal)
-                .Select(unit => new MachineChange($"{unit} has not taken up its new files", () => RestartAsync(unit, cancellationToken))),
+                .Select(unit => new MachineConfigDifference($"{unit} has not taken up its new files", () =>
+                    RestartAsync(unit, cancellationToken)
+                )),
         ]);
 
     /// <summary>
     /// Lists the unit restarts that changed files need, except the kubelet's. For the kubelet, systemd only reloads the unit files, so a
     /// stopped kubelet stays stopped.
     /// </summary>
-    public async Task<IReadOnlyList<MachineChange>> RestartsWithoutKubeletAsync(
+    public async Task<IReadOnlyList<MachineConfigDifference>> RestartsWithoutKubeletAsync(
         MachineConfiguration wanted,
         CancellationToken cancellationToken
     )
@@ -39,9 +43,9 @@ internal sealed class UnitReconciler(MachineChangeLedger ledger, Systemd systemd
         return await RestartsAsync(wanted, cancellationToken);
     }
 
-    public async Task<IReadOnlyList<MachineChange>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<MachineConfigDifference>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {
-        var changes = new List<MachineChange>();
+        var changes = new List<MachineConfigDifference>();
         foreach (var unit in Managed(wanted))
         {
             var runs = unit.WantedState() == SystemdUnitSpec.Running;

@@ -34,7 +34,7 @@ public sealed class LinuxHost : IHost
 
     public IReadOnlyList<ListeningPort> ListeningPorts() => ListeningSockets.Read("/proc");
 
-    public string? FindProgram(string name) => Programs.FindSystemTool(name);
+    public string? FindProgram(string name) => ExternalPrograms.FindSystemTool(name);
 
     public IReadOnlyList<RunningProcess> FindProcesses(string name)
     {

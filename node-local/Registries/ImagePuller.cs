@@ -49,7 +49,7 @@ public sealed class ImagePuller(ICri cri, string credentials)
             return (null, $"there is no {credentials}");
         try
         {
-            var found = CredentialsFile.Read(credentials).For(image);
+            var found = DockerConfigCredentials.Read(credentials).For(image);
             return (found, found is null ? $"{credentials} has none for this image" : $"those in {credentials} were refused");
         }
         catch (CpctlException e)

@@ -124,7 +124,7 @@ internal sealed class ClusterWatch(IKubernetesClient api, TimeProvider time, Act
                 .ToDictionary(node => node.Metadata.Name!, node => node.Status!.Etcd!.DbSize!.Value, StringComparer.Ordinal),
             Certificates = OverviewSections.Certificates(nodes),
             Backups = OverviewSections.Backups(cluster, _backups?.List() ?? []),
-            Hidden = [.. _hidden, .. FirstReleaseOperator.Manages(cluster) ? [OfLegacyOperator] : Array.Empty<string>()],
+            Hidden = [.. _hidden, .. LegacyOperatorCheck.Manages(cluster) ? [OfLegacyOperator] : Array.Empty<string>()],
             AddressHolder = status.AddressHolder(),
         };
     }
@@ -143,7 +143,7 @@ internal sealed class ClusterWatch(IKubernetesClient api, TimeProvider time, Act
     /// </summary>
     private string? Silence(ControlPlane cluster, List<ControlPlaneNode> members)
     {
-        if (cluster.Status?.RenewedAt is not { } at || FirstReleaseOperator.Manages(cluster))
+        if (cluster.Status?.RenewedAt is not { } at || LegacyOperatorCheck.Manages(cluster))
             return null;
         if (at != _renewal.At)
             _renewal = (at, _renewal.At is null ? null : time.GetTimestamp());
@@ -151,6 +151,6 @@ internal sealed class ClusterWatch(IKubernetesClient api, TimeProvider time, Act
         var age = _renewal.SeenAt is { } seen ? time.GetElapsedTime(seen) : (time.GetUtcNow() - at).Duration();
         return age < StatusHeartbeatPolicy.Limit
             ? null
-            : $"no operator has renewed the status since {ReadableTime.Seconds(at)}: {OperatorDownStatus.Why(members)}";
+            : $"no operator has renewed the status since {ReadableTime.Seconds(at)}: {OperatorDownStatusBuilder.Why(members)}";
     }
 }

@@ -55,7 +55,7 @@ internal static class AuthorityValidator
         if (certificate.Extensions[NameConstraints] is not null)
             yield return $"{place}: it has name constraints, which may exclude the names of future nodes and services";
 
-        if (IsRestricted(certificate) && LeafKeyUsages.Of(certificate) != (LeafKeyUsage.Client | LeafKeyUsage.Server))
+        if (IsRestricted(certificate) && LeafKeyUsageConverter.Of(certificate) != (LeafKeyUsage.Client | LeafKeyUsage.Server))
             yield return $"{place}: its extended key usage does not allow both server and client certificates";
     }
 

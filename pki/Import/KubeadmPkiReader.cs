@@ -65,7 +65,7 @@ public static class KubeadmPkiReader
             for (var rest = text.AsSpan(); PemEncoding.TryFind(rest, out var found); rest = rest[found.Location.End..])
             {
                 var pem = rest[found.Location].ToString();
-                using var key = TokenPublicKey.FromPem(pem);
+                using var key = ServiceAccountPublicKey.FromPem(pem);
                 if (key.Fingerprint == active.PublicKeyFingerprint)
                     isThere = true;
                 else

@@ -53,7 +53,7 @@ internal static class CertificateDefects
 
         if (
             !AuthorityBundle.IsAuthority(certificate)
-            && LeafKeyUsages.Of(certificate).HasFlag(LeafKeyUsage.Server)
+            && LeafKeyUsageConverter.Of(certificate).HasFlag(LeafKeyUsage.Server)
             && LeafNames.Of(certificate).Count == 0
         )
         {

@@ -9,7 +9,7 @@ public sealed record InspectedCertificate
     /// <summary>Names the certificate's place in the file: the first certificate, an issuer, or a kubeconfig's user or cluster.</summary>
     public required string Place { get; init; }
 
-    public required CertificateFacts Certificate { get; init; }
+    public required CertificateSummary Certificate { get; init; }
 
     public required bool IsAuthority { get; init; }
 
@@ -26,10 +26,10 @@ public sealed record InspectedCertificate
         new()
         {
             Place = place,
-            Certificate = CertificateFacts.Of(certificate, renewBefore: null),
+            Certificate = CertificateSummary.Of(certificate, renewBefore: null),
             IsAuthority = AuthorityBundle.IsAuthority(certificate),
             Key = CertificateDefects.KeyText(certificate),
-            Uses = LeafKeyUsages.Of(certificate),
+            Uses = LeafKeyUsageConverter.Of(certificate),
             HasItsKey = hasItsKey,
         };
 }

@@ -23,7 +23,7 @@ internal sealed class KubeconfigInspector
         JsonObject? config;
         try
         {
-            config = KubectlDocuments.FirstDocument(text) as JsonObject;
+            config = KubectlDocumentReader.FirstDocument(text) as JsonObject;
         }
         catch (YamlFormatException)
         {

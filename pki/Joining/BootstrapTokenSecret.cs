@@ -60,7 +60,7 @@ internal static class BootstrapTokenSecret
     }
 
     /// <returns>Null when the Secret is not a bootstrap token.</returns>
-    internal static BootstrapTokenInfo? Read(Secret secret)
+    internal static BootstrapTokenMetadata? Read(Secret secret)
     {
         if (secret.Type != Type || Text(secret, "token-id") is not { } id || secret.Metadata.Name != Name(id))
             return null;
@@ -74,7 +74,7 @@ internal static class BootstrapTokenSecret
 
         // A control-plane token leads to full control of the cluster, so it is single-use regardless of its annotation.
         var singleUse = role == NodeRole.ControlPlane || annotations?.GetValueOrDefault(WellKnownNames.SingleUseAnnotation) == "true";
-        return new BootstrapTokenInfo(
+        return new BootstrapTokenMetadata(
             id,
             role,
             Expiry(secret),

@@ -56,7 +56,7 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
     }
 
     /// <summary>Lists all bootstrap tokens without their secrets, sorted by id. Includes tokens that cpctl did not create.</summary>
-    public async Task<IReadOnlyList<BootstrapTokenInfo>> ListAsync(CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<BootstrapTokenMetadata>> ListAsync(CancellationToken cancellationToken)
     {
         var secrets = await client.ListAllAsync(
             ResourceTypes.Secrets,
@@ -66,7 +66,10 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
         );
         return
         [
-            .. secrets.Select(BootstrapTokenSecret.Read).OfType<BootstrapTokenInfo>().OrderBy(token => token.Id, StringComparer.Ordinal),
+            .. secrets
+                .Select(BootstrapTokenSecret.Read)
+                .OfType<BootstrapTokenMetadata>()
+                .OrderBy(token => token.Id, StringComparer.Ordinal),
         ];
     }
 
@@ -87,7 +90,7 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
 /// <param name="ExpiresAt">Null when the token never expires.</param>
 /// <param name="SingleUse">Whether the token admits only one node and is then deleted.</param>
 /// <param name="UsedBy">The key fingerprint of the node that used the token; null while it is unused.</param>
-public sealed record BootstrapTokenInfo(
+public sealed record BootstrapTokenMetadata(
     string Id,
     NodeRole? Role,
     DateTimeOffset? ExpiresAt,

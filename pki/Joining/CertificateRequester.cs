@@ -16,7 +16,7 @@ internal sealed class CertificateRequester(IKubernetesClient client, TimeProvide
     /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
 
-    /// <param name="request">The CertificateSigningRequest, built by <see cref="JoinRequest.ToObject"/>.</param>
+    /// <param name="request">The CertificateSigningRequest, built by <see cref="NodeCsrBuilder.ToObject"/>.</param>
     /// <param name="waiting">Called once a poll while there is no answer, with the time waited so far.</param>
     /// <returns>The chain, PEM: the leaf, then the CA.</returns>
     /// <exception cref="CpctlException">Exit code 3: the token is rejected, or the operator denied the request.</exception>

@@ -34,7 +34,7 @@ public static class ClusterInfo
             ),
         };
         var data = new JsonObject { [Kubeconfig] = Yaml.Write(kubeconfig), [ClusterIdKey] = clusterId.ToString() };
-        return ObjectManifest.OfConfigMap(Name, Namespace, data);
+        return ObjectManifestBuilder.OfConfigMap(Name, Namespace, data);
     }
 
     /// <summary>The CAs to trust, PEM, the signing one first; null when the ConfigMap names none.</summary>

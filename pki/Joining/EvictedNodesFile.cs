@@ -11,7 +11,8 @@ public sealed class EvictedNodesFile(NodePaths paths)
 {
     /// <summary>Reads the evicted nodes from disk; empty when this node has never seen an eviction.</summary>
     /// <exception cref="InvalidDataException">The file is damaged.</exception>
-    public IReadOnlyList<EvictedNode> Read() => JsonRecord.Load(paths.EvictedNodesFile, JoiningJson.Default.IReadOnlyListEvictedNode) ?? [];
+    public IReadOnlyList<EvictedNode> Read() =>
+        JsonRecordReader.Load(paths.EvictedNodesFile, JoiningJson.Default.IReadOnlyListEvictedNode) ?? [];
 
     public void Write(IReadOnlyList<EvictedNode> nodes)
     {

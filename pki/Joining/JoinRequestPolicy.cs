@@ -27,7 +27,7 @@ internal static class JoinRequestPolicy
         if (
             !facts
                 .Request.Spec.Usages.Order(StringComparer.Ordinal)
-                .SequenceEqual(JoinRequest.Usages(Leaves.LeafKeyUsage.Client).Order(StringComparer.Ordinal), StringComparer.Ordinal)
+                .SequenceEqual(NodeCsrBuilder.Usages(Leaves.LeafKeyUsage.Client).Order(StringComparer.Ordinal), StringComparer.Ordinal)
         )
         {
             return JoinDecision.Deny("Malformed", "the identity of a node is for client authentication only");

@@ -5,7 +5,7 @@ using Cpctl.Pki.Sealing;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// Parses a request for a node identity. Rejects anything that is not exactly what <see cref="JoinRequest.Create"/> builds.
+/// Parses a request for a node identity. Rejects anything that is not exactly what <see cref="NodeCsrBuilder.Create"/> builds.
 /// </summary>
 internal static class JoinRequestReader
 {

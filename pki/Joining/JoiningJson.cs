@@ -11,5 +11,5 @@ namespace Cpctl.Pki.Joining;
 )]
 [JsonSerializable(typeof(EvictedNode))]
 [JsonSerializable(typeof(IReadOnlyList<EvictedNode>))]
-[JsonSerializable(typeof(SignedSignersDigest))]
+[JsonSerializable(typeof(SignersSecretSignature))]
 internal sealed partial class JoiningJson : JsonSerializerContext;

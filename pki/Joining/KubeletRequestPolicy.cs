@@ -47,7 +47,7 @@ internal static class KubeletRequestPolicy
         if (content.CommonName != leaf.CommonName || content.Organization != leaf.Organization)
             return JoinDecision.Deny("Malformed", $"the subject must be CN={leaf.CommonName}, O={leaf.Organization}");
 
-        if (!facts.Request.Spec.Usages.ToHashSet(StringComparer.Ordinal).SetEquals(JoinRequest.Usages(leaf.Use)))
+        if (!facts.Request.Spec.Usages.ToHashSet(StringComparer.Ordinal).SetEquals(NodeCsrBuilder.Usages(leaf.Use)))
             return JoinDecision.Deny("Malformed", "a certificate is either for client or for server authentication");
 
         if (leaf.Use == LeafKeyUsage.Client)

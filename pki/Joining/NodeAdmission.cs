@@ -115,7 +115,7 @@ internal sealed class NodeAdmission(IKubernetesClient client, NodeAddressIndex a
     ) => EnsureNodeAsync(terms, token, revision: 0, mayCreate, cancellationToken);
 
     /// <summary>Returns the annotations that record this node's join on the bootstrap token's Secret; null if none are needed.</summary>
-    private static JsonObject? Claim(JoinPolicyInputs facts, ParsedJoinRequest terms, BootstrapTokenInfo? token) =>
+    private static JsonObject? Claim(JoinPolicyInputs facts, ParsedJoinRequest terms, BootstrapTokenMetadata? token) =>
         token switch
         {
             { SingleUse: true } when token.UsedBy != terms.KeyFingerprint => new()

@@ -63,7 +63,7 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
         kubeNodes.Subscribe(_addresses.Follow);
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "node-identity",
             Reads: ["ControlPlane", "Node", "ConfigMap"],
@@ -76,12 +76,12 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
                     ["metadata.annotations.cpctl.dev/identity"],
                     "the key with which the node joined"
                 ),
-                MultiWriterFields.NodeObjects,
-                MultiWriterFields.NodeAddress,
-                MultiWriterFields.NodeRole,
-                MultiWriterFields.AgentRoles,
-                MultiWriterFields.Signers,
-                MultiWriterFields.BootstrapTokens,
+                MultiWriterDeclarations.NodeObjects,
+                MultiWriterDeclarations.NodeAddress,
+                MultiWriterDeclarations.NodeRole,
+                MultiWriterDeclarations.AgentRoles,
+                MultiWriterDeclarations.Signers,
+                MultiWriterDeclarations.BootstrapTokens,
             ]
         );
 

@@ -28,7 +28,7 @@ internal abstract record SignersSecretCheck
     /// <param name="own">The CAs and keys on this node's disk.</param>
     internal static SignersSecretCheck Of(Secret secret, SignerSet own)
     {
-        if (SignedSignersDigest.Of(secret) is not { } signed)
+        if (SignersSecretSignature.Of(secret) is not { } signed)
         {
             return own.IsAuthenticated
                 ? new Foreign($"annotation {WellKnownNames.SignedBoxesAnnotation} is missing or can't be read")

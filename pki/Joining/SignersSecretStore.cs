@@ -14,7 +14,7 @@ namespace Cpctl.Pki.Joining;
 /// <summary>
 /// Reads and writes the Secret <c>cpctl-system/signers</c>, which holds the cluster's CAs and keys (the signers). Each control-plane node
 /// has its own encrypted copy, called a sealed box. All copies always have the same generation of the keys: a change replaces them in one
-/// write, and a copy of another generation is never added. <see cref="SignedSignersDigest"/> authenticates the writer.
+/// write, and a copy of another generation is never added. <see cref="SignersSecretSignature"/> authenticates the writer.
 /// </summary>
 public sealed class SignersSecretStore(IKubernetesClient client)
 {
@@ -130,7 +130,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     {
         if (
             await GetAsync(cancellationToken) is not { } secret
-            || SignedSignersDigest.Of(secret) is not { } signed
+            || SignersSecretSignature.Of(secret) is not { } signed
             || ClusterIdOf(secret) is not { } clusterId
         )
         {
@@ -215,7 +215,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
         client.TryGetAsync(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret, cancellationToken);
 
     private static long GenerationOf(Secret secret) =>
-        SignedSignersDigest.Of(secret)?.Generation
+        SignersSecretSignature.Of(secret)?.Generation
         ?? (
             long.TryParse(
                 secret.Metadata.Annotations?.GetValueOrDefault(WellKnownNames.GenerationAnnotation),
@@ -265,7 +265,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
                 {
                     [WellKnownNames.ClusterIdAnnotation] = signers.ClusterId.ToString(),
                     [WellKnownNames.GenerationAnnotation] = Text(signers.Generation),
-                    [WellKnownNames.SignedBoxesAnnotation] = SignedSignersDigest.Sign(signers, boxes).ToText(),
+                    [WellKnownNames.SignedBoxesAnnotation] = SignersSecretSignature.Sign(signers, boxes).ToText(),
                 },
             },
             Type = "cpctl.dev/signers",
@@ -302,7 +302,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
                     // Write the Secret's identifying annotations on every update, which reverts any tampering with them.
                     [WellKnownNames.ClusterIdAnnotation] = signers.ClusterId.ToString(),
                     [WellKnownNames.GenerationAnnotation] = Text(signers.Generation),
-                    [WellKnownNames.SignedBoxesAnnotation] = SignedSignersDigest.Sign(signers, boxes).ToText(),
+                    [WellKnownNames.SignedBoxesAnnotation] = SignersSecretSignature.Sign(signers, boxes).ToText(),
                 },
             },
             ["data"] = data,

@@ -56,7 +56,7 @@ public sealed class WorkerCertificates(IKubernetesClient client, NodePaths paths
         if (defect == LeafDefect.None)
         {
             var found = LeafInspector.Certificate(stored)!;
-            return new LeafCheckResult(leaf.Name, store.Path, defect, CertificateFacts.Of(found, renewBefore))
+            return new LeafCheckResult(leaf.Name, store.Path, defect, CertificateSummary.Of(found, renewBefore))
             {
                 SignedBy = Signer(found, authorities),
             };
@@ -64,8 +64,10 @@ public sealed class WorkerCertificates(IKubernetesClient client, NodePaths paths
 
         var key = PendingCsrKeyFile.LoadOrCreate(leaf, algorithm);
         var isAgent = leaf.Name == "agent";
-        var pem = isAgent ? JoinRequest.Create(node.Name, node.Ip, NodeRole.Worker, key, sealing: null) : JoinRequest.ForLeaf(leaf, key);
-        var request = JoinRequest.ToObject(
+        var pem = isAgent
+            ? NodeCsrBuilder.Create(node.Name, node.Ip, NodeRole.Worker, key, sealing: null)
+            : NodeCsrBuilder.ForLeaf(leaf, key);
+        var request = NodeCsrBuilder.ToObject(
             $"cpctl-{leaf.FileName}",
             node.Name,
             isAgent ? WellKnownNames.NodeSigner : WellKnownNames.KubeletSigner,

@@ -82,7 +82,7 @@ internal static class LeafInspector
         if (!LeafNames.Of(leaf).SetEquals(LeafNames.Normal(spec.Names)))
             return LeafDefect.WrongNames;
 
-        if (LeafKeyUsages.Of(leaf) != spec.Use)
+        if (LeafKeyUsageConverter.Of(leaf) != spec.Use)
             return LeafDefect.WrongUse;
 
         if (algorithm is not null && key.Algorithm != algorithm)

@@ -29,6 +29,6 @@ internal static class LeafInstaller
         var shown = certificates.Where((certificate, index) => index == 0 || !AuthorityBundle.IsSelfSigned(certificate));
         store.Write(string.Concat(shown.Select(certificate => certificate.ExportCertificatePem() + "\n")), key);
         PendingCsrKeyFile.Remove(spec);
-        return new LeafCheckResult(spec.Name, store.Path, found, CertificateFacts.Of(certificates[0], renewBefore));
+        return new LeafCheckResult(spec.Name, store.Path, found, CertificateSummary.Of(certificates[0], renewBefore));
     }
 }

@@ -32,7 +32,7 @@ internal sealed class LeafIssuer(SignerSet signers, PkiSettings settings, TimePr
         var key = PrivateKey.Create(settings.KeyAlgorithm);
         using var certificate = LeafSigner.Sign(spec, key.PublicKey, authority, settings.LeafValidity, time.GetUtcNow());
         store.Write(LeafSigner.Chain(certificate, authority, spec.IncludeAuthority), key);
-        return outcome with { Certificate = CertificateFacts.Of(certificate, settings.RenewBefore), SignedBy = authority.Fingerprint };
+        return outcome with { Certificate = CertificateSummary.Of(certificate, settings.RenewBefore), SignedBy = authority.Fingerprint };
     }
 
     private LeafCheckResult Inspect(LeafSpec spec, ILeafStore store)
@@ -53,7 +53,7 @@ internal sealed class LeafIssuer(SignerSet signers, PkiSettings settings, TimePr
             return new LeafCheckResult(spec.Name, store.Path, defect, Certificate: null);
 
         var signer = signers[spec.Issuer].Trusted.FirstOrDefault(other => LeafInspector.IsSignedBy(found, other.Certificate));
-        return new LeafCheckResult(spec.Name, store.Path, defect, CertificateFacts.Of(found, settings.RenewBefore))
+        return new LeafCheckResult(spec.Name, store.Path, defect, CertificateSummary.Of(found, settings.RenewBefore))
         {
             SignedBy = signer?.Fingerprint,
         };
@@ -70,7 +70,7 @@ internal sealed class LeafIssuer(SignerSet signers, PkiSettings settings, TimePr
 /// <param name="Path">The certificate's file, or the kubeconfig that holds it.</param>
 /// <param name="Found">The defect that was found; None when the certificate was left unchanged.</param>
 /// <param name="Certificate">The certificate that is there now; null when there is none.</param>
-public sealed record LeafCheckResult(string Name, string Path, LeafDefect Found, CertificateFacts? Certificate)
+public sealed record LeafCheckResult(string Name, string Path, LeafDefect Found, CertificateSummary? Certificate)
 {
     /// <summary>When <see cref="Certificate"/> expires.</summary>
     public DateTimeOffset? NotAfter => Certificate?.NotAfter;

@@ -27,7 +27,7 @@ internal static class LeafSigner
         );
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(false, false, 0, critical: true));
         request.CertificateExtensions.Add(new X509KeyUsageExtension(KeyUsage(publicKey), critical: true));
-        request.CertificateExtensions.Add(LeafKeyUsages.ToExtension(spec.Use));
+        request.CertificateExtensions.Add(LeafKeyUsageConverter.ToExtension(spec.Use));
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(publicKey, critical: false));
         request.CertificateExtensions.Add(
             X509AuthorityKeyIdentifierExtension.CreateFromSubjectKeyIdentifier(KeyIdentifier(authority.Certificate))

@@ -27,7 +27,7 @@ public sealed class RenewalRequester(IKubernetesClient api, TimeProvider time, T
     /// <exception cref="CpctlException">There is no such node or certificate (exit code 2), or the wait timed out (1).</exception>
     public async Task RunAsync(string? node, string? name, bool dryRun, bool wait, CancellationToken cancellationToken)
     {
-        var selected = RenewalSelection.Select(
+        var selected = CertificateRenewalSelector.Select(
             node,
             name,
             await ApiErrorTranslator.ExplainAsync(() => api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken))
@@ -78,7 +78,7 @@ public sealed class RenewalRequester(IKubernetesClient api, TimeProvider time, T
             "The agent renews them as soon as it can; check with `cpctl certs list`.",
             cancellationToken
         );
-        foreach (var certificate in RenewalSelection.Renewed(seen!, name))
+        foreach (var certificate in CertificateRenewalSelector.Renewed(seen!, name))
             await SayAsync($"{node} {certificate.Name} is valid to {ReadableTime.Seconds(certificate.NotAfter)}");
     }
 

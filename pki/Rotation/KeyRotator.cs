@@ -13,7 +13,7 @@ internal sealed partial class KeyRotator(
     IReadOnlyDictionary<string, IRotationHooks> allHooks,
     RotationObserver observer,
     NextSignerSetBuilder nextSigners,
-    PublishedSigners published,
+    OperatorSignersSecret published,
     RotationReporter report,
     TimeProvider time,
     ILogger logger

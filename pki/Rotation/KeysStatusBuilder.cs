@@ -10,7 +10,7 @@ public static class KeysStatusBuilder
     /// <param name="signers">The cluster's CAs and keys, from their Secret or from this node's disk.</param>
     /// <param name="names">The names of the keys to describe.</param>
     /// <exception cref="ArgumentOutOfRangeException">A name is not that of a rotatable CA or key.</exception>
-    public static KeysStatus Describe(SignerSet signers, IEnumerable<string> names) =>
+    public static ClusterKeysStatus Describe(SignerSet signers, IEnumerable<string> names) =>
         new()
         {
             Generation = signers.Generation,

@@ -15,7 +15,7 @@ namespace Cpctl.Pki.Rotation;
 internal sealed class NextSignerSetBuilder(
     IKubernetesClient client,
     Informer<ControlPlaneNode> nodes,
-    OperatorNodeKeys node,
+    OperatorNodeIdentity node,
     TimeProvider time
 )
 {

@@ -19,9 +19,9 @@ public sealed class RotationController : ControlPlaneController
 
     private readonly IKubernetesClient _client;
     private readonly Informer<ControlPlaneNode> _nodes;
-    private readonly Func<long, KeysStatus?> _keysOf;
-    private readonly OperatorNodeKeys _node;
-    private readonly PublishedSigners _published;
+    private readonly Func<long, ClusterKeysStatus?> _keysOf;
+    private readonly OperatorNodeIdentity _node;
+    private readonly OperatorSignersSecret _published;
     private readonly EvictedNodes _evicted;
     private readonly RotationReporter _report;
     private readonly KeyRotator _rotator;
@@ -39,16 +39,16 @@ public sealed class RotationController : ControlPlaneController
         EventRecorder recorder,
         Informer<ControlPlane> controlPlanes,
         Informer<ControlPlaneNode> nodes,
-        EncryptedObjectsAccess storage,
-        Func<long, KeysStatus?> keysOf,
-        OperatorNodeKeys node,
+        ReencryptionClients storage,
+        Func<long, ClusterKeysStatus?> keysOf,
+        OperatorNodeIdentity node,
         TimeProvider time,
         ILogger<RotationController> logger
     )
         : base(Declaration.Name, controlPlanes, Debounce, time, logger)
     {
         (_client, _nodes, _keysOf, _node) = (client, nodes, keysOf, node);
-        _published = new PublishedSigners(client, recorder, nodes, node, logger);
+        _published = new OperatorSignersSecret(client, recorder, nodes, node, logger);
         _evicted = new EvictedNodes(client);
         _report = new RotationReporter(client, recorder, time);
         _rotator = new KeyRotator(
@@ -70,7 +70,7 @@ public sealed class RotationController : ControlPlaneController
         Follow(nodes);
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "rotation",
             Reads: ["ControlPlaneNode", "Node"],
@@ -87,10 +87,10 @@ public sealed class RotationController : ControlPlaneController
                 {
                     Subset = "of a service account",
                 },
-                MultiWriterFields.Signers,
-                MultiWriterFields.ClusterInfo,
-                MultiWriterFields.EvictedNodes,
-                MultiWriterFields.ProvidedAuthority,
+                MultiWriterDeclarations.Signers,
+                MultiWriterDeclarations.ClusterInfo,
+                MultiWriterDeclarations.EvictedNodes,
+                MultiWriterDeclarations.ProvidedAuthority,
             ]
         );
 
@@ -100,7 +100,7 @@ public sealed class RotationController : ControlPlaneController
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         await _published.JudgeAsync(controlPlane, cancellationToken);
-        var evicted = await EvictionRotations.DueAsync(_evicted, _nodes, controlPlane, cancellationToken);
+        var evicted = await PostEvictionRotations.DueAsync(_evicted, _nodes, controlPlane, cancellationToken);
         var queue = Queue(controlPlane, evicted, _node.Signers());
         if (!queue.HasWork(controlPlane))
             return new ReconcileResult(queue.UntilNext(controlPlane));

@@ -9,7 +9,7 @@ namespace Cpctl.Pki.Rotation;
 /// <summary>Finds out which of a rotation's old and new keys each node accepts and uses.</summary>
 /// <param name="client">A client with the operator's permissions.</param>
 /// <param name="keysOf">Looks up the keys in a revision by its number; null if the revision predates all rotations.</param>
-internal sealed class RotationObserver(IKubernetesClient client, Func<long, KeysStatus?> keysOf)
+internal sealed class RotationObserver(IKubernetesClient client, Func<long, ClusterKeysStatus?> keysOf)
 {
     /// <summary>
     /// Returns which keys each node accepts and uses, including joining nodes that have received the keys but have no ControlPlaneNode yet.

@@ -88,17 +88,18 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
     internal Task ProgressAsync(string phrase, CancellationToken cancellationToken) =>
         client.PatchControlPlaneStatusAsync(new JsonObject { ["rotation"] = new JsonObject { ["waiting"] = phrase } }, cancellationToken);
 
-    private static bool AreSame(KeysStatus keys, KeysStatus? before) => before is not null && JsonNode.DeepEquals(Json(keys), Json(before));
+    private static bool AreSame(ClusterKeysStatus keys, ClusterKeysStatus? before) =>
+        before is not null && JsonNode.DeepEquals(Json(keys), Json(before));
 
     /// <summary>Serializes for a merge patch: absent fields are written as null, or the merge would keep their old values.</summary>
-    private static JsonObject Json(KeysStatus keys)
+    private static JsonObject Json(ClusterKeysStatus keys)
     {
-        var json = JsonSerializer.SerializeToNode(keys, ApiJson.Default.KeysStatus)!.AsObject();
+        var json = JsonSerializer.SerializeToNode(keys, ApiJson.Default.ClusterKeysStatus)!.AsObject();
         json.TryAdd("kmsEndpoints", null);
         return json;
     }
 
-    /// <inheritdoc cref="Json(KeysStatus)"/>
+    /// <inheritdoc cref="Json(ClusterKeysStatus)"/>
     private static JsonObject Json(KeyRotationStatus rotation)
     {
         var json = JsonSerializer.SerializeToNode(rotation, ApiJson.Default.KeyRotationStatus)!.AsObject();
@@ -110,7 +111,7 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
         return json;
     }
 
-    private static JsonObject Status(KeyRotationStatus rotation, KeysStatus keys)
+    private static JsonObject Status(KeyRotationStatus rotation, ClusterKeysStatus keys)
     {
         var status = new JsonObject { ["keys"] = Json(keys), ["rotation"] = Json(rotation) };
         if (rotation is { Step: RotationSteps.Complete, CompletedAt: { } completed })

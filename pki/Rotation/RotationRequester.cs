@@ -24,10 +24,10 @@ public sealed class RotationRequester(IKubernetesClient api, string name, Author
         RotationPreconditions.Check(name, controlPlane, nodes);
         if (provided is null)
             return RotationDryRun.Of(name, nodes);
-        if (FirstReleaseOperator.Manages(controlPlane))
-            throw FirstReleaseOperator.Refusal("this cpctl can't rotate to a provided CA");
-        await new ProvidedAuthorityFiles(api).RefuseInUseAsync(name, provided, nodes, cancellationToken);
-        return [.. RotationDryRun.Of(name, nodes), ProvidedAuthorityFiles.Text(provided)];
+        if (LegacyOperatorCheck.Manages(controlPlane))
+            throw LegacyOperatorCheck.Refusal("this cpctl can't rotate to a provided CA");
+        await new UserSuppliedCaReader(api).RefuseInUseAsync(name, provided, nodes, cancellationToken);
+        return [.. RotationDryRun.Of(name, nodes), UserSuppliedCaReader.Text(provided)];
     }
 
     /// <summary>Validates and submits the rotation request, and retries both after a conflict, which a status update can cause.</summary>

@@ -56,7 +56,7 @@ internal static class RotationStatusRecovery
     /// </summary>
     /// <param name="nodes">Every ControlPlaneNode.</param>
     /// <param name="keysOf">Looks up the keys in a revision by its number.</param>
-    public static IEnumerable<string> PublishedKeys(IEnumerable<ControlPlaneNode> nodes, Func<long, KeysStatus?> keysOf) =>
+    public static IEnumerable<string> PublishedKeys(IEnumerable<ControlPlaneNode> nodes, Func<long, ClusterKeysStatus?> keysOf) =>
         nodes
             .SelectMany(node => new[] { node.Spec.TargetRevision, node.Status?.CurrentRevision ?? 0 })
             .Distinct()

@@ -16,7 +16,7 @@ internal static class TrustStateReader
     /// <param name="name">One of <see cref="RotationName"/>.</param>
     /// <param name="ring">The published active, next and retired keys.</param>
     /// <param name="keysOf">Looks up the keys in a revision by its number; null if it is unknown or predates all rotations.</param>
-    internal static NodeTrustState OfCertificates(ControlPlaneNode node, string name, KeyRing ring, Func<long, KeysStatus?> keysOf)
+    internal static NodeTrustState OfCertificates(ControlPlaneNode node, string name, KeyRing ring, Func<long, ClusterKeysStatus?> keysOf)
     {
         var nodeName = node.Metadata.Name ?? "";
         if (node.Status is not { LastHeartbeat: not null } status || Committed(status) is not { } revision)
@@ -30,7 +30,7 @@ internal static class TrustStateReader
     /// Returns which keys a control-plane node accepts and uses, for a kind of key that components load only at startup. Both follow from
     /// the last revision that the node applied successfully.
     /// </summary>
-    internal static NodeTrustState OfComponents(ControlPlaneNode node, string name, Func<long, KeysStatus?> keysOf)
+    internal static NodeTrustState OfComponents(ControlPlaneNode node, string name, Func<long, ClusterKeysStatus?> keysOf)
     {
         var nodeName = node.Metadata.Name ?? "";
         if (node.Status is not { LastHeartbeat: not null } status || Committed(status) is not { } revision)

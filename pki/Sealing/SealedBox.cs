@@ -74,7 +74,8 @@ public static class SealedBox
             : null;
 
     private static SealedBoxDocument? Parse(ReadOnlySpan<byte> box) =>
-        JsonRecord.TryRead(box, SealedBoxJson.Default.SealedBoxDocument) is { Algorithm: Algorithm, Content.Length: >= TagBytes } document
+        JsonRecordReader.TryRead(box, SealedBoxJson.Default.SealedBoxDocument)
+            is { Algorithm: Algorithm, Content.Length: >= TagBytes } document
         && document.Nonce.Length == AesGcm.NonceByteSizes.MaxSize
             ? document
             : null;

@@ -92,7 +92,7 @@ internal sealed class UserBindings(IKubernetesClient client)
             };
     }
 
-    private static JsonObject Object(string kind, string name) => ObjectManifest.Of($"{Group}/v1", kind, name);
+    private static JsonObject Object(string kind, string name) => ObjectManifestBuilder.Of($"{Group}/v1", kind, name);
 }
 
 /// <summary>A binding that gives a user a role.</summary>

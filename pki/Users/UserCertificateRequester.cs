@@ -68,7 +68,7 @@ internal sealed class UserCertificateRequester(IKubernetesClient client, TimePro
                     key.Request(DistinguishedName.OfMember(user.Name, user.Groups)).CreateSigningRequestPem() + "\n"
                 ),
                 SignerName = Signer,
-                Usages = JoinRequest.Usages(LeafKeyUsage.Client),
+                Usages = NodeCsrBuilder.Usages(LeafKeyUsage.Client),
                 ExpirationSeconds = (int)user.Life.TotalSeconds,
             },
         };

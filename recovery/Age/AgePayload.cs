@@ -9,22 +9,22 @@ namespace Cpctl.Recovery.Age;
 internal sealed class AgePayload : ChunkReader, IDisposable
 {
     private readonly IByteSource _file;
-    private readonly Func<AgeChunks> _openChunks;
-    private readonly AgeChunks _chunks;
+    private readonly Func<AgeChunkCipher> _openChunks;
+    private readonly AgeChunkCipher _chunks;
     private readonly long _start;
     private readonly long _last;
-    private readonly byte[] _sealed = new byte[AgeChunks.SealedSize];
+    private readonly byte[] _sealed = new byte[AgeChunkCipher.SealedSize];
 
-    private AgePayload(IByteSource file, long start, Func<AgeChunks> openChunks)
-        : base(AgeChunks.PlainSize)
+    private AgePayload(IByteSource file, long start, Func<AgeChunkCipher> openChunks)
+        : base(AgeChunkCipher.PlainSize)
     {
         _file = file;
         _start = start;
         _openChunks = openChunks;
         _chunks = openChunks();
         var size = file.Length - start;
-        _last = (size - 1) / AgeChunks.SealedSize;
-        Length = size - ((_last + 1) * AgeChunks.TagSize);
+        _last = (size - 1) / AgeChunkCipher.SealedSize;
+        Length = size - ((_last + 1) * AgeChunkCipher.TagSize);
     }
 
     /// <param name="identities">The keys to try.</param>
@@ -39,16 +39,16 @@ internal sealed class AgePayload : ChunkReader, IDisposable
         using var stream = new ByteSourceStream(file);
         using var buffered = new BufferedStream(stream);
         var fileKey = AgeHeader.Read(buffered, unwrap);
-        var salt = new byte[AgeChunks.SaltSize];
+        var salt = new byte[AgeChunkCipher.SaltSize];
         if (
             buffered.ReadAtLeast(salt, salt.Length, throwOnEndOfStream: false) != salt.Length
-            || file.Length - buffered.Position < AgeChunks.TagSize
+            || file.Length - buffered.Position < AgeChunkCipher.TagSize
         )
         {
             throw new AgeException(AgeFailure.Damaged, "the file ends after its header");
         }
 
-        var payload = new AgePayload(file, buffered.Position, () => new AgeChunks(fileKey, salt));
+        var payload = new AgePayload(file, buffered.Position, () => new AgeChunkCipher(fileKey, salt));
         try
         {
             payload.CheckEnd();
@@ -68,10 +68,10 @@ internal sealed class AgePayload : ChunkReader, IDisposable
 
     private void CheckEnd()
     {
-        var size = _file.Length - _start - (_last * AgeChunks.SealedSize);
+        var size = _file.Length - _start - (_last * AgeChunkCipher.SealedSize);
 
         // The last chunk may be empty only if the whole payload is empty.
-        if (size < AgeChunks.TagSize || (size == AgeChunks.TagSize && _last > 0))
+        if (size < AgeChunkCipher.TagSize || (size == AgeChunkCipher.TagSize && _last > 0))
             throw new AgeException(AgeFailure.Damaged, "the file is truncated");
 
         Chunk(_last);
@@ -79,8 +79,8 @@ internal sealed class AgePayload : ChunkReader, IDisposable
 
     protected override void ReadChunk(long index, Span<byte> content)
     {
-        var at = _start + (index * AgeChunks.SealedSize);
-        var chunk = _sealed.AsSpan(0, (int)Math.Min(AgeChunks.SealedSize, _file.Length - at));
+        var at = _start + (index * AgeChunkCipher.SealedSize);
+        var chunk = _sealed.AsSpan(0, (int)Math.Min(AgeChunkCipher.SealedSize, _file.Length - at));
         if (_file.Read(chunk, at) != chunk.Length || !_chunks.TryOpen(index, index == _last, chunk, content))
         {
             throw new AgeException(

@@ -24,7 +24,7 @@ internal sealed record AgeStanza(IReadOnlyList<string> Arguments, byte[] Body)
         var ephemeral = RandomNumberGenerator.GetBytes(X25519Curve.Size);
         var share = X25519Curve.PublicOf(ephemeral);
         using var cipher = new ChaCha20Poly1305(WrapKey(X25519Curve.SharedSecret(ephemeral, recipient.Point), share, recipient));
-        var body = new byte[fileKey.Length + AgeChunks.TagSize];
+        var body = new byte[fileKey.Length + AgeChunkCipher.TagSize];
         cipher.Encrypt(Nonce, fileKey, body.AsSpan(0, fileKey.Length), body.AsSpan(fileKey.Length));
         return new AgeStanza([X25519Type, AgeBase64.Encode(share)], body);
     }
@@ -39,7 +39,7 @@ internal sealed record AgeStanza(IReadOnlyList<string> Arguments, byte[] Body)
         if (
             Arguments.Count != 2
             || AgeBase64.Decode(Arguments[1]) is not { Length: X25519Curve.Size } share
-            || Body.Length != AgeHeader.FileKeySize + AgeChunks.TagSize
+            || Body.Length != AgeHeader.FileKeySize + AgeChunkCipher.TagSize
         )
         {
             throw new FormatException("an X25519 stanza has the wrong size");

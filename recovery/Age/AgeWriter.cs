@@ -6,30 +6,30 @@ namespace Cpctl.Recovery.Age;
 internal sealed class AgeWriter : ChunkWriter
 {
     private readonly Stream _output;
-    private readonly AgeChunks _chunks;
-    private readonly byte[] _sealed = new byte[AgeChunks.SealedSize];
+    private readonly AgeChunkCipher _chunks;
+    private readonly byte[] _sealed = new byte[AgeChunkCipher.SealedSize];
     private (long At, int Bytes)? _gap;
 
     /// <param name="output">The caller keeps ownership.</param>
     /// <param name="fileKey"><see cref="AgeHeader.FileKeySize"/> random bytes, never reused for another file.</param>
     public AgeWriter(Stream output, ReadOnlySpan<byte> fileKey, IEnumerable<AgeRecipient> recipients)
-        : base(AgeChunks.PlainSize)
+        : base(AgeChunkCipher.PlainSize)
     {
         _output = output;
-        var salt = RandomNumberGenerator.GetBytes(AgeChunks.SaltSize);
+        var salt = RandomNumberGenerator.GetBytes(AgeChunkCipher.SaltSize);
         output.Write(AgeHeader.Write(fileKey, recipients));
         output.Write(salt);
-        _chunks = new AgeChunks(fileKey, salt);
+        _chunks = new AgeChunkCipher(fileKey, salt);
     }
 
     /// <summary>Skips whole chunks at the start of a seekable output, so that <see cref="FillGap"/> can write them later.</summary>
     public void LeaveGap(int bytes)
     {
-        if (Position != 0 || bytes % AgeChunks.PlainSize != 0)
+        if (Position != 0 || bytes % AgeChunkCipher.PlainSize != 0)
             throw new InvalidOperationException("A gap is whole chunks at the beginning.");
 
-        (_gap, Index) = ((_output.Position, bytes), bytes / AgeChunks.PlainSize);
-        _output.Position += Index * AgeChunks.SealedSize;
+        (_gap, Index) = ((_output.Position, bytes), bytes / AgeChunkCipher.PlainSize);
+        _output.Position += Index * AgeChunkCipher.SealedSize;
     }
 
     /// <summary>
@@ -41,14 +41,14 @@ internal sealed class AgeWriter : ChunkWriter
             throw new InvalidOperationException("No gap of that size is open.");
 
         (_gap, _output.Position) = (null, gap.At);
-        for (var at = 0; at < content.Length; at += AgeChunks.PlainSize)
-            WriteChunk(at / AgeChunks.PlainSize, isLast: false, content.Slice(at, AgeChunks.PlainSize));
+        for (var at = 0; at < content.Length; at += AgeChunkCipher.PlainSize)
+            WriteChunk(at / AgeChunkCipher.PlainSize, isLast: false, content.Slice(at, AgeChunkCipher.PlainSize));
     }
 
     protected override void WriteChunk(long index, bool isLast, ReadOnlySpan<byte> chunk)
     {
         _chunks.Seal(index, isLast, chunk, _sealed);
-        _output.Write(_sealed.AsSpan(0, chunk.Length + AgeChunks.TagSize));
+        _output.Write(_sealed.AsSpan(0, chunk.Length + AgeChunkCipher.TagSize));
     }
 
     protected override void Dispose(bool disposing)

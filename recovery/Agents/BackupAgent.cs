@@ -81,7 +81,8 @@ public sealed partial class BackupAgent : KeyedController<string>
         _drill = new NewBundleTestRestore(
             new Drill(paths, (context.Node.Name, context.Node.Ip), cri, time, loggers.CreateLogger<Drill>()),
             ReportDrillAsync,
-            () => context.ControlPlane?.Spec.Backup?.Continuous is null ? null : new DrillPointInTime(continuous?.Writer, paths, time),
+            () =>
+                context.ControlPlane?.Spec.Backup?.Continuous is null ? null : new PointInTimeTestRestore(continuous?.Writer, paths, time),
             _logger
         );
         _backups = new Informer<EtcdBackup>(
@@ -94,8 +95,8 @@ public sealed partial class BackupAgent : KeyedController<string>
         _backups.Subscribe(_ => Pending.Add(context.Node.Name));
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
-        new("backup-agent", Reads: ["ControlPlane", "Secret"], Writes: [MultiWriterFields.BackupStatus]);
+    public static ControllerAccessDeclaration Declaration { get; } =
+        new("backup-agent", Reads: ["ControlPlane", "Secret"], Writes: [MultiWriterDeclarations.BackupStatus]);
 
     /// <summary>The time limit for one backup, including its upload and its test restore.</summary>
     protected override TimeSpan Limit => TimeSpan.FromHours(2);
@@ -225,8 +226,8 @@ public sealed partial class BackupAgent : KeyedController<string>
             cancellationToken
         );
         using var pool = new EtcdClientPool(EtcdCredentialFiles.Agent(_paths));
-        var endpoints = SnapshotSource.Endpoints(_context.Node.Ip, _context.ControlPlane);
-        return await new NodeBackup(_paths, _context.Node, pool, _time, _version).MakeAsync(
+        var endpoints = SnapshotMemberSelector.Endpoints(_context.Node.Ip, _context.ControlPlane);
+        return await new NodeBackupRunner(_paths, _context.Node, pool, _time, _version).MakeAsync(
             deliveries,
             spec,
             endpoints,

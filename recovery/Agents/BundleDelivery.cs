@@ -18,7 +18,7 @@ internal sealed class BundleDelivery(BackupDestination destination) : IDisposabl
     public BundleStore Store => _store ?? throw new InvalidOperationException($"{Location} is not open");
 
     /// <summary>The bundle's metadata file, set once the bundle is stored and verified.</summary>
-    public BundleRecord? Record { get; set; }
+    public BundleMetadata? Record { get; set; }
 
     /// <summary>Why the bundle did not reach the destination; null while no step has failed.</summary>
     public string? Failure { get; private set; }

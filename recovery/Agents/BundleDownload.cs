@@ -30,11 +30,11 @@ internal sealed class BundleDownload(ReadFromNode readFromNode, NodePaths paths,
             var json = new byte[BundleStore.LargestRecord];
             await readFromNode(
                 address,
-                name + BundleRecord.Suffix,
+                name + BundleMetadata.Suffix,
                 async content => json = json[..await content.ReadAtLeastAsync(json, json.Length, throwOnEndOfStream: false, either.Token)],
                 either.Token
             );
-            if (BundleRecord.TryParse(json) is not { } record || (record.File, record.Sha256) != (name, wanted.Sha256))
+            if (BundleMetadata.TryParse(json) is not { } record || (record.File, record.Sha256) != (name, wanted.Sha256))
                 throw new BundleException("its record is damaged, or describes another file");
 
             var bundle = new StoredBundle(name, size, record) { RecordJson = json };

@@ -93,7 +93,7 @@ internal sealed partial class BundleReplication(
         return ReconcileResult.After(Interval);
     }
 
-    private static bool IsFileName(string name) => BundleRecord.IsBundleName(name) && Path.GetFileName(name) == name;
+    private static bool IsFileName(string name) => BundleMetadata.IsBundleName(name) && Path.GetFileName(name) == name;
 
     private static bool BelongsIn(EtcdBackupStatus status, string directory) =>
         status.Location == Path.GetFullPath(directory) || status.Copies?.Any(copy => copy.Location == directory) == true;
@@ -104,7 +104,7 @@ internal sealed partial class BundleReplication(
     private async Task<bool> HasAsync(EtcdBackupStatus status, string directory, CancellationToken cancellationToken)
     {
         var (file, key) = (new FileInfo(Path.Combine(directory, status.File!)), (directory, status.File!));
-        if (!file.Exists || file.Length != status.SizeBytes || !File.Exists(file.FullName + BundleRecord.Suffix))
+        if (!file.Exists || file.Length != status.SizeBytes || !File.Exists(file.FullName + BundleMetadata.Suffix))
             return false;
         if (_intact.TryGetValue(key, out var isIntact))
             return isIntact;

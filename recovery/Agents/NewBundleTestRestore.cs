@@ -10,7 +10,12 @@ namespace Cpctl.Recovery.Agents;
 
 /// <summary>Test-restores a backup bundle that this node has just created.</summary>
 /// <param name="moments">Creates the step that restores to a later point in time; returns null without a continuous backup.</param>
-internal sealed partial class NewBundleTestRestore(Drill drill, ReportDrill reportAsync, Func<DrillPointInTime?> moments, ILogger logger)
+internal sealed partial class NewBundleTestRestore(
+    Drill drill,
+    ReportDrill reportAsync,
+    Func<PointInTimeTestRestore?> moments,
+    ILogger logger
+)
 {
     /// <summary>
     /// Test-restores a new backup and reports the result. The backup is fetched from its destination, so that the stored copy is what is

@@ -121,7 +121,7 @@ internal sealed partial class NodeBackupPruner(AgentControllerContext context, N
     /// <returns>The file names of the bundles that are gone.</returns>
     private async Task<HashSet<string>> PruneAsync(
         BundleStore store,
-        BundleRecord newest,
+        BundleMetadata newest,
         BackupSpec spec,
         IEnumerable<EtcdBackup> backups,
         CancellationToken cancellationToken
@@ -129,7 +129,7 @@ internal sealed partial class NodeBackupPruner(AgentControllerContext context, N
     {
         if (SignerSet.TryLoad(paths) is not { } signers)
             return [];
-        var outcomes = await NodeBackup.PruneAsync(store, spec, newest, signers, cancellationToken);
+        var outcomes = await NodeBackupRunner.PruneAsync(store, spec, newest, signers, cancellationToken);
         var gone = outcomes[Deletion.Done].Concat(outcomes[Deletion.Hidden]).ToHashSet(StringComparer.Ordinal);
         if (gone.Count > 0)
             LogPruned(logger, store.Location, string.Join(", ", gone.Order(StringComparer.Ordinal)));

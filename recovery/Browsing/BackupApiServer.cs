@@ -14,7 +14,7 @@ namespace Cpctl.Recovery.Browsing;
 
 /// <summary>Serves a backup at a point in time through a temporary read-only API server on this control-plane node.</summary>
 /// <param name="progress">Receives progress messages.</param>
-public sealed class BackupApiServer(BackupOpenServices access, BackupTrustPolicy trust, TextWriter progress)
+public sealed class BackupApiServer(BackupOpenDependencies access, BackupTrustPolicy trust, TextWriter progress)
 {
     private readonly NodeServices _services = access.Services;
 

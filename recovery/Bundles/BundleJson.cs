@@ -9,6 +9,6 @@ namespace Cpctl.Recovery.Bundles;
     RespectRequiredConstructorParameters = true
 )]
 [JsonSerializable(typeof(BundleManifest))]
-[JsonSerializable(typeof(BundleRecord))]
+[JsonSerializable(typeof(BundleMetadata))]
 [JsonSerializable(typeof(FileKeyIdentity))]
 internal sealed partial class BundleJson : JsonSerializerContext;

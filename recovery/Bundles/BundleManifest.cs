@@ -27,11 +27,11 @@ public sealed record BundleManifest
 
     public required BundleClusterIdentity Cluster { get; init; }
 
-    public required BundleSnapshot Snapshot { get; init; }
+    public required BundleSnapshotMetadata Snapshot { get; init; }
 
     /// <summary>Details of the kubeadm cluster; null if the bundle is from a cluster that cpctl manages.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public KubeadmDetails? Kubeadm { get; init; }
+    public KubeadmBackupMetadata? Kubeadm { get; init; }
 
     /// <summary>All other files of the bundle, in archive order.</summary>
     public required IReadOnlyList<BundleFile> Files { get; init; }
@@ -47,7 +47,7 @@ public sealed record BundleClusterIdentity(Guid Id, string Endpoint, string Etcd
 
 /// <summary>The manifest fields that only a bundle of a kubeadm cluster has.</summary>
 /// <param name="LeftOut">The kubeadm settings that could not be translated into the bundle's ControlPlane, each with the reason.</param>
-public sealed record KubeadmDetails(IReadOnlyList<string> LeftOut);
+public sealed record KubeadmBackupMetadata(IReadOnlyList<string> LeftOut);
 
 /// <param name="Path">The path in the archive, with forward slashes.</param>
 /// <param name="Sha256">Hexadecimal, lower case.</param>
@@ -74,7 +74,7 @@ internal sealed record BundleInputFile(string Path, string Source)
 /// <param name="Hash">The snapshot's hash, as `etcdutl snapshot status` prints it.</param>
 /// <param name="TotalKeys">The number of keys, as `etcdutl snapshot status` prints it.</param>
 /// <param name="Members">Names of etcd's members.</param>
-public sealed record BundleSnapshot(
+public sealed record BundleSnapshotMetadata(
     string Member,
     string EtcdVersion,
     long Revision,

@@ -21,7 +21,9 @@ internal static class BundlePreamble
 
     /// <summary>Returns the bytes to reserve for these files at the start of a bundle, with one spare chunk in case they grow.</summary>
     public static int GapFor(IEnumerable<string> files) =>
-        checked((int)((files.Sum(file => new FileInfo(file).Length + BytesPerFile) / AgeChunks.PlainSize) + 2) * AgeChunks.PlainSize);
+        checked(
+            (int)((files.Sum(file => new FileInfo(file).Length + BytesPerFile) / AgeChunkCipher.PlainSize) + 2) * AgeChunkCipher.PlainSize
+        );
 
     /// <param name="parts">The files that the manifest lists, in that order, except the last one: the etcd snapshot.</param>
     /// <param name="signers">The keys that sign the manifest. The manifest has the hashes of all other files.</param>

@@ -46,8 +46,8 @@ internal sealed class SeekableZstd : ChunkReader, IDisposable
 
     public static bool IsCompressed(IByteSource file)
     {
-        Span<byte> head = stackalloc byte[FileFormat.HeadBytes];
-        return FileFormat.Of(head[..file.Read(head, 0)]) == FileFormat.Zstd;
+        Span<byte> head = stackalloc byte[ForeignFileFormat.HeadBytes];
+        return ForeignFileFormat.Of(head[..file.Read(head, 0)]) == ForeignFileFormat.Zstd;
     }
 
     public void Dispose() => _decompressor.Dispose();

@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Continuous;
 /// <param name="Bundle">The newest bundle on which the chain builds; null if there is none, so that nothing can be restored.</param>
 /// <param name="Bytes">The size of the segments since that bundle.</param>
 /// <param name="Count">The number of those segments.</param>
-internal sealed record BackupChainState(SegmentName? Head, BundleRecord? Bundle, long Bytes, int Count)
+internal sealed record BackupChainState(SegmentName? Head, BundleMetadata? Bundle, long Bytes, int Count)
 {
     /// <summary>The maximum number of segments after one bundle. A restore fetches this many from a bucket in about a minute.</summary>
     internal const int MostSegments = 20_000;
@@ -26,7 +26,7 @@ internal sealed record BackupChainState(SegmentName? Head, BundleRecord? Bundle,
         : null;
 
     /// <param name="bundles">Verified backup bundles that this cluster made from its current etcd data.</param>
-    public static BackupChainState Of(SegmentName? head, IEnumerable<BundleRecord> bundles, SegmentChains chains)
+    public static BackupChainState Of(SegmentName? head, IEnumerable<BundleMetadata> bundles, SegmentChains chains)
     {
         // Walk the chain backwards from its verified newest segment, so that a forged file name can't mislead the search.
         List<StoredSegment> chain = head is null ? [] : [.. chains.Behind(head)];

@@ -35,7 +35,7 @@ public sealed partial class ContinuousBackup(
     private volatile ActiveWriter? _writing;
     private (FileMetadataSnapshot Stamps, SignerSet Set)? _signers;
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "continuous-backup",
             Reads: ["Secret"],
@@ -64,10 +64,10 @@ public sealed partial class ContinuousBackup(
     /// <summary>The etcd key prefixes that the continuous backup omits, such as the virtual IP's key, renewed every second.</summary>
     internal static IReadOnlyList<string> LeftOut(ContinuousBackupSpec spec) =>
         [
-            RegistryKeys.VirtualAddress,
-            RegistryKeys.ApiServerAddresses,
-            .. spec.Events ? Array.Empty<string>() : [RegistryKeys.Events],
-            .. spec.Leases ? Array.Empty<string>() : [RegistryKeys.Leases],
+            WellKnownEtcdKeys.VirtualAddress,
+            WellKnownEtcdKeys.ApiServerAddresses,
+            .. spec.Events ? Array.Empty<string>() : [WellKnownEtcdKeys.Events],
+            .. spec.Leases ? Array.Empty<string>() : [WellKnownEtcdKeys.Leases],
         ];
 
     private async Task RoundAsync(CancellationToken cancellationToken)
@@ -133,13 +133,13 @@ public sealed partial class ContinuousBackup(
             Node = context.Node.Name,
             Interval = GoDuration.Parse(spec.Continuous!.Interval),
             LeftOut = LeftOut(spec.Continuous),
-            Recipients = IdentityFiles.Recipients(spec),
+            Recipients = AgeKeyReader.Recipients(spec),
             SpoolDirectory = Path.Combine(
                 Spools,
                 Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{destination.Location()}/{history.Folder}")), 0, 8)
             ),
             Credentials = EtcdCredentialFiles.Agent(paths),
-            Endpoints = () => SnapshotSource.Endpoints(context.Node.Ip, context.ControlPlane),
+            Endpoints = () => SnapshotMemberSelector.Endpoints(context.Node.Ip, context.ControlPlane),
             Signers = Signers,
             OpenStore = async token =>
             {

@@ -25,7 +25,7 @@ internal sealed class ContinuousBackupReporter(AgentControllerContext context, T
             ' ',
             writers.Select(one => (one.Location, one.State.StoredAt is null, one.State.Failure is null, one.State.Need))
         );
-        if (_reported is { } last && last.Outline == outline && time.GetElapsedTime(last.At) < ContinuousBackupRule.ReportEvery)
+        if (_reported is { } last && last.Outline == outline && time.GetElapsedTime(last.At) < ContinuousBackupLagRule.ReportEvery)
             return;
 
         // Keep the previously reported status for a segment writer that has just started and has no state yet.

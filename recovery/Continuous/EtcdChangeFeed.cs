@@ -85,7 +85,7 @@ internal sealed class EtcdChangeFeed(SegmentWriterOptions setup) : IAsyncDisposa
                 var status = await member.StatusAsync(cancellationToken);
                 return MemberId.ToText(status.ClusterId) == setup.History.EtcdClusterId
                     ? (member, status.Revision)
-                    : throw new EtcdException(EtcdFailure.Refused, member.Endpoint, "it belongs to another etcd cluster");
+                    : throw new EtcdException(EtcdFailureKind.Refused, member.Endpoint, "it belongs to another etcd cluster");
             }
             catch (EtcdException) when (left > 0)
             {

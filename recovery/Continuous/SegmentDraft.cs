@@ -67,7 +67,7 @@ internal sealed class SegmentDraft(long after, DateTimeOffset notBefore, IReadOn
         // The time is rounded up, so that a change is never dated before it was made.
         var seen = DateTimeOffset.FromUnixTimeMilliseconds(now.ToUnixTimeMilliseconds() + 1);
         (Last, Until) = (Last + 1, seen > Until ? seen : Until);
-        foreach (var change in _open.Where(change => !leftOut.Any(prefix => RegistryKeys.IsBelow(change.Key.Span, prefix))))
+        foreach (var change in _open.Where(change => !leftOut.Any(prefix => WellKnownEtcdKeys.IsBelow(change.Key.Span, prefix))))
         {
             SegmentBody.Add(_body, change, Until);
             IsUrgent |= !_heartbeats.Includes(change);

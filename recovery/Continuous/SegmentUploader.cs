@@ -23,7 +23,7 @@ internal sealed class SegmentUploader(SegmentWriterOptions setup, SegmentSpool s
     /// <summary>
     /// The current etcd cluster's newest full backup that the segments' recipients can decrypt, even if no segment follows it.
     /// </summary>
-    public BundleRecord? NewestBundle { get; private set; }
+    public BundleMetadata? NewestBundle { get; private set; }
 
     /// <summary>Finds the last segment that an earlier writer stored.</summary>
     /// <param name="revision">etcd's current revision. A file whose name claims a later one can't be from this etcd cluster.</param>
@@ -105,11 +105,11 @@ internal sealed class SegmentUploader(SegmentWriterOptions setup, SegmentSpool s
     {
         var listed = (setup.Time.GetTimestamp(), setup.BundleChangeToken(), signers.Generation);
         var isMissing = _store!.LocalDirectory is { } directory && !Path.Exists(directory);
-        List<BundleRecord> own =
+        List<BundleMetadata> own =
         [
             .. from bundle in isMissing ? [] : await _store.ListAsync(cancellationToken)
             where bundle.IsVerified && EtcdLineage.Of(bundle.Record!) == setup.History && bundle.IsSignedBy(signers)
-            where bundle.Record!.Recipients == BundleRecord.DigestOf(setup.Recipients)
+            where bundle.Record!.Recipients == BundleMetadata.DigestOf(setup.Recipients)
             select bundle.Record!,
         ];
         (Chain, NewestBundle, _listed) = (BackupChainState.Of(head, own, chains), own.MaxBy(bundle => bundle.Revision), listed);

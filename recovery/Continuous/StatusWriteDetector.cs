@@ -17,7 +17,10 @@ internal sealed class StatusWriteDetector
     public bool Includes(EtcdChange change)
     {
         var key = change.Key.Span;
-        if (!RegistryKeys.IsBelow(key, RegistryKeys.ControlPlane) && !RegistryKeys.IsBelow(key, RegistryKeys.ControlPlaneNodes))
+        if (
+            !WellKnownEtcdKeys.IsBelow(key, WellKnownEtcdKeys.ControlPlane)
+            && !WellKnownEtcdKeys.IsBelow(key, WellKnownEtcdKeys.ControlPlaneNodes)
+        )
             return false;
 
         var name = Encoding.UTF8.GetString(key);

@@ -41,13 +41,13 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
                 await SayAsync($"using the recipients of {origin}");
         }
 
-        var readers = IdentityFiles.Recipients(recipients);
+        var readers = AgeKeyReader.Recipients(recipients);
         CheckRecipients(readers, plaintext);
         var node = KubeadmNode.TryRead(services.Paths, services.Host);
-        var kubeadm = node is null ? null : KubeadmBackup.Read(node, services.Time);
+        var kubeadm = node is null ? null : KubeadmBackupCollector.Read(node, services.Time);
         using var etcd = node is null ? NodeEtcdAccess.Open(services) : NodeEtcdAccess.Open(node.EtcdClient, node.EtcdServers);
         var view = await etcd.ObserveAsync(cancellationToken);
-        var source = SnapshotSource.Choose(view)
+        var source = SnapshotMemberSelector.Choose(view)
             ?? throw new CpctlException(
                 ExitCode.Unreachable,
                 "no etcd voter answers",
@@ -55,7 +55,7 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
                 "Start at least one control-plane node; `cpctl doctor` lists the members that are down."
             );
         var target = Path.GetFullPath(
-            output ?? $"cpctl-{CompactTime.Seconds(services.Time.GetUtcNow())}{BundleRecord.ExtensionOf(!plaintext, Compress)}"
+            output ?? $"cpctl-{CompactTime.Seconds(services.Time.GetUtcNow())}{BundleMetadata.ExtensionOf(!plaintext, Compress)}"
         );
         if (Path.Exists(target))
         {
@@ -77,7 +77,7 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
             return target;
         var started = services.Time.GetTimestamp();
         var maker = new BackupMaker(services.Paths, services.Time, BuildInfo.Version);
-        var report = await BackupErrors.ExplainAsync(target, () =>
+        var report = await BackupErrorTranslator.ExplainAsync(target, () =>
             maker.MakeAsync(
                 new BackupRequest(target, readers, view, source, etcd.Pool.At(source.Info.ClientUrl!).SnapshotAsync)
                 {

@@ -194,7 +194,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
         }
     }
 
-    private static BundleSnapshot Describe(BackupRequest request, DatabaseReport database) =>
+    private static BundleSnapshotMetadata Describe(BackupRequest request, DatabaseReport database) =>
         new(
             request.Source.Info.Display,
             request.Source.Status!.Version,
@@ -233,7 +233,7 @@ internal sealed record BackupRequest(
     public bool Compress { get; init; }
 
     /// <summary>The source of the bundle's keys and files on a kubeadm node; null on a node that cpctl manages.</summary>
-    public KubeadmBackup? Kubeadm { get; init; }
+    public KubeadmBackupCollector? Kubeadm { get; init; }
 
     /// <summary>The backup's start time by the clock of the operator that scheduled it; null to use this node's clock.</summary>
     public DateTimeOffset? Began { get; init; }

@@ -13,7 +13,7 @@ namespace Cpctl.Recovery.Creation;
 internal sealed record BundleContent(BundleClusterIdentity Cluster, SignerSet Signers, IReadOnlyList<BundleInputFile> Parts)
 {
     /// <summary>Details of the kubeadm cluster; null if the bundle is from a cluster that cpctl manages.</summary>
-    public KubeadmDetails? Kubeadm { get; init; }
+    public KubeadmBackupMetadata? Kubeadm { get; init; }
 
     /// <summary>Collects the cluster's keys and the static pod revision from a control-plane node that cpctl manages.</summary>
     /// <exception cref="CpctlException">Exit code 2: the node's identity and keys do not belong together.</exception>

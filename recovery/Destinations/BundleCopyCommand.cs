@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.Destinations;
 /// <summary>
 /// <c>cpctl backup copy</c>: copies a backup bundle and its metadata file to another destination, and verifies them there.
 /// </summary>
-public sealed class BundleCopyCommand(BackupOpenServices access)
+public sealed class BundleCopyCommand(BackupOpenDependencies access)
 {
     /// <param name="file">A bundle with its metadata file beside it.</param>
     /// <param name="place">Where the copy goes.</param>
@@ -16,7 +16,7 @@ public sealed class BundleCopyCommand(BackupOpenServices access)
     /// Exit code 2: the bundle does not exist; 3: the destination already has a file of that name; 4: the destination is unreachable.
     /// </exception>
     public Task<(string Name, string Location)> RunAsync(string file, string place, bool dryRun, CancellationToken cancellationToken) =>
-        BackupErrors.ExplainAsync(file, () => CopyAsync(file, place, dryRun, cancellationToken));
+        BackupErrorTranslator.ExplainAsync(file, () => CopyAsync(file, place, dryRun, cancellationToken));
 
     private async Task<(string Name, string Location)> CopyAsync(
         string file,

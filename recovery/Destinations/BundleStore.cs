@@ -38,15 +38,15 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
     {
         var files = (await destination.ListAsync(cancellationToken)).ToDictionary(file => file.Name, StringComparer.Ordinal);
         var found = new List<StoredBundle>();
-        foreach (var file in files.Values.Where(file => !file.Name.EndsWith(BundleRecord.Suffix, StringComparison.Ordinal)))
+        foreach (var file in files.Values.Where(file => !file.Name.EndsWith(BundleMetadata.Suffix, StringComparison.Ordinal)))
         {
             var json =
-                files.TryGetValue(file.Name + BundleRecord.Suffix, out var beside) && beside.SizeBytes <= LargestRecord
+                files.TryGetValue(file.Name + BundleMetadata.Suffix, out var beside) && beside.SizeBytes <= LargestRecord
                     ? await destination.ReadAsync(beside.Name, cancellationToken)
                     : null;
-            if (BundleRecord.TryParse(json) is { } record && record.File == file.Name)
+            if (BundleMetadata.TryParse(json) is { } record && record.File == file.Name)
                 found.Add(new StoredBundle(file.Name, file.SizeBytes, record) { RecordJson = json });
-            else if (BundleRecord.IsBundleName(file.Name))
+            else if (BundleMetadata.IsBundleName(file.Name))
                 found.Add(new StoredBundle(file.Name, file.SizeBytes, null));
         }
 
@@ -62,9 +62,9 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
     /// <param name="signers">The keys that sign the metadata file.</param>
     /// <param name="cancellationToken">Cancellation leaves either no bundle or one without a record.</param>
     /// <param name="watch">Called repeatedly while writing to a local destination; throws when space runs out.</param>
-    /// <param name="recipients">See <see cref="BundleRecord.Recipients"/>.</param>
+    /// <param name="recipients">See <see cref="BundleMetadata.Recipients"/>.</param>
     /// <exception cref="IOException">The bundle could not be stored, or differs when read back.</exception>
-    public async Task<BundleRecord> AddAsync(
+    public async Task<BundleMetadata> AddAsync(
         string file,
         string name,
         BundleManifest manifest,
@@ -87,7 +87,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         }
 
         await MustBeAsync(name, size, hash, cancellationToken);
-        var record = new BundleRecord
+        var record = new BundleMetadata
         {
             File = name,
             SizeBytes = size,
@@ -105,7 +105,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
             Encrypted = encrypted,
             Recipients = recipients,
         };
-        await RecordAsync(record.File, SignedJson.Sign(record.ToJson(), BundleRecord.SignedAs, signers), cancellationToken);
+        await RecordAsync(record.File, SignedJson.Sign(record.ToJson(), BundleMetadata.SignedAs, signers), cancellationToken);
         return record;
     }
 
@@ -152,7 +152,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
     {
         var outcome = await destination.DeleteAsync(bundle.Name, cancellationToken);
         if (outcome != Deletion.Locked)
-            await destination.DeleteAsync(bundle.Name + BundleRecord.Suffix, cancellationToken);
+            await destination.DeleteAsync(bundle.Name + BundleMetadata.Suffix, cancellationToken);
         return outcome;
     }
 
@@ -165,7 +165,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
     }
 
     private Task RecordAsync(string bundle, byte[] json, CancellationToken cancellationToken) =>
-        destination.StoreAsync(bundle + BundleRecord.Suffix, new MemoryStream(json), cancellationToken);
+        destination.StoreAsync(bundle + BundleMetadata.Suffix, new MemoryStream(json), cancellationToken);
 
     private async Task MustBeAsync(string name, long size, string hash, CancellationToken cancellationToken)
     {

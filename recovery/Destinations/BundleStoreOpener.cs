@@ -5,7 +5,7 @@ using Cpctl.KubeClient;
 namespace Cpctl.Recovery.Destinations;
 
 /// <summary>Opens a location of backups as a user writes it: a directory, or s3://BUCKET[/PREFIX].</summary>
-public sealed class BundleStoreOpener(BackupOpenServices access)
+public sealed class BundleStoreOpener(BackupOpenDependencies access)
 {
     private const string Scheme = "s3://";
 

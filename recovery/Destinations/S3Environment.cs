@@ -124,7 +124,7 @@ internal static partial class S3Environment
         }
         catch (Exception e) when (e is not (CpctlException or OperationCanceledException { InnerException: null }))
         {
-            var causes = S3Errors.Chain(e).ToList();
+            var causes = S3ErrorTranslator.Chain(e).ToList();
             throw new CpctlException(
                 causes.Any(cause => cause is HttpRequestException or TimeoutException) ? ExitCode.Unreachable : ExitCode.BadInput,
                 "the AWS settings of this machine can't be used",

@@ -17,9 +17,9 @@ internal sealed record BackedUpSecret(string Namespace, string Name, long Revisi
     /// <returns>Null if the key is not that of a Secret.</returns>
     public static BackedUpSecret? TryRead(ReadOnlySpan<byte> key, long revision, ReadOnlySpan<byte> value)
     {
-        if (!RegistryKeys.IsBelow(key, RegistryKeys.Secrets))
+        if (!WellKnownEtcdKeys.IsBelow(key, WellKnownEtcdKeys.Secrets))
             return null;
-        var path = Encoding.UTF8.GetString(key[RegistryKeys.Secrets.Length..]).Split('/');
+        var path = Encoding.UTF8.GetString(key[WellKnownEtcdKeys.Secrets.Length..]).Split('/');
         return path is [var ns, var name] ? new BackedUpSecret(ns, name, revision, Prefix(value)) : null;
     }
 

@@ -17,7 +17,7 @@ namespace Cpctl.Recovery.Drills;
 /// <summary><c>cpctl backup verify --drill</c>: an on-demand test restore on a control-plane node.</summary>
 /// <param name="results">Receives the results.</param>
 /// <param name="progress">Receives progress messages.</param>
-public sealed class BackupDrillCommand(BackupOpenServices access, TextWriter results, TextWriter progress)
+public sealed class BackupDrillCommand(BackupOpenDependencies access, TextWriter results, TextWriter progress)
 {
     private readonly NodeServices _services = access.Services;
 

@@ -49,7 +49,7 @@ internal sealed class Drill(
     /// <exception cref="CpctlException">As <see cref="RunAsync(OpenedBundle, Action{string}, CancellationToken)"/>.</exception>
     internal Task<DrillReport> RunAsync(
         BundleStore store,
-        BundleRecord record,
+        BundleMetadata record,
         byte[] fileKey,
         Func<OpenedBundle, Task> advance,
         CancellationToken cancellationToken
@@ -138,7 +138,12 @@ internal sealed class Drill(
         }
     }
 
-    private async Task<OpenedBundle> FetchAsync(BundleStore store, BundleRecord record, byte[] fileKey, CancellationToken cancellationToken)
+    private async Task<OpenedBundle> FetchAsync(
+        BundleStore store,
+        BundleMetadata record,
+        byte[] fileKey,
+        CancellationToken cancellationToken
+    )
     {
         try
         {

@@ -119,7 +119,7 @@ internal sealed class DrillRun(
         var expected = await Task.Run(() => Build(cancellationToken), cancellationToken);
         var content = RevisionRenderer.Render(
             expected.ControlPlane.Spec,
-            new ClusterFacts(bundle.Signers.ClusterId, bundle.Report.Manifest.Cluster.Endpoint, "cpctl")
+            new ClusterRenderInputs(bundle.Signers.ClusterId, bundle.Report.Manifest.Cluster.Endpoint, "cpctl")
         );
         report("starting etcd with the restored data");
         using var credentials = Credentials();
@@ -232,7 +232,7 @@ internal sealed class DrillRun(
         EtcdPage page;
         do
         {
-            page = await member.RangeAsync(RegistryKeys.ApiServices, null, PageSize, 0, cancellationToken);
+            page = await member.RangeAsync(WellKnownEtcdKeys.ApiServices, null, PageSize, 0, cancellationToken);
             foreach (var found in page.Values)
                 await member.DeleteAsync(found.Key, cancellationToken);
         } while (page.HasMore);

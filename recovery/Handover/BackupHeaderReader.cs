@@ -20,7 +20,7 @@ public static class BackupHeaderReader
 
     /// <summary>Answers a query on a node. The query and the answer are JSON.</summary>
     /// <exception cref="CpctlException">The backup can't be read.</exception>
-    public static async Task<string> AnswerAsync(BackupOpenServices access, string json, CancellationToken cancellationToken)
+    public static async Task<string> AnswerAsync(BackupOpenDependencies access, string json, CancellationToken cancellationToken)
     {
         var (query, paths) = (JsonSerializer.Deserialize(json, FileKeyExportJson.Default.BackupHeaderQuery)!, access.Services.Paths);
         var answer =
@@ -39,7 +39,7 @@ public static class BackupHeaderReader
         BackupHeaderQuery query,
         OpenBucket? openBucket,
         CancellationToken cancellationToken
-    ) => BackupErrors.ExplainAsync(query.Location, async () =>
+    ) => BackupErrorTranslator.ExplainAsync(query.Location, async () =>
         {
             var (isBundle, isBucket) = (BackupRepository.IsBundle(query.Location), BundleStoreOpener.IsBucket(query.Location));
             if (query.Kind == HeaderQueryKind.BundleOrListing && isBundle && !isBucket)

@@ -21,13 +21,13 @@ internal sealed record DecryptedFilePrefix((string Stanza, byte[] Bytes)? Key, b
         var id = "";
         var key = AgeHeader.Read(stream, Unwrap);
         var payload = start.AsSpan((int)stream.Position);
-        if (payload.Length < AgeChunks.SaltSize + AgeChunks.TagSize)
+        if (payload.Length < AgeChunkCipher.SaltSize + AgeChunkCipher.TagSize)
             throw new AgeException(AgeFailure.Damaged, "the file ends after its header");
 
-        using var chunks = new AgeChunks(key, payload[..AgeChunks.SaltSize]);
-        var rest = payload[AgeChunks.SaltSize..];
-        var chunk = rest[..Math.Min(rest.Length, AgeChunks.SealedSize)];
-        var plain = new byte[chunk.Length - AgeChunks.TagSize];
+        using var chunks = new AgeChunkCipher(key, payload[..AgeChunkCipher.SaltSize]);
+        var rest = payload[AgeChunkCipher.SaltSize..];
+        var chunk = rest[..Math.Min(rest.Length, AgeChunkCipher.SealedSize)];
+        var plain = new byte[chunk.Length - AgeChunkCipher.TagSize];
         return chunks.TryOpen(0, isLast: chunk.Length == rest.Length, chunk, plain)
             ? new DecryptedFilePrefix((id, key), plain)
             : throw new AgeException(AgeFailure.Damaged, "the file was changed or truncated in its first chunk");
@@ -49,7 +49,7 @@ internal sealed record DecryptedFilePrefix((string Stanza, byte[] Bytes)? Key, b
     /// <exception cref="InvalidDataException">The compressed data is damaged.</exception>
     public byte[] Uncompressed()
     {
-        if (FileFormat.Of(Plain.AsSpan(0, Math.Min(Plain.Length, FileFormat.HeadBytes))) != FileFormat.Zstd)
+        if (ForeignFileFormat.Of(Plain.AsSpan(0, Math.Min(Plain.Length, ForeignFileFormat.HeadBytes))) != ForeignFileFormat.Zstd)
             return Plain;
 
         try

@@ -9,7 +9,7 @@ using Cpctl.Recovery.Segments;
 namespace Cpctl.Recovery.Handover;
 
 /// <summary>
-/// Chooses the files of a backup in the order in which <see cref="PointInTimeReader"/> and <see cref="ChangeLog"/> try them, and collects
+/// Chooses the files of a backup in the order in which <see cref="PointInTimeReader"/> and <see cref="BackupChangeLog"/> try them, and collects
 /// their file keys. A key is added only after the file's decrypted start has shown that it is the expected file.
 /// </summary>
 /// <param name="identities">The user's keys.</param>
@@ -36,7 +36,7 @@ internal sealed class FileKeyCollector(
     /// <summary>Collects the decryption key of a backup bundle that is restored without segments.</summary>
     /// <exception cref="CpctlException">Exit code 1: the bundle is encrypted for other keys, or its start is damaged.</exception>
     public async Task AddBundleAsync(string location, byte[] start) =>
-        Add(await BackupErrors.ExplainAsync(location, () => Task.FromResult(DecryptedFilePrefix.Open(start, identities))));
+        Add(await BackupErrorTranslator.ExplainAsync(location, () => Task.FromResult(DecryptedFilePrefix.Open(start, identities))));
 
     /// <summary>
     /// Records a listing and returns its backups. If the user's key decrypts bundles of several clusters, returns no backup; the node then
@@ -101,7 +101,7 @@ internal sealed class FileKeyCollector(
         }
     }
 
-    private async Task<bool> OpensAnyAsync(string location, IEnumerable<BundleRecord> records, CancellationToken cancellationToken)
+    private async Task<bool> OpensAnyAsync(string location, IEnumerable<BundleMetadata> records, CancellationToken cancellationToken)
     {
         foreach (var record in records)
         {
@@ -144,14 +144,14 @@ internal sealed class FileKeyCollector(
 
     /// <returns>Null if the bundle is rejected.</returns>
     private async Task<DecryptedFilePrefix?> TryOpenAsync(
-        BundleRecord record,
+        BundleMetadata record,
         BackupHeaderReply answer,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return await BackupErrors.ExplainAsync(record.File, async () =>
+            return await BackupErrorTranslator.ExplainAsync(record.File, async () =>
             {
                 if (answer.Sha256 is { } found && found != record.Sha256)
                     throw new BundleException($"its SHA-256 is {found}, but its record says {record.Sha256}");

@@ -44,7 +44,7 @@ public sealed class FileKeyExport
         CancellationToken cancellationToken
     )
     {
-        var identities = IdentityFiles.Read(request.Sources.SelectMany(source => source.Identities).Distinct(StringComparer.Ordinal));
+        var identities = AgeKeyReader.Read(request.Sources.SelectMany(source => source.Identities).Distinct(StringComparer.Ordinal));
         if (identities.Count == 0)
             return null;
 

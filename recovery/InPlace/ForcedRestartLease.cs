@@ -18,7 +18,7 @@ internal static class ForcedRestartLease
 
     public static IReadOnlyList<string> Components { get; } = [ComponentNames.ControllerManager, ComponentNames.Scheduler];
 
-    public static string Key(string component) => RegistryKeys.ComponentLeases + component;
+    public static string Key(string component) => WellKnownEtcdKeys.ComponentLeases + component;
 
     /// <summary>Encodes the Lease as JSON, which API servers read as well as protobuf.</summary>
     /// <param name="uid">A new UID.</param>

@@ -12,7 +12,7 @@ namespace Cpctl.Recovery.InPlace;
 internal static class InPlaceKeyFilter
 {
     /// <summary>The etcd key prefixes of API server addresses and leader-election Leases, whose holders may no longer exist.</summary>
-    private static readonly string[] Scrubbed = [RegistryKeys.ApiServerAddresses, .. RecoveryEtcdKeyEditor.Leaderships];
+    private static readonly string[] Scrubbed = [WellKnownEtcdKeys.ApiServerAddresses, .. RecoveryEtcdKeyEditor.Leaderships];
 
     public static RestoreKeyAction Edit(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {

@@ -9,14 +9,14 @@ namespace Cpctl.Recovery.InPlace;
 /// <summary>Formats the plan of <c>cpctl restore --in-place</c> for the user.</summary>
 internal static class InPlacePlanText
 {
-    public static string Of(OpenedBackup backup, string node, InPlaceFacts situation, InPlacePlan plan, DateTimeOffset now)
+    public static string Of(OpenedBackup backup, string node, InPlaceObservations situation, InPlacePlan plan, DateTimeOffset now)
     {
         var made = backup.Bundle;
         return TerminalLine.Of(
             $"""
             restore --in-place would return this cluster to
             {backup.Display}:{RestorePlanText.PointInTimeOf(made)}
-              authority   {BundleSignerText.Of(backup.Bundle.Origin)}
+              authority   {BundleSignerDescription.Of(backup.Bundle.Origin)}
               lost        whatever was created, changed or deleted in the {Age(
                 now - made.Time
             )} since: revision {situation.Revision} now, {made.Revision} in the backup

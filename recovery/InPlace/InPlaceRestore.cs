@@ -17,7 +17,7 @@ namespace Cpctl.Recovery.InPlace;
 /// <summary>
 /// <c>cpctl restore --in-place</c>: returns a running cluster to one of its own backups. Resumes or aborts an unfinished restore.
 /// </summary>
-public sealed class InPlaceRestore(BackupOpenServices access, IUserDialog dialog)
+public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog dialog)
 {
     private const string Unchanged = "Nothing was changed.";
     private readonly NodeServices _services = access.Services;
@@ -55,7 +55,7 @@ public sealed class InPlaceRestore(BackupOpenServices access, IUserDialog dialog
             throw record.UnfinishedError();
         if (record is not null && arguments.DryRun)
             return Unfinished(record);
-        var reader = new InPlaceFactsReader(_services, etcd, node);
+        var reader = new InPlaceObserver(_services, etcd, node);
         var content = await ContentAsync(reader, node, backup, arguments, cancellationToken);
         InPlaceRequest order;
         if (record is not null)
@@ -103,7 +103,7 @@ public sealed class InPlaceRestore(BackupOpenServices access, IUserDialog dialog
         }
 
         using var cri = new CriClient(_services.Paths.RuntimeSocket, _services.Time);
-        var sequence = new InPlaceSequence(_services, cri, etcd, node);
+        var sequence = new InPlacePhaseSequence(_services, cri, etcd, node);
         return await dialog.ShowAsync(
             InPlacePhaseNames.All,
             progress => sequence.RunAsync(order, backup, progress, cancellationToken),
@@ -115,8 +115,8 @@ public sealed class InPlaceRestore(BackupOpenServices access, IUserDialog dialog
     /// Reads the backup's content and checks which CA signed it. The check is repeated when a restore resumes, because the file may since
     /// have been replaced by a forgery that claims to be the same backup.
     /// </summary>
-    private static Task<InPlaceBackupFacts> ContentAsync(
-        InPlaceFactsReader reader,
+    private static Task<InPlaceBackupContent> ContentAsync(
+        InPlaceObserver reader,
         NodeIdentity node,
         OpenedBackup backup,
         InPlaceArguments arguments,
@@ -135,7 +135,7 @@ public sealed class InPlaceRestore(BackupOpenServices access, IUserDialog dialog
             ? "Nothing to do: there is no unfinished restore in place on this node.\n"
             : await new AbortSequence(_services, node, dialog).RunAsync(
                 record.Token,
-                (recovery, progress, token) => new InPlaceAbort(recovery).RunAsync(progress, token),
+                (recovery, progress, token) => new InPlaceRestoreAbort(recovery).RunAsync(progress, token),
                 "The restore is aborted. The node's etcd, API server, operator and agent start again with their previous state. "
                     + "Nodes that were removed from etcd in the meantime join again by themselves.",
                 cancellationToken

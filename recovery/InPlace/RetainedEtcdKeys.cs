@@ -16,35 +16,35 @@ internal static class RetainedEtcdKeys
     /// </summary>
     public static IReadOnlyList<string> Folders { get; } =
     [
-        RegistryKeys.ControlPlaneNodes,
-        RegistryKeys.Nodes,
-        RegistryKeys.CsiNodes,
-        RegistryKeys.NodeLeases,
+        WellKnownEtcdKeys.ControlPlaneNodes,
+        WellKnownEtcdKeys.Nodes,
+        WellKnownEtcdKeys.CsiNodes,
+        WellKnownEtcdKeys.NodeLeases,
         // Keep the RBAC objects of the current nodes and of the running cpctl release.
-        RegistryKeys.ClusterRoles + "cpctl:",
-        RegistryKeys.ClusterRoleBindings + "cpctl:",
+        WellKnownEtcdKeys.ClusterRoles + "cpctl:",
+        WellKnownEtcdKeys.ClusterRoleBindings + "cpctl:",
         // Keep the static pod revisions, so that no number is reused. Keep the cluster's keys, which are encrypted for today's nodes.
-        RegistryKeys.Revisions,
-        RegistryKeys.Signers,
+        WellKnownEtcdKeys.Revisions,
+        WellKnownEtcdKeys.Signers,
         .. ObjectsKeptOnRestore.Revocable,
         // Keep cpctl's history of operations, so that users can still see what led to the restore.
-        RegistryKeys.History,
-        RegistryKeys.CertificateSigningRequests,
+        WellKnownEtcdKeys.History,
+        WellKnownEtcdKeys.CertificateSigningRequests,
         // Keep the ConfigMaps with the addresses of the current API servers and their CAs.
-        RegistryKeys.ConfigMaps + "kube-public/cluster-info",
-        RegistryKeys.ConfigMaps + "kube-system/extension-apiserver-authentication",
-        RegistryKeys.KubernetesEndpoints,
-        RegistryKeys.KubernetesEndpointSlice,
+        WellKnownEtcdKeys.ConfigMaps + "kube-public/cluster-info",
+        WellKnownEtcdKeys.ConfigMaps + "kube-system/extension-apiserver-authentication",
+        WellKnownEtcdKeys.KubernetesEndpoints,
+        WellKnownEtcdKeys.KubernetesEndpointSlice,
         // Keep the progress of an adoption from kubeadm, so that nodes stay adopted and finished tasks do not run again.
-        .. RegistryKeys.HandOver,
+        .. WellKnownEtcdKeys.HandOver,
         // Keep the EtcdBackups, because the bundles created after the restored backup still exist.
-        RegistryKeys.EtcdBackups,
-        RegistryKeys.CustomResourceDefinitions + "controlplanes.cpctl.dev",
-        RegistryKeys.CustomResourceDefinitions + "controlplanenodes.cpctl.dev",
-        RegistryKeys.CustomResourceDefinitions + "etcdbackups.cpctl.dev",
-        RegistryKeys.CustomResourceDefinitions + "nodepools.cpctl.dev",
+        WellKnownEtcdKeys.EtcdBackups,
+        WellKnownEtcdKeys.CustomResourceDefinitions + "controlplanes.cpctl.dev",
+        WellKnownEtcdKeys.CustomResourceDefinitions + "controlplanenodes.cpctl.dev",
+        WellKnownEtcdKeys.CustomResourceDefinitions + "etcdbackups.cpctl.dev",
+        WellKnownEtcdKeys.CustomResourceDefinitions + "nodepools.cpctl.dev",
     ];
 
     public static bool Has(string key) =>
-        key == RegistryKeys.ControlPlane || Folders.Any(folder => key.StartsWith(folder, StringComparison.Ordinal));
+        key == WellKnownEtcdKeys.ControlPlane || Folders.Any(folder => key.StartsWith(folder, StringComparison.Ordinal));
 }

@@ -20,7 +20,7 @@ internal sealed record RetainedKeyValues(long Revision, IReadOnlyDictionary<stri
     {
         var stored = await EtcdKeyValues.ReadAsync(
             etcd,
-            [.. RetainedEtcdKeys.Folders, .. ObjectsKeptOnRestore.Overlaid, RegistryKeys.ControlPlane],
+            [.. RetainedEtcdKeys.Folders, .. ObjectsKeptOnRestore.Overlaid, WellKnownEtcdKeys.ControlPlane],
             cancellationToken
         );
         return new RetainedKeyValues(stored.Revision, stored.Values);

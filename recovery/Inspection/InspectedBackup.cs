@@ -20,7 +20,7 @@ public sealed record InspectedBackup(BundleVerifyResult? Bundle, SnapshotReport?
     /// <param name="identities">The key files to try on a bundle.</param>
     /// <exception cref="CpctlException">The file can't be fetched or opened, or is not a backup.</exception>
     public static async Task<InspectedBackup> ReadAsync(
-        BackupOpenServices access,
+        BackupOpenDependencies access,
         string backup,
         IReadOnlyList<string> identities,
         CancellationToken cancellationToken
@@ -31,8 +31,8 @@ public sealed record InspectedBackup(BundleVerifyResult? Bundle, SnapshotReport?
         if (!await BackupFileOpener.IsBundleAsync(path, identities))
             return new(null, await ReadSnapshotAsync(path, cancellationToken));
 
-        var keys = IdentityFiles.ReadAny(identities);
-        var bundle = await BackupErrors.ExplainAsync(path, () => BackupFileReader.ReadBundleAsync(path, keys, cancellationToken));
+        var keys = AgeKeyReader.ReadAny(identities);
+        var bundle = await BackupErrorTranslator.ExplainAsync(path, () => BackupFileReader.ReadBundleAsync(path, keys, cancellationToken));
         return new(bundle, bundle.Snapshot);
     }
 

@@ -58,7 +58,7 @@ internal static class ObjectRestorePlan
             return Step(candidate.IsSelected ? ObjectRestoreAction.Leave : ObjectRestoreAction.None, RestoreExclusions.OfCpctl);
 
         // A PersistentVolume that the user did not select is restored only if its PersistentVolumeClaim is being created.
-        if (!candidate.IsSelected && past.Kind.Id == ObjectKind.Volumes && live?.IsWrittenBy(OwnershipRestore.Unlinked) != true)
+        if (!candidate.IsSelected && past.Kind.Id == ObjectKind.Volumes && live?.IsWrittenBy(OwnershipPatch.Unlinked) != true)
             return Step(ObjectRestoreAction.None);
         if (live is { IsBeingDeleted: true })
             return Step(ObjectRestoreAction.Refuse, "it is being deleted; repeat the command when it is gone");
@@ -76,7 +76,7 @@ internal static class ObjectRestorePlan
             && !JsonNode.DeepEquals(ObjectDiff.Content(RestoreRequestBody.ToReplace(past, live)), ObjectDiff.Content(live));
         var otherVolume = VolumeBindingRule.Mismatch(past, live);
         return differs && overwrites ? Step(ObjectRestoreAction.Overwrite, otherVolume)
-            : live.IsWrittenBy(OwnershipRestore.Unlinked)
+            : live.IsWrittenBy(OwnershipPatch.Unlinked)
                 ? Step(ObjectRestoreAction.Link, "an earlier restore did not set its owners and field managers")
             : otherVolume is not null ? Step(ObjectRestoreAction.Keep, otherVolume)
             : differs ? Step(ObjectRestoreAction.Keep, "it differs from the backup; --overwrite replaces it")
@@ -140,7 +140,7 @@ internal enum ObjectRestoreAction
     /// <summary>Reserves an existing PersistentVolume for a PersistentVolumeClaim that the restore creates.</summary>
     Bind,
 
-    /// <summary>Restores only the object's ownerReferences and managedFields (<see cref="OwnershipRestore"/>).</summary>
+    /// <summary>Restores only the object's ownerReferences and managedFields (<see cref="OwnershipPatch"/>).</summary>
     Link,
 
     /// <summary>Nothing to do: the live object equals the one in the backup.</summary>

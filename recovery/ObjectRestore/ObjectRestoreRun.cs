@@ -30,11 +30,11 @@ public sealed class ObjectRestoreRun(
         // Read the objects and stop the backup's temporary API server before prompting, because the user may take long to answer.
         var (moment, objects) = await past.ReadAsync(
             arguments.Source,
-            async served => (served, await BackupObjects.ReadAsync(served, arguments.Selection, arguments.Into, cancellationToken)),
+            async served => (served, await SelectedBackupObjects.ReadAsync(served, arguments.Selection, arguments.Into, cancellationToken)),
             cancellationToken
         );
         using var client = connect();
-        var writer = new ObjectWriter(client, objects.Kinds, time);
+        var writer = new RestoredObjectWriter(client, objects.Kinds, time);
         var observed = await ApiErrorTranslator.ExplainAsync(() => writer.ObserveAsync(objects.Candidates, cancellationToken));
         var steps = ObjectRestorePlan.Of(observed, arguments.Overwrite);
         var plan =

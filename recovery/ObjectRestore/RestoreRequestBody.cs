@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.ObjectRestore;
 internal static class RestoreRequestBody
 {
     /// <summary>
-    /// The metadata fields that the cluster assigns. They include owners and field managers, which <see cref="OwnershipRestore"/> sets
+    /// The metadata fields that the cluster assigns. They include owners and field managers, which <see cref="OwnershipPatch"/> sets
     /// later.
     /// </summary>
     private static readonly string[] AssignedMetadata =

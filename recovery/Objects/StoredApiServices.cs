@@ -20,7 +20,7 @@ internal static class StoredApiServices
             snapshot,
             (key, value) =>
             {
-                if (RegistryKeys.IsBelow(key, RegistryKeys.ApiServices))
+                if (WellKnownEtcdKeys.IsBelow(key, WellKnownEtcdKeys.ApiServices))
                     found.Add(Parse(value));
             },
             cancellationToken

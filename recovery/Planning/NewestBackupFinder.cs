@@ -30,7 +30,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
         PointInTime.Parse(at, time).Time is { } exact ? Rfc3339.Milliseconds(exact) : at;
 
     /// <summary>Whether a path or URL ends in a name that cpctl gives to bundles.</summary>
-    public static bool IsBundle(string location) => BundleRecord.IsBundleName(Path.GetFileName(location));
+    public static bool IsBundle(string location) => BundleMetadata.IsBundleName(Path.GetFileName(location));
 
     /// <summary>The timestamp at the start of a bundle's standard file name; null for any other name.</summary>
     public static DateTimeOffset? TimeInName(string name) =>
@@ -44,7 +44,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
         string location,
         Func<string, DateTimeOffset?>? modifiedAt,
         CancellationToken cancellationToken
-    ) => BackupErrors.ExplainAsync<IReadOnlyList<InventoryBackup>>(location, async () =>
+    ) => BackupErrorTranslator.ExplainAsync<IReadOnlyList<InventoryBackup>>(location, async () =>
         {
             var (place, only) = Split(location);
             var listed = (await store.ListAsync(cancellationToken)).Where(bundle => only is null || bundle.Name == only).ToList();
@@ -138,7 +138,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
     private static (string Place, string? Bundle) Split(string location) =>
         location.TrimEnd('/') is var path && IsBundle(path) ? BundleStoreOpener.Split(path) : (path, null);
 
-    private static LastWrite Of(BundleRecord record) => new(record.CreatedAt, record.EtcdClusterId, record.Revision);
+    private static LastWrite Of(BundleMetadata record) => new(record.CreatedAt, record.EtcdClusterId, record.Revision);
 
     private static LastWrite Of(BaseBackup baseBackup, PointInTime pointInTime) =>
         baseBackup.SegmentsTo(pointInTime).LastOrDefault()?.Name is not { } last ? Of(baseBackup.Record)

@@ -220,7 +220,7 @@ internal sealed class BackupCatalog(IReadOnlyList<BaseBackup> baseBackups, IRead
 }
 
 /// <summary>A verified full backup (bundle), and the incremental backup files (segments) of the same etcd cluster.</summary>
-internal sealed record BaseBackup(BundleRecord Record, SegmentChains Chains)
+internal sealed record BaseBackup(BundleMetadata Record, SegmentChains Chains)
 {
     public EtcdLineage? History => EtcdLineage.Of(Record);
 

@@ -20,7 +20,7 @@ public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes
     /// <param name="isBundle">Whether the command takes only a bundle, so that the default is the newest one.</param>
     /// <exception cref="CpctlException">No location is given or configured (exit code 2), or the cluster does not answer.</exception>
     public static async Task<BackupLocation> FindAsync(
-        BackupOpenServices access,
+        BackupOpenDependencies access,
         string? location,
         string? at,
         bool isBundle,
@@ -50,7 +50,7 @@ public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes
     /// <param name="progress">Receives a message if the default location is used.</param>
     /// <exception cref="CpctlException">As <see cref="FindAsync"/>, or exit code 2: the backup is only on other nodes.</exception>
     public static async Task<string> OrDefaultAsync(
-        BackupOpenServices access,
+        BackupOpenDependencies access,
         string? location,
         string? at,
         bool isBundle,

@@ -13,7 +13,7 @@ namespace Cpctl.Recovery.PointsInTime;
 /// </summary>
 internal sealed class BackupRepository : IDisposable
 {
-    private readonly BackupOpenServices _access;
+    private readonly BackupOpenDependencies _access;
     private readonly BundleStore _store;
     private readonly IReadOnlyList<string> _identities;
     private readonly IReadOnlyList<IAgeIdentity> _keys;
@@ -22,7 +22,7 @@ internal sealed class BackupRepository : IDisposable
     private int _applied;
 
     private BackupRepository(
-        BackupOpenServices access,
+        BackupOpenDependencies access,
         BundleStore store,
         IReadOnlyList<string> identities,
         IReadOnlyList<IAgeIdentity> keys,
@@ -57,22 +57,22 @@ internal sealed class BackupRepository : IDisposable
     /// <summary>Whether the location is one file, and not a directory or a bucket's folder.</summary>
     public static bool IsBundle(string location) =>
         BundleStoreOpener.IsBucket(location)
-            ? BundleRecord.IsBundleName(BundleStoreOpener.Split(location).Name)
+            ? BundleMetadata.IsBundleName(BundleStoreOpener.Split(location).Name)
             : !Directory.Exists(location);
 
     /// <exception cref="CpctlException">Exit code 2: the location has no verified bundle, or bundles of several clusters.</exception>
     public static async Task<BackupRepository> OpenAsync(
-        BackupOpenServices access,
+        BackupOpenDependencies access,
         BackupSource source,
         CancellationToken cancellationToken
     )
     {
         var (place, only) = IsBundle(source.Location) ? BundleStoreOpener.Split(source.Location) : (source.Location, null);
-        var keys = IdentityFiles.ReadAny(source.Identities);
+        var keys = AgeKeyReader.ReadAny(source.Identities);
         var store = await new BundleStoreOpener(access).OpenAsync(place, cancellationToken);
         try
         {
-            return await BackupErrors.ExplainAsync(place, async () =>
+            return await BackupErrorTranslator.ExplainAsync(place, async () =>
             {
                 var bundles = (await store.ListAsync(cancellationToken)).Where(bundle => only is null || bundle.Name == only).ToList();
                 if (keys is [FileKeyIdentity seen])
@@ -114,11 +114,14 @@ internal sealed class BackupRepository : IDisposable
     /// <exception cref="CpctlException">
     /// As <see cref="BackupFileOpener"/>, or exit code 1: the bundle does not match its metadata file.
     /// </exception>
-    public async Task<(OpenedBundle Bundle, ChainReader Chain)> OpenAsync(BaseBackup baseBackup, CancellationToken cancellationToken)
+    public async Task<(OpenedBundle Bundle, SegmentChainReader Chain)> OpenAsync(BaseBackup baseBackup, CancellationToken cancellationToken)
     {
         var bundle = await BackupFileOpener.OpenAsync(_access, NameOf(baseBackup), _identities, cancellationToken);
         if (Mismatch(_bundles[baseBackup.Record.File], bundle) is not { } why)
-            return (bundle, new ChainReader(_store, baseBackup, bundle, (_, stanzas) => AgeHeader.Unwrap(stanzas, _keys), Skipped.Add));
+            return (
+                bundle,
+                new SegmentChainReader(_store, baseBackup, bundle, (_, stanzas) => AgeHeader.Unwrap(stanzas, _keys), Skipped.Add)
+            );
 
         bundle.Dispose();
         throw new CpctlException(ExitCode.Failed, $"{NameOf(baseBackup)} is damaged", why, "Use another copy of it, or an earlier backup.");
@@ -128,7 +131,10 @@ internal sealed class BackupRepository : IDisposable
     /// <exception cref="CpctlException">
     /// Exit code 4: the store does not answer. Exit code 1: the workstation neither sent the bundle's key nor rejected the bundle.
     /// </exception>
-    public async Task<(OpenedBundle Bundle, ChainReader Chain)?> TryOpenAsync(BaseBackup baseBackup, CancellationToken cancellationToken)
+    public async Task<(OpenedBundle Bundle, SegmentChainReader Chain)?> TryOpenAsync(
+        BaseBackup baseBackup,
+        CancellationToken cancellationToken
+    )
     {
         if (FileKeys is { } fileKeys && !fileKeys.Chosen.Contains(baseBackup.Record.File))
         {
@@ -159,7 +165,7 @@ internal sealed class BackupRepository : IDisposable
     /// <exception cref="IOException">The destination can't be read.</exception>
     public async Task VerifyAsync(
         Func<string, bool> etcds,
-        (BaseBackup BaseBackup, ChainReader Chain) chosen,
+        (BaseBackup BaseBackup, SegmentChainReader Chain) chosen,
         Func<long, DateTimeOffset, bool> matters,
         CancellationToken cancellationToken
     )

@@ -13,7 +13,11 @@ internal static class PointInTimeReader
     /// Exit code 2: nothing is stored for the point in time, or no key was given. Exit code 1: the bundle or a segment is damaged or
     /// missing. Exit code 3: the backups of several etcd clusters cover the point in time.
     /// </exception>
-    public static async Task<OpenedBundle> OpenAsync(BackupOpenServices access, BackupSource source, CancellationToken cancellationToken)
+    public static async Task<OpenedBundle> OpenAsync(
+        BackupOpenDependencies access,
+        BackupSource source,
+        CancellationToken cancellationToken
+    )
     {
         if (source.At is null && BackupRepository.IsBundle(source.Location))
             return await BackupFileOpener.OpenAsync(access, source.Location, source.Identities, cancellationToken);
@@ -31,7 +35,7 @@ internal static class PointInTimeReader
             var isChosen = false;
             try
             {
-                isChosen = await BackupErrors.ExplainAsync(location.NameOf(baseBackup), async () =>
+                isChosen = await BackupErrorTranslator.ExplainAsync(location.NameOf(baseBackup), async () =>
                 {
                     await SegmentReplay.RunAsync(bundle, chain, pointInTime, source.At ?? "latest", Path.GetTempPath(), cancellationToken);
                     return await ConfirmAsync(location, baseBackup with { End = chain.End }, chain, pointInTime, cancellationToken);
@@ -95,7 +99,7 @@ internal static class PointInTimeReader
     private static async Task<bool> ConfirmAsync(
         BackupRepository location,
         BaseBackup read,
-        ChainReader chain,
+        SegmentChainReader chain,
         PointInTime pointInTime,
         CancellationToken cancellationToken
     )
@@ -156,7 +160,7 @@ internal static class PointInTimeReader
     private static IEnumerable<(StoredBundle Bundle, CpctlException Error)> LaterFailures(
         BackupRepository location,
         BaseBackup read,
-        ChainReader chain,
+        SegmentChainReader chain,
         PointInTime pointInTime
     ) =>
         from failure in location.Failures
@@ -169,7 +173,7 @@ internal static class PointInTimeReader
     /// Warns of the newest bundle that was skipped because it could not be opened; null if there is none. It may be genuine: a bundle from
     /// after a CA rotation looks forged when it is checked with an earlier bundle's CAs.
     /// </summary>
-    private static string? PassedOver(BackupRepository location, BaseBackup read, ChainReader chain, PointInTime pointInTime)
+    private static string? PassedOver(BackupRepository location, BaseBackup read, SegmentChainReader chain, PointInTime pointInTime)
     {
         var later = LaterFailures(location, read, chain, pointInTime).ToList();
         if (later.Count == 0)
@@ -208,7 +212,7 @@ public sealed record BackupSource(string Location, string? At, IReadOnlyList<str
     /// <exception cref="CpctlException">Exit code 2: the text is not a point in time.</exception>
     internal PointInTime PointInTimeOf(string text, TimeProvider time) =>
         PointInTime.Parse(
-            IdentityFiles.ReadAny(Identities) is [FileKeyIdentity keys] ? keys.Moments.GetValueOrDefault(text, text) : text,
+            AgeKeyReader.ReadAny(Identities) is [FileKeyIdentity keys] ? keys.Moments.GetValueOrDefault(text, text) : text,
             time
         );
 }

@@ -16,7 +16,7 @@ internal static class SegmentReplay
     /// <exception cref="IOException">The destination can't be read, or there is no room for temporary files.</exception>
     public static async Task RunAsync(
         OpenedBundle bundle,
-        ChainReader chain,
+        SegmentChainReader chain,
         PointInTime pointInTime,
         string asked,
         string directory,

@@ -33,7 +33,7 @@ internal sealed record EtcdDataSummary(WalTail Log, LastWrite LastWrite, BackupS
                 database,
                 (key, value) =>
                 {
-                    if (RegistryKeys.Is(key, RegistryKeys.ControlPlane))
+                    if (WellKnownEtcdKeys.Is(key, WellKnownEtcdKeys.ControlPlane))
                         values[Encoding.UTF8.GetString(key)] = value.ToArray();
                     else if (IsLeadership(key))
                         times.Add(RenewedAt(value));
@@ -71,8 +71,8 @@ internal sealed record EtcdDataSummary(WalTail Log, LastWrite LastWrite, BackupS
     /// Whether the key is a leader-election Lease. Only control-plane nodes write those, so a worker's clock can't make data look newer.
     /// </summary>
     private static bool IsLeadership(ReadOnlySpan<byte> key) =>
-        RegistryKeys.IsBelow(key, RegistryKeys.OperatorLeases)
-        || RegistryKeys.Is(key, RegistryKeys.ComponentLeases + "kube-controller-manager");
+        WellKnownEtcdKeys.IsBelow(key, WellKnownEtcdKeys.OperatorLeases)
+        || WellKnownEtcdKeys.Is(key, WellKnownEtcdKeys.ComponentLeases + "kube-controller-manager");
 
     private static ProtoReader Field(ReadOnlySpan<byte> message, int number)
     {

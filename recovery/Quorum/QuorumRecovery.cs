@@ -34,7 +34,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
             return await AbortAsync(record, node, cancellationToken);
         if (AbortMarker.Objection(new RecoveryFiles(services.Paths), "the recovery", "cpctl recover quorum --abort") is { } givenUp)
             throw givenUp;
-        var reader = new QuorumFactsReader(services.Paths, node, etcd.Pool, services.Time);
+        var reader = new QuorumObserver(services.Paths, node, etcd.Pool, services.Time);
         var acts = arguments is { Yes: true, DryRun: false };
         if (record is not null && !acts)
             return Unfinished(record);
@@ -58,7 +58,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         }
 
         using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
-        var sequence = new RecoverSequence(services, cri, reader);
+        var sequence = new QuorumRecoverySequence(services, cri, reader);
         return await dialog.ShowAsync(
             RecoverPhaseNames.All,
             progress => sequence.RunAsync(record, node, progress, cancellationToken),
@@ -80,7 +80,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         }
 
         using var etcd = NodeEtcdAccess.Open(services);
-        var reader = new QuorumFactsReader(services.Paths, NodeIdentity.TryLoad(services.Paths)!, etcd.Pool, services.Time);
+        var reader = new QuorumObserver(services.Paths, NodeIdentity.TryLoad(services.Paths)!, etcd.Pool, services.Time);
         try
         {
             var situation = await reader.ReadAsync(cancellationToken);
@@ -136,7 +136,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
             ? "Nothing to do: there is no unfinished recovery on this node.\n"
             : await new AbortSequence(services, node, dialog).RunAsync(
                 record.Token,
-                (recovery, progress, token) => new RecoverAbort(recovery).RunAsync(progress, token),
+                (recovery, progress, token) => new QuorumRecoveryAbort(recovery).RunAsync(progress, token),
                 "The recovery is aborted. The node's etcd, API server, operator and agent start again with their previous state.",
                 cancellationToken
             );

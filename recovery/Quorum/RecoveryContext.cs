@@ -51,10 +51,10 @@ internal sealed class RecoveryContext(
 
     public StaticPodState Pods => new(Cri, Paths, Node.Name);
 
-    public StaticPodStop Stop => new(Cri, Node.Name, Polling);
+    public StaticPodStopper Stop => new(Cri, Node.Name, Polling);
 
     /// <param name="pods">Name prefixes of the pods whose logs are quoted in the error if the wait fails.</param>
-    public KubeletWait Wait(params string[] pods) => new(new NodeServices(Time, host, Paths), Cri, Polling, pods);
+    public KubeletConditionWaiter Wait(params string[] pods) => new(new NodeServices(Time, host, Paths), Cri, Polling, pods);
 
     public void Record(string phase, string step, string? detail) => Journal.Append(phase, step, PhaseJournalState.Done, detail);
 

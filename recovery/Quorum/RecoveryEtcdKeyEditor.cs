@@ -20,11 +20,11 @@ internal sealed class RecoveryEtcdKeyEditor(RestoredMember member, long epoch, b
     /// <summary>
     /// The key prefixes of leader-election Leases, whose holders may be gone. They are dropped, so nobody waits for their expiry.
     /// </summary>
-    public static readonly string[] Leaderships = [RegistryKeys.ComponentLeases, RegistryKeys.OperatorLeases];
+    public static readonly string[] Leaderships = [WellKnownEtcdKeys.ComponentLeases, WellKnownEtcdKeys.OperatorLeases];
 
     public RestoreKeyAction Edit(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
-        if (RegistryKeys.Is(key, RegistryKeys.ControlPlane))
+        if (WellKnownEtcdKeys.Is(key, WellKnownEtcdKeys.ControlPlane))
             return RestoreKeyAction.Replace(ControlPlane(value));
         var name = Encoding.UTF8.GetString(key);
         return Leaderships.Any(folder => name.StartsWith(folder, StringComparison.Ordinal)) ? RestoreKeyAction.Drop : RestoreKeyAction.Keep;

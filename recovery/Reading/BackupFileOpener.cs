@@ -10,7 +10,7 @@ internal static class BackupFileOpener
     /// <param name="bundle">A path, "-" (standard input), or s3://BUCKET/NAME.</param>
     /// <exception cref="CpctlException">Exit code 2: the file is unreadable, or no key was given. 1: it is damaged.</exception>
     public static async Task<OpenedBundle> OpenAsync(
-        BackupOpenServices access,
+        BackupOpenDependencies access,
         string bundle,
         IReadOnlyList<string> identities,
         CancellationToken cancellationToken
@@ -41,13 +41,13 @@ internal static class BackupFileOpener
             );
         }
 
-        var keys = IdentityFiles.ReadAny(identities);
-        return await BackupErrors.ExplainAsync(name ?? path, () => OpenedBundle.OpenAsync(path, keys, cancellationToken));
+        var keys = AgeKeyReader.ReadAny(identities);
+        return await BackupErrorTranslator.ExplainAsync(name ?? path, () => OpenedBundle.OpenAsync(path, keys, cancellationToken));
     }
 
     /// <exception cref="CpctlException">Exit code 2: the file is unreadable, is ASCII-armored age, or needs a key.</exception>
     public static Task<bool> IsBundleAsync(string path, IReadOnlyList<string> identities) =>
-        BackupErrors.ExplainAsync(path, () => Task.FromResult(
+        BackupErrorTranslator.ExplainAsync(path, () => Task.FromResult(
                 BackupFileReader.KindOf(path) switch
                 {
                     BackupKind.Armored => throw new CpctlException(

@@ -19,13 +19,13 @@ internal sealed class LocalBundle : IDisposable
     /// <exception cref="CpctlException">
     /// The backup can't be fetched or decompressed, does not match its metadata file, or has a format that is not a backup.
     /// </exception>
-    public static async Task<LocalBundle> OpenAsync(BackupOpenServices access, string bundle, CancellationToken cancellationToken)
+    public static async Task<LocalBundle> OpenAsync(BackupOpenDependencies access, string bundle, CancellationToken cancellationToken)
     {
         var copies = Directory.CreateTempSubdirectory("cpctl-bundle-");
         try
         {
             var path = BundleStoreOpener.IsBucket(bundle) ? await FetchAsync(access, bundle, copies, cancellationToken) : bundle;
-            path = await BackupErrors.ExplainAsync(bundle, () =>
+            path = await BackupErrorTranslator.ExplainAsync(bundle, () =>
                 new SeekableBackupCopy(access, copies).SeekableAsync(path, cancellationToken)
             );
             if (path != bundle)
@@ -43,7 +43,7 @@ internal sealed class LocalBundle : IDisposable
     public void Dispose() => _copied?.Delete(recursive: true);
 
     private static async Task<string> FetchAsync(
-        BackupOpenServices access,
+        BackupOpenDependencies access,
         string bundle,
         DirectoryInfo local,
         CancellationToken cancellationToken
@@ -51,7 +51,7 @@ internal sealed class LocalBundle : IDisposable
     {
         var (place, name) = BundleStoreOpener.Split(bundle);
         using var source = await new BundleStoreOpener(access).OpenAsync(place, cancellationToken);
-        await BackupErrors.ExplainAsync(bundle, async () =>
+        await BackupErrorTranslator.ExplainAsync(bundle, async () =>
         {
             var found = (await source.ListAsync(cancellationToken)).FirstOrDefault(one => one.Name == name)
                 ?? throw new CpctlException(

@@ -11,7 +11,7 @@ namespace Cpctl.Recovery.Reading;
 
 /// <summary>Turns a pipe or a compressed file into a seekable file, and rejects known formats that are not backups.</summary>
 /// <param name="directory">Receives the copies. It must be private, because a snapshot contains every Secret.</param>
-internal sealed class SeekableBackupCopy(BackupOpenServices access, DirectoryInfo directory)
+internal sealed class SeekableBackupCopy(BackupOpenDependencies access, DirectoryInfo directory)
 {
     private const int Chunk = 1 << 20;
 
@@ -61,8 +61,8 @@ internal sealed class SeekableBackupCopy(BackupOpenServices access, DirectoryInf
     private async Task<string> UncompressedAsync(string path, string name, CancellationToken cancellationToken)
     {
         await using var input = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-        var head = new byte[FileFormat.HeadBytes];
-        var format = FileFormat.Of(
+        var head = new byte[ForeignFileFormat.HeadBytes];
+        var format = ForeignFileFormat.Of(
             head.AsSpan(0, await input.ReadAtLeastAsync(head, head.Length, throwOnEndOfStream: false, cancellationToken))
         );
         if (format is null)
@@ -74,7 +74,7 @@ internal sealed class SeekableBackupCopy(BackupOpenServices access, DirectoryInf
         try
         {
             await using Stream content =
-                format == FileFormat.Gzip ? new GZipStream(input, CompressionMode.Decompress) : new DecompressionStream(input);
+                format == ForeignFileFormat.Gzip ? new GZipStream(input, CompressionMode.Decompress) : new DecompressionStream(input);
             await CopyAsync(content, target, name, cancellationToken);
             return target;
         }

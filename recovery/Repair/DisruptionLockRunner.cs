@@ -12,7 +12,7 @@ namespace Cpctl.Recovery.Repair;
 /// <param name="endpoints">Client URLs of the etcd members.</param>
 /// <param name="report">Prints what the command waits for.</param>
 public sealed class DisruptionLockRunner(
-    IGateStore store,
+    IDisruptionGateStore store,
     IReadOnlyCollection<string> endpoints,
     TimeProvider time,
     Func<string, Task> report

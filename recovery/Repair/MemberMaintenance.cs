@@ -66,7 +66,9 @@ public sealed class MemberMaintenance(NodeServices services, Func<string, Task> 
         }
 
         if (!dryRun)
-            await EtcdErrors.ExplainAsync(() => etcd.Pool.At(leader.Info.ClientUrl!).MoveLeaderAsync(target.Id, cancellationToken));
+            await EtcdErrorTranslator.ExplainAsync(() =>
+                etcd.Pool.At(leader.Info.ClientUrl!).MoveLeaderAsync(target.Id, cancellationToken)
+            );
         await SayAsync($"leadership {(dryRun ? "would move" : "moved")} from {leader.Info.Display} to {target.Info.Display}");
     }
 
@@ -85,7 +87,9 @@ public sealed class MemberMaintenance(NodeServices services, Func<string, Task> 
         foreach (var alarm in view.Alarms)
         {
             if (!dryRun)
-                await EtcdErrors.ExplainAsync(() => etcd.Pool.At(view.Leader!.Info.ClientUrl!).DisarmAsync(alarm, cancellationToken));
+                await EtcdErrorTranslator.ExplainAsync(() =>
+                    etcd.Pool.At(view.Leader!.Info.ClientUrl!).DisarmAsync(alarm, cancellationToken)
+                );
             await SayAsync(
                 $"alarm {alarm.Kind} of {view.Find(alarm.MemberId)?.Info.Display ?? MemberId.ToText(alarm.MemberId)} "
                     + $"{(dryRun ? "would be disarmed" : "disarmed; etcd raises it again at the next write if the database is still full")}"
@@ -132,7 +136,7 @@ public sealed class MemberMaintenance(NodeServices services, Func<string, Task> 
     private async Task DoAsync(NodeEtcdAccess etcd, ClusterView view, MaintenanceStep step, CancellationToken cancellationToken)
     {
         var started = services.Time.GetTimestamp();
-        await EtcdErrors.ExplainAsync(() => new MaintenanceExecutor(etcd.Pool).ExecuteAsync(view, step, cancellationToken));
+        await EtcdErrorTranslator.ExplainAsync(() => new MaintenanceExecutor(etcd.Pool).ExecuteAsync(view, step, cancellationToken));
         await SayAsync($"{step.Text} ({services.Time.GetElapsedTime(started).TotalSeconds:0.0} s)");
     }
 

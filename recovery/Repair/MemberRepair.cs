@@ -45,7 +45,9 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
         if (dryRun)
         {
             var step = Checked(
-                await EtcdErrors.ExplainAsync(() => new DivergedMemberRepair(etcd.Pool).DecideAsync(first, given, cancellationToken))
+                await EtcdErrorTranslator.ExplainAsync(() =>
+                    new DivergedMemberRepair(etcd.Pool).DecideAsync(first, given, cancellationToken)
+                )
             );
             await report(step is MemberRepairStep.Nothing ? step.Text : $"would {step.Text}");
             return;
@@ -61,7 +63,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
         await report($"{string.Join(", ", removed.Select(member => member.Name))} votes again, and all members hold the same keys");
     }
 
-    private async Task<List<MemberInfo>> RepairAsync(
+    private async Task<List<EtcdMemberListEntry>> RepairAsync(
         NodeEtcdAccess etcd,
         ClusterView first,
         string? given,
@@ -71,7 +73,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
     {
         var repair = new DivergedMemberRepair(etcd.Pool);
         var observer = new ClusterObserver(etcd.Pool);
-        List<MemberInfo> removed = [];
+        List<EtcdMemberListEntry> removed = [];
         var view = first;
         long? failingSince = null;
         while (true)
@@ -99,7 +101,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
             }
             catch (EtcdException e)
             {
-                throw EtcdErrors.Explained(e);
+                throw EtcdErrorTranslator.Explained(e);
             }
 
             await Task.Delay(Poll, services.Time, cancellationToken);
@@ -143,9 +145,14 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
     /// Whether a failed repair step should be retried. An etcd error always is. A safety refusal is retried only after the repair has
     /// removed a member, because the removal can leave the cluster unhealthy for a moment.
     /// </summary>
-    private static bool IsTransient(List<MemberInfo> removed, Exception e) => e is EtcdException || removed.Count > 0;
+    private static bool IsTransient(List<EtcdMemberListEntry> removed, Exception e) => e is EtcdException || removed.Count > 0;
 
-    private async Task RejoinedAsync(NodeEtcdAccess etcd, ClusterView first, List<MemberInfo> removed, CancellationToken cancellationToken)
+    private async Task RejoinedAsync(
+        NodeEtcdAccess etcd,
+        ClusterView first,
+        List<EtcdMemberListEntry> removed,
+        CancellationToken cancellationToken
+    )
     {
         await report(
             $"waiting for {string.Join(", ", removed.Select(member => member.Name))}: its agent archives the old data and joins again"

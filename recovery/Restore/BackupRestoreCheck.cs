@@ -21,7 +21,7 @@ public static class BackupRestoreCheck
     /// <param name="cluster">The cluster whose backup it must be; null for any.</param>
     /// <exception cref="CpctlException">A restore would refuse the backup.</exception>
     public static async Task<InventoryBackup> OpenAsync(
-        BackupOpenServices? access,
+        BackupOpenDependencies? access,
         BackupSource source,
         AuthorityPin? pin,
         Guid? cluster,
@@ -71,7 +71,7 @@ public static class BackupRestoreCheck
 
     /// <summary>Warns if there are newer backups than the one that is restored. The user's choice is not changed.</summary>
     internal static async Task WarnOfNewerAsync(
-        BackupOpenServices access,
+        BackupOpenDependencies access,
         string location,
         OpenedBackup backup,
         IUserDialog dialog,

@@ -15,33 +15,33 @@ internal static class DroppedEtcdKeys
     /// </summary>
     private static readonly string[] Folders =
     [
-        RegistryKeys.ApiServerAddresses,
-        RegistryKeys.NodeLeases,
-        RegistryKeys.ComponentLeases,
-        RegistryKeys.OperatorLeases,
+        WellKnownEtcdKeys.ApiServerAddresses,
+        WellKnownEtcdKeys.NodeLeases,
+        WellKnownEtcdKeys.ComponentLeases,
+        WellKnownEtcdKeys.OperatorLeases,
         // Drop the EtcdBackups and adoption state of the lost machines. The bundles at the destination show which backups exist.
-        RegistryKeys.EtcdBackups,
-        .. RegistryKeys.HandOver,
+        WellKnownEtcdKeys.EtcdBackups,
+        .. WellKnownEtcdKeys.HandOver,
     ];
 
     private static readonly string[] Keys =
     [
-        RegistryKeys.KubernetesEndpoints,
-        RegistryKeys.KubernetesEndpointSlice,
+        WellKnownEtcdKeys.KubernetesEndpoints,
+        WellKnownEtcdKeys.KubernetesEndpointSlice,
         // Drop the cluster's keys, which are encrypted for the old machines and may be outdated. The backup's keys replace them.
-        RegistryKeys.Signers,
+        WellKnownEtcdKeys.Signers,
         // Drop the operation history: it belongs to the old machines, and some of its operations would never finish.
-        RegistryKeys.History,
+        WellKnownEtcdKeys.History,
     ];
 
     /// <summary>The etcd key prefixes of objects that are named after a control-plane node, such as its Node object.</summary>
     private static readonly string[] OfNode =
     [
-        RegistryKeys.Nodes,
-        RegistryKeys.CsiNodes,
-        RegistryKeys.ControlPlaneNodes,
-        RegistryKeys.ClusterRoles + "cpctl:agent:",
-        RegistryKeys.ClusterRoleBindings + "cpctl:agent:",
+        WellKnownEtcdKeys.Nodes,
+        WellKnownEtcdKeys.CsiNodes,
+        WellKnownEtcdKeys.ControlPlaneNodes,
+        WellKnownEtcdKeys.ClusterRoles + "cpctl:agent:",
+        WellKnownEtcdKeys.ClusterRoleBindings + "cpctl:agent:",
     ];
 
     /// <param name="lostNodes">Names of the old control-plane nodes.</param>
@@ -50,20 +50,20 @@ internal static class DroppedEtcdKeys
         // Use plain loops: this runs for every etcd key, and a string and a closure per call would dominate a restore's allocations.
         foreach (var dropped in Keys)
         {
-            if (RegistryKeys.Is(key, dropped))
+            if (WellKnownEtcdKeys.Is(key, dropped))
                 return true;
         }
 
         foreach (var folder in Folders)
         {
-            if (RegistryKeys.IsBelow(key, folder))
+            if (WellKnownEtcdKeys.IsBelow(key, folder))
                 return true;
         }
 
         foreach (var prefix in OfNode)
         {
             if (
-                RegistryKeys.IsBelow(key, prefix)
+                WellKnownEtcdKeys.IsBelow(key, prefix)
                 && lostNodes.Contains(Encoding.UTF8.GetString(key[prefix.Length..]), StringComparer.Ordinal)
             )
             {

@@ -14,7 +14,7 @@ internal interface IRestoredCluster : IDisposable
     /// <summary>A description that uniquely identifies the backup.</summary>
     string Display { get; }
 
-    IReadOnlyList<MemberInfo> Members { get; }
+    IReadOnlyList<EtcdMemberListEntry> Members { get; }
 
     /// <summary>The CAs of the old cluster's etcd.</summary>
     AuthorityKeyRing EtcdAuthorities { get; }
@@ -26,7 +26,7 @@ internal interface IRestoredCluster : IDisposable
     void SaveSigners(NodePaths paths);
 
     /// <summary>The credentials with which the cluster's nodes pulled images; null if unknown.</summary>
-    CredentialsFile? RegistryCredentials { get; }
+    DockerConfigCredentials? RegistryCredentials { get; }
 
     /// <summary>Formats the description of what the restore will do, for the user to confirm.</summary>
     string Plan(BootstrapRequestResolver.Resolved request);

@@ -11,7 +11,7 @@ internal static class KmsAvailability
     {
         foreach (var endpoint in keys.KmsEndpoints)
         {
-            if (await KmsPlugin.ProbeAsync(endpoint, time, cancellationToken) is { Problem: { } problem })
+            if (await KmsPluginProbe.ProbeAsync(endpoint, time, cancellationToken) is { Problem: { } problem })
             {
                 var kms = keys.All.First(key => key.Kms?.Endpoint == endpoint).Kms!;
                 return $"Secrets are encrypted by the KMS {kms.Name}, and its plugin at {endpoint} can't be used: {problem}";

@@ -16,7 +16,7 @@ using Cpctl.Recovery.Restore.TakeOver;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary><c>cpctl restore</c>: makes this machine the first node of the cluster in a backup. Resumes an unfinished restore.</summary>
-public sealed class NewMachineRestore(BackupOpenServices access, IUserDialog dialog)
+public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog dialog)
 {
     private readonly NodeServices _services = access.Services;
 
@@ -28,9 +28,9 @@ public sealed class NewMachineRestore(BackupOpenServices access, IUserDialog dia
         {
             return await RestoreAsync(arguments, cancellationToken);
         }
-        catch (CpctlException e) when (arguments.Plain is null && RestoreRemedy.NamesSpec(e))
+        catch (CpctlException e) when (arguments.Plain is null && RestoreErrorAdvice.NamesSpec(e))
         {
-            throw RestoreRemedy.WithPatch(e, isBegun: SavedBootstrapSettings.TryLoad(_services.Paths) is not null);
+            throw RestoreErrorAdvice.WithPatch(e, isBegun: SavedBootstrapSettings.TryLoad(_services.Paths) is not null);
         }
     }
 
@@ -49,7 +49,10 @@ public sealed class NewMachineRestore(BackupOpenServices access, IUserDialog dia
             throw objection;
         if (arguments is { Yes: true, AuthorityPin: null, DryRun: false })
             dialog.Warn(Unverified(bundle.Origin));
-        if (await BackupErrors.ExplainAsync(arguments.File, () => Task.FromResult(KubeadmBundle.TryRead(bundle, patch))) is { } kubeadm)
+        if (
+            await BackupErrorTranslator.ExplainAsync(arguments.File, () => Task.FromResult(KubeadmBundle.TryRead(bundle, patch))) is
+            { } kubeadm
+        )
         {
             RefuseTakeOver(arguments);
             var snapshot = await ForeignSnapshot.OfBundleAsync(arguments.File, bundle, kubeadm, cancellationToken);
@@ -69,15 +72,15 @@ public sealed class NewMachineRestore(BackupOpenServices access, IUserDialog dia
             arguments.TakeOver && SavedBootstrapSettings.TryLoad(_services.Paths) is null
                 ? await OldCluster.ReadAsync(backup, _services.Time, cancellationToken)
                 : null;
-        var request = await new RestoreResolver(_services.Host, cri, _services.Paths, patch)
+        var request = await new RestoreRequestResolver(_services.Host, cri, _services.Paths, patch)
         {
             ReadFloor = spec =>
                 RevisionFloorReader.ReadAsync(access, arguments.File, backup, spec, own: null, dialog.Warn, cancellationToken),
         }.ResolveAsync(arguments, backup.Display, backup.Facts, bundle.Signers.Generation, old, cancellationToken);
-        var compared = await BackupErrors.ExplainAsync(arguments.File, () =>
+        var compared = await BackupErrorTranslator.ExplainAsync(arguments.File, () =>
             Task.FromResult(SecurityObjectHashes.Read(bundle.Snapshot, cancellationToken))
         );
-        var revivedAccess = TakenOverSettings.RevivedAccess(compared, old?.Compared, request.Record.Restored!.Patch);
+        var revivedAccess = TakeOverSettingsMerger.RevivedAccess(compared, old?.Compared, request.Record.Restored!.Patch);
         return await RunAsync(arguments, request, backup, revivedAccess, cri, cancellationToken);
     }
 
@@ -98,7 +101,7 @@ public sealed class NewMachineRestore(BackupOpenServices access, IUserDialog dia
     {
         // First refuse a machine that is already a cluster node, because errors about the supplied files would be misleading there.
         if (SavedBootstrapSettings.TryLoad(_services.Paths) is null)
-            RestoreResolver.RefuseMember(_services.Paths, isBundle: false);
+            RestoreRequestResolver.RefuseMember(_services.Paths, isBundle: false);
         var config = await ConfigFile.ReadForeignClusterAsync(given.Config, cancellationToken);
         using var local = await LocalBundle.OpenAsync(access, arguments.File, cancellationToken);
         using var snapshot = await ForeignSnapshot.OpenAsync(local.Path, given, config.Spec, _services.Time, cancellationToken);

@@ -20,7 +20,7 @@ internal static class OldClusterProbe
     /// <param name="canYield">Whether the old nodes run cpctl, so that the error can suggest --take-over.</param>
     /// <exception cref="CpctlException">Exit code 3: an old etcd member answers.</exception>
     public static async Task RefuseRunningAsync(
-        IEnumerable<MemberInfo> members,
+        IEnumerable<EtcdMemberListEntry> members,
         AuthorityKeyRing authorities,
         bool canYield,
         CancellationToken cancellationToken

@@ -25,7 +25,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
 {
     public string Display => Bundle.Display;
 
-    public IReadOnlyList<MemberInfo> Members => MembersOf(Bundle.Report.Snapshot!.Database.Members, Facts);
+    public IReadOnlyList<EtcdMemberListEntry> Members => MembersOf(Bundle.Report.Snapshot!.Database.Members, Facts);
 
     public AuthorityKeyRing EtcdAuthorities => Bundle.Signers.Etcd;
 
@@ -33,7 +33,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
 
     public void SaveSigners(NodePaths paths) => Bundle.Signers.Save(paths);
 
-    public CredentialsFile? RegistryCredentials => StoredSecrets.RegistryCredentials(Facts, Bundle.Signers.Encryption);
+    public DockerConfigCredentials? RegistryCredentials => StoredSecrets.RegistryCredentials(Facts, Bundle.Signers.Encryption);
 
     public string Plan(BootstrapRequestResolver.Resolved request) => RestorePlanText.Of(request, this);
 
@@ -48,7 +48,11 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
     /// <exception cref="CpctlException">
     /// Exit code 2: the file can't be read, or no key was given. Exit code 1: it is damaged, or encrypted to other keys.
     /// </exception>
-    public static async Task<OpenedBackup> OpenAsync(BackupOpenServices access, BackupSource source, CancellationToken cancellationToken)
+    public static async Task<OpenedBackup> OpenAsync(
+        BackupOpenDependencies access,
+        BackupSource source,
+        CancellationToken cancellationToken
+    )
     {
         var (path, bundle) = (source.Location, await OpenBundleAsync(access, source, cancellationToken));
         try
@@ -74,7 +78,11 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
     /// restore the latest backup by accident.
     /// </summary>
     /// <exception cref="CpctlException">As <see cref="OpenAsync"/>.</exception>
-    public static Task<OpenedBundle> OpenBundleAsync(BackupOpenServices access, BackupSource source, CancellationToken cancellationToken) =>
+    public static Task<OpenedBundle> OpenBundleAsync(
+        BackupOpenDependencies access,
+        BackupSource source,
+        CancellationToken cancellationToken
+    ) =>
         source.At is not null || BackupRepository.IsBundle(source.Location)
             ? PointInTimeReader.OpenAsync(access, source, cancellationToken)
             : throw new CpctlException(
@@ -86,20 +94,23 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
 
     /// <exception cref="CpctlException">Exit code 1: the bundle is not of a cpctl cluster.</exception>
     public static Task<OpenedBackup> ReadAsync(string path, OpenedBundle bundle, CancellationToken cancellationToken) =>
-        BackupErrors.ExplainAsync(path, () => Task.FromResult(Read(bundle, cancellationToken)));
+        BackupErrorTranslator.ExplainAsync(path, () => Task.FromResult(Read(bundle, cancellationToken)));
 
     /// <summary>
     /// Returns the bundle's etcd members plus the control-plane nodes at the restored point in time. The bundle's list alone may be
     /// outdated: segments do not record etcd's members, and all nodes may have been replaced since the bundle was taken.
     /// </summary>
-    internal static IReadOnlyList<MemberInfo> MembersOf(IReadOnlyList<MemberInfo> bundled, ControlPlaneInSnapshot facts) =>
+    internal static IReadOnlyList<EtcdMemberListEntry> MembersOf(
+        IReadOnlyList<EtcdMemberListEntry> bundled,
+        ControlPlaneInSnapshot facts
+    ) =>
         [
             .. bundled,
             .. from node in facts.ControlPlaneNodes
             where IpAddressRules.TryParse(node.Spec.Ip, out _)
             let url = EtcdUrls.Client(node.Spec.Ip)
             where !bundled.Any(member => !member.IsLearner && member.ClientUrls.Contains(url, StringComparer.OrdinalIgnoreCase))
-            select new MemberInfo(0, node.Metadata.Name ?? "", [], [url], IsLearner: false),
+            select new EtcdMemberListEntry(0, node.Metadata.Name ?? "", [], [url], IsLearner: false),
         ];
 
     private static OpenedBackup Read(OpenedBundle bundle, CancellationToken cancellationToken)

@@ -29,7 +29,7 @@ internal sealed class RestoreDataPhase(Installation installation, IRestoredClust
 
         // Restore the registry credentials only if this machine has none, because existing ones may be newer than the backup's.
         if (!File.Exists(installation.Paths.RegistryCredentialsFile) && cluster.RegistryCredentials is { } credentials)
-            new KubeletCredentials(installation.Paths, installation.Time).Add(credentials);
+            new KubeletRegistryCredentials(installation.Paths, installation.Time).Add(credentials);
         var directory = installation.Paths.BootstrapEtcdDataDirectory;
 
         // Build the data unless it exists. It is renamed into place only when complete, and etcd starts only after this step.

@@ -38,14 +38,16 @@ internal sealed class RestoreEtcdKeyEditor(ControlPlaneInSnapshot facts, Restore
 
     public RestoreKeyAction Edit(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
-        if (RegistryKeys.Is(key, RegistryKeys.ControlPlane))
+        if (WellKnownEtcdKeys.Is(key, WellKnownEtcdKeys.ControlPlane))
             return RestoreKeyAction.Replace(ControlPlane(value));
 
         if (DroppedEtcdKeys.IsDropped(key, _lost))
             return RestoreKeyAction.Drop;
 
         // Keep the other ControlPlaneNode objects: despite the kind's name, they describe workers, which stay in the cluster.
-        return RegistryKeys.IsBelow(key, RegistryKeys.ControlPlaneNodes) ? RestoreKeyAction.Replace(Worker(value)) : RestoreKeyAction.Keep;
+        return WellKnownEtcdKeys.IsBelow(key, WellKnownEtcdKeys.ControlPlaneNodes)
+            ? RestoreKeyAction.Replace(Worker(value))
+            : RestoreKeyAction.Keep;
     }
 
     /// <summary>

@@ -25,7 +25,7 @@ internal static class RestorePlanText
                 record.Restored!.TakenOver is null ? "the only" : "the first"
             )} control-plane node of the cluster again, from
             {backup.Display}:{PointInTimeOf(backup.Bundle)}
-              authority   {BundleSignerText.Of(backup.Bundle.Origin)}
+              authority   {BundleSignerDescription.Of(backup.Bundle.Origin)}
               Kubernetes  {spec.Version}, etcd {spec.EtcdVersion}
               endpoint    {spec.ControlPlaneEndpoint}{(
                 old == spec.ControlPlaneEndpoint ? ", as it was: it must lead to this machine" : $", before {old}"

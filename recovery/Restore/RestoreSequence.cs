@@ -59,7 +59,7 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
         );
 
         // Delete pods whose nodes no longer exist. This must run after --take-over has copied the running cluster's Nodes.
-        var orphans = new OrphanedPods(installation.Api, services.Time);
+        var orphans = new OrphanedPodDeleter(installation.Api, services.Time);
         if (await orphans.DeleteAfterRestoreAsync(installation.Record.NodeName, cancellationToken) is { } warning)
             progress.Warn(warning);
 
@@ -87,9 +87,15 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
         CancellationToken cancellationToken
     )
     {
-        var report = await PreflightChecks
+        var report = await PreflightRunner
             .Standard(services.Host, cri, services.Time)
-            .RunAsync(InstallPreflight.Subject(request, services.Paths) with { KmsEndpoints = cluster.KmsEndpoints }, cancellationToken);
+            .RunAsync(
+                InstallPreflightInput.Subject(request, services.Paths) with
+                {
+                    KmsEndpoints = cluster.KmsEndpoints,
+                },
+                cancellationToken
+            );
         foreach (var warning in report.Warnings)
             warn($"{warning.What} ({warning.Remedy})");
         report.ThrowIfBlocked();

@@ -40,7 +40,7 @@ internal sealed class RevisionFloorReader(IReadOnlyList<SignerSet> signers, IByt
     /// <param name="location">The backup as the user named it.</param>
     /// <param name="patched">The restored cluster's settings, if they may differ from the backup's.</param>
     public static async Task<RevisionFloor> ReadAsync(
-        BackupOpenServices access,
+        BackupOpenDependencies access,
         string location,
         OpenedBackup backup,
         BackupSpec? patched,
@@ -60,7 +60,7 @@ internal sealed class RevisionFloorReader(IReadOnlyList<SignerSet> signers, IByt
 
         // Skip the directory of a local bundle without a metadata file: that directory need not be a backup destination.
         var isBundle = BackupRepository.IsBundle(location);
-        if (!isBundle || BundleStoreOpener.IsBucket(location) || File.Exists(location + BundleRecord.Suffix))
+        if (!isBundle || BundleStoreOpener.IsBucket(location) || File.Exists(location + BundleMetadata.Suffix))
         {
             var place = isBundle ? BundleStoreOpener.Split(location).Place : location;
             await reader.AddAsync(place, token => new BundleStoreOpener(access).OpenAsync(place, token), cancellationToken);

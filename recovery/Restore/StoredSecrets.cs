@@ -26,7 +26,7 @@ internal static class StoredSecrets
         Find(snapshot, RevisionSecret.NameOf(number), keys, cancellationToken) is { } secret ? RevisionSecret.Read(secret) : null;
 
     /// <returns>Null if the credentials are absent, KMS-encrypted or invalid. A pull that needs them reports the problem.</returns>
-    public static CredentialsFile? RegistryCredentials(ControlPlaneInSnapshot facts, EncryptionKeys keys)
+    public static DockerConfigCredentials? RegistryCredentials(ControlPlaneInSnapshot facts, EncryptionKeys keys)
     {
         if (facts.RegistryCredentials is not { } stored)
             return null;
@@ -35,7 +35,7 @@ internal static class StoredSecrets
         {
             var key = Encoding.UTF8.GetBytes(ControlPlaneInSnapshot.RegistryCredentialsKey);
             return RegistryCredentialsSecret.Read(
-                Open(RegistryCredentialsSecret.Name, key, stored.Span, new ValueDecryptor([.. keys.All]))
+                Open(RegistryCredentialsSecret.Name, key, stored.Span, new EtcdValueDecryptor([.. keys.All]))
             );
         }
         catch (Exception e) when (e is InvalidDataException or JsonException)
@@ -44,7 +44,7 @@ internal static class StoredSecrets
         }
     }
 
-    internal static Secret Open(string name, ReadOnlySpan<byte> key, ReadOnlySpan<byte> value, ValueDecryptor decryptor)
+    internal static Secret Open(string name, ReadOnlySpan<byte> key, ReadOnlySpan<byte> value, EtcdValueDecryptor decryptor)
     {
         var plain = EncryptionPrefix.Of(value) is not { } encrypted
             ? value
@@ -60,13 +60,13 @@ internal static class StoredSecrets
     /// <summary>Reads a Secret of cpctl's namespace; null if there is none.</summary>
     internal static Secret? Find(IByteSource snapshot, string name, EncryptionKeys keys, CancellationToken cancellationToken)
     {
-        var (place, decryptor) = ($"{RegistryKeys.Secrets}{RevisionSecret.Namespace}/{name}", new ValueDecryptor([.. keys.All]));
+        var (place, decryptor) = ($"{WellKnownEtcdKeys.Secrets}{RevisionSecret.Namespace}/{name}", new EtcdValueDecryptor([.. keys.All]));
         Secret? secret = null;
         SnapshotKeys.Visit(
             snapshot,
             (key, value) =>
             {
-                if (RegistryKeys.Is(key, place))
+                if (WellKnownEtcdKeys.Is(key, place))
                     secret = Open(name, key, value, decryptor);
             },
             cancellationToken

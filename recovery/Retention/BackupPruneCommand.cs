@@ -7,7 +7,7 @@ namespace Cpctl.Recovery.Retention;
 
 /// <summary><c>cpctl backup prune</c>: removes the bundles and segments that the retention rules no longer keep.</summary>
 /// <param name="report">Receives the name of each expired bundle and the outcome of its deletion.</param>
-public sealed class BackupPruneCommand(BackupOpenServices access, Func<string, Deletion, Task> report)
+public sealed class BackupPruneCommand(BackupOpenDependencies access, Func<string, Deletion, Task> report)
 {
     /// <summary>The advice shown when a versioned bucket keeps the content of deleted backups (<see cref="Deletion.Hidden"/>).</summary>
     public const string HiddenRemedy =
@@ -35,7 +35,7 @@ public sealed class BackupPruneCommand(BackupOpenServices access, Func<string, D
             ? await places.OpenAsync(place, cancellationToken)
             : await places.OpenAsync(spec?.Destination ?? throw Unconfigured("no destination"), cancellationToken);
         var wanted = rules ?? spec?.Retention ?? throw Unconfigured("no retention rules");
-        return await BackupErrors.ExplainAsync(store.Location, async () =>
+        return await BackupErrorTranslator.ExplainAsync(store.Location, async () =>
         {
             // Several clusters may share a destination, including a cluster and one restored from it. If the user names a location, each
             // cluster's bundles are pruned separately and its newest stays. Otherwise only this cluster's bundles are pruned.

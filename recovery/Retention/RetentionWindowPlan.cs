@@ -7,7 +7,7 @@ namespace Cpctl.Recovery.Retention;
 /// <summary>Decides which bundles and segments of one etcd cluster are needed to restore any point in the retention window. Pure.</summary>
 /// <param name="start">The window's start. Null means no window: a segment is then kept as long as a bundle before it is.</param>
 /// <param name="isTrusted">Whether a bundle is known to be the cluster's. An untrusted bundle never causes another file to expire.</param>
-internal sealed class RetentionWindowPlan(BackupCatalog past, DateTimeOffset? start, Func<BundleRecord, bool> isTrusted)
+internal sealed class RetentionWindowPlan(BackupCatalog past, DateTimeOffset? start, Func<BundleMetadata, bool> isTrusted)
 {
     /// <summary>The etcd revision of the newest bundle from before the retention window; null if there is no such bundle.</summary>
     private readonly long? _base = past

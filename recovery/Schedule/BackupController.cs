@@ -26,7 +26,7 @@ public sealed class BackupController : ControlPlaneController
     private readonly IKubernetesClient _client;
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly BackupScheduler _scheduler;
-    private readonly BackupAssignments _assignments;
+    private readonly BackupAssigner _assignments;
     private readonly BackupReporter _reporter;
     private readonly Informer<EtcdBackup> _backups;
     private readonly UpgradeBackupCoordinator _upgrades;
@@ -48,7 +48,7 @@ public sealed class BackupController : ControlPlaneController
     {
         (_client, _recorder, _nodes, _backups, _upgrades, _time) = (client, recorder, nodes, backups, upgrades, time);
         _scheduler = new BackupScheduler(client, logger);
-        _assignments = new BackupAssignments(client, nodes, time, logger);
+        _assignments = new BackupAssigner(client, nodes, time, logger);
         _reporter = new BackupReporter(client, recorder);
         Follow(controlPlanes);
         Follow(backups);
@@ -56,7 +56,7 @@ public sealed class BackupController : ControlPlaneController
         upgrades.Progress.Subscribe(Enqueue);
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "backup",
             Reads: ["ControlPlaneNode", "Secret"],
@@ -68,15 +68,15 @@ public sealed class BackupController : ControlPlaneController
                     ["status.backup"],
                     "the state of backups and drills, and the writer of the continuous backup"
                 ),
-                MultiWriterFields.Backups,
-                MultiWriterFields.BackupStatus,
+                MultiWriterDeclarations.Backups,
+                MultiWriterDeclarations.BackupStatus,
             ]
         );
 
     /// <summary>The rules that add the state of backups and test restores to the control plane's conditions.</summary>
     /// <param name="clockOffset">How far a node's clock is ahead of the operator's; null while they agree.</param>
     public static IReadOnlyList<IConditionRule> Conditions(Func<string, TimeSpan?> clockOffset) =>
-        [new BackupFreshnessRule(), new DrillConditionRule(), new ContinuousBackupRule(clockOffset)];
+        [new BackupFreshnessRule(), new DrillConditionRule(), new ContinuousBackupLagRule(clockOffset)];
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {

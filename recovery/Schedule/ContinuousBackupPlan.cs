@@ -45,7 +45,7 @@ internal static class ContinuousBackupPlan
             return present;
 
         // Choose another writer, but keep Since. Otherwise repeated moves would keep postponing the report that the backup is stale.
-        return BackupPlacement.Choose(reporting, controlPlane.Status?.Etcd, history, now) is { } chosen
+        return BackupNodeChooser.Choose(reporting, controlPlane.Status?.Etcd, history, now) is { } chosen
             ? new BackupSegmentWriterStatus { Node = chosen, Since = present?.Since ?? Rfc3339.WholeSecond(now) }
             : present;
     }

@@ -16,7 +16,7 @@ public sealed class UpgradeBackupCoordinator(
     Func<IEnumerable<Revision>> revisions,
     Func<IReadOnlyList<ControlPlaneNode>> nodes,
     Func<IReadOnlyList<EtcdBackup>> backups,
-    RolloutProgress progress,
+    RolloutDecisionStore progress,
     TimeProvider time
 )
 {
@@ -29,7 +29,7 @@ public sealed class UpgradeBackupCoordinator(
 
     private string? _reported;
 
-    internal RolloutProgress Progress => progress;
+    internal RolloutDecisionStore Progress => progress;
 
     /// <summary>The name prefix of the EtcdBackup that the rollout is waiting for; null for none.</summary>
     internal string? Awaited => (progress.Step as RolloutStep.Wait)?.Backup;
@@ -38,7 +38,7 @@ public sealed class UpgradeBackupCoordinator(
         RevisionStore revisions,
         Informer<ControlPlaneNode> nodes,
         Informer<EtcdBackup> backups,
-        RolloutProgress progress,
+        RolloutDecisionStore progress,
         TimeProvider time
     ) => new(() => revisions.Numbers().Select(revisions.Find).OfType<Revision>(), nodes.List, backups.List, progress, time);
 

@@ -70,6 +70,6 @@ internal sealed record EtcdLineage(Guid Cluster, string EtcdClusterId, long Epoc
             : null;
 
     /// <returns>Null for a bundle of an earlier release, which no segments follow.</returns>
-    public static EtcdLineage? Of(BundleRecord record) =>
+    public static EtcdLineage? Of(BundleMetadata record) =>
         record is { EtcdClusterId: { } id, Epoch: { } epoch } && id.All(char.IsAsciiHexDigit) ? new(record.Cluster, id, epoch) : null;
 }

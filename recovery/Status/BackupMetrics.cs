@@ -82,7 +82,7 @@ public static class BackupMetrics
         TimeProvider time
     )
     {
-        var changes = new ContinuousBackupRule(clockOffset);
+        var changes = new ContinuousBackupLagRule(clockOffset);
         ControlPlane? Own() => leads() && controlPlanes.List() is [var one, ..] ? one : null;
         BackupStatus? Reported() => Own()?.Status?.Backup;
         LastVerified.Observe(meter, () => Reported() is { } backup ? backup.LastVerifiedAt?.ToUnixTimeSeconds() ?? 0 : null);

@@ -17,7 +17,7 @@ internal static class BackupStatusPatch
     /// The status patch for a stored and verified backup. The start time stays as the operator wrote it: the node's clock may differ.
     /// </summary>
     /// <param name="isDrilled">Whether a drill follows.</param>
-    public static JsonObject Verified(BundleRecord record, string location, bool isDrilled) =>
+    public static JsonObject Verified(BundleMetadata record, string location, bool isDrilled) =>
         new()
         {
             ["phase"] = isDrilled ? BackupPhases.Drilling : BackupPhases.Succeeded,

@@ -16,7 +16,9 @@ public sealed class FileSourceCaches(Informer<ControlPlane> controlPlanes, Infor
     public bool IsUsed(IKubeObject changed)
     {
         var source =
-            changed is Secret ? new FileSource { Secret = changed.Metadata.Name } : new FileSource { ConfigMap = changed.Metadata.Name };
+            changed is Secret
+                ? new ExtraFilesSource { Secret = changed.Metadata.Name }
+                : new ExtraFilesSource { ConfigMap = changed.Metadata.Name };
         return controlPlanes.List().Any(one => FileSourceReader.In(one.Spec).Contains(source));
     }
 }

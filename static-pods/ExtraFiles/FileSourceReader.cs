@@ -15,7 +15,7 @@ public static class FileSourceReader
     /// <exception cref="KubernetesApiException">The API server refuses a request.</exception>
     public static async Task<SourcedFiles> ReadAsync(IKubernetesClient client, ControlPlaneSpec spec, CancellationToken cancellationToken)
     {
-        var objects = new Dictionary<FileSource, IReadOnlyDictionary<string, byte[]>?>();
+        var objects = new Dictionary<ExtraFilesSource, IReadOnlyDictionary<string, byte[]>?>();
         foreach (var source in In(spec))
         {
             objects[source] = source.Secret is { } secret
@@ -67,7 +67,7 @@ public static class FileSourceReader
     /// The distinct Secrets and ConfigMaps from which the spec takes files. An entry that names both a Secret and a ConfigMap, or neither,
     /// is skipped; validation rejects it.
     /// </summary>
-    internal static IReadOnlyList<FileSource> In(ControlPlaneSpec spec) =>
+    internal static IReadOnlyList<ExtraFilesSource> In(ControlPlaneSpec spec) =>
         [
             .. ComponentExtras
                 .Of(spec)

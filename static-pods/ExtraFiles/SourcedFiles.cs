@@ -21,7 +21,10 @@ public sealed record SourcedFiles(IReadOnlyList<RevisionFile> Files, IReadOnlyLi
 
     /// <param name="spec">The spec that names the Secrets and ConfigMaps.</param>
     /// <param name="objects">Keys and content of each object that the spec names; null for one that does not exist.</param>
-    internal static SourcedFiles Of(ControlPlaneSpec spec, IReadOnlyDictionary<FileSource, IReadOnlyDictionary<string, byte[]>?> objects)
+    internal static SourcedFiles Of(
+        ControlPlaneSpec spec,
+        IReadOnlyDictionary<ExtraFilesSource, IReadOnlyDictionary<string, byte[]>?> objects
+    )
     {
         if (objects.Count == 0)
             return None;
@@ -56,7 +59,7 @@ public sealed record SourcedFiles(IReadOnlyList<RevisionFile> Files, IReadOnlyLi
         return new(files, problems);
     }
 
-    private static string NameOf(FileSource source) =>
+    private static string NameOf(ExtraFilesSource source) =>
         source.Secret is { } secret
             ? $"Secret {WellKnownNames.SystemNamespace}/{secret}"
             : $"ConfigMap {WellKnownNames.SystemNamespace}/{source.ConfigMap}";

@@ -9,7 +9,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// </summary>
 internal static class ComponentKeyHashes
 {
-    internal static string? Etcd(KeysStatus? keys) => RevisionKeys.Mark(keys, [RotationName.Etcd]);
+    internal static string? Etcd(ClusterKeysStatus? keys) => RevisionKeys.Mark(keys, [RotationName.Etcd]);
 
     /// <summary>
     /// The hash of the keys whose change restarts kube-apiserver, which never reloads the files with which it signs tokens and encrypts
@@ -17,7 +17,7 @@ internal static class ComponentKeyHashes
     /// </summary>
     /// <param name="keys">The rotation state of the cluster's CAs and keys.</param>
     /// <param name="hasTokenSigner">Whether an external signer signs the tokens and supplies the accepted keys.</param>
-    internal static string? ApiServer(KeysStatus? keys, bool hasTokenSigner) =>
+    internal static string? ApiServer(ClusterKeysStatus? keys, bool hasTokenSigner) =>
         hasTokenSigner
             ? RevisionKeys.Mark(
                 keys,
@@ -36,14 +36,14 @@ internal static class ComponentKeyHashes
     /// </summary>
     /// <param name="keys">The rotation state of the cluster's CAs and keys.</param>
     /// <param name="hasTokenSigner">Whether an external signer is used; the controller manager then signs no tokens.</param>
-    internal static string? ControllerManager(KeysStatus? keys, bool hasTokenSigner) =>
+    internal static string? ControllerManager(ClusterKeysStatus? keys, bool hasTokenSigner) =>
         RevisionKeys.Mark(keys, [RotationName.Cluster], hasTokenSigner ? [] : [RotationName.ServiceAccount]);
 
     /// <summary>
     /// The hash of the keys whose change restarts the component: the CAs of its kubeconfig, which it reads only at startup.
     /// </summary>
-    internal static string? Scheduler(KeysStatus? keys) => RevisionKeys.Mark(keys, [RotationName.Cluster]);
+    internal static string? Scheduler(ClusterKeysStatus? keys) => RevisionKeys.Mark(keys, [RotationName.Cluster]);
 
     /// <inheritdoc cref="Scheduler"/>
-    internal static string? Kubelet(KeysStatus? keys) => RevisionKeys.Mark(keys, [RotationName.Cluster]);
+    internal static string? Kubelet(ClusterKeysStatus? keys) => RevisionKeys.Mark(keys, [RotationName.Cluster]);
 }

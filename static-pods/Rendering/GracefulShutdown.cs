@@ -29,7 +29,7 @@ public static class GracefulShutdown
     private const int OrdinaryPodsSeconds = 10;
 
     /// <summary>How long the preStop hooks may wait; null if graceful node shutdown is off on all control-plane nodes.</summary>
-    public static int? HookSeconds(ControlPlaneSpec spec, ClusterFacts facts) =>
+    public static int? HookSeconds(ControlPlaneSpec spec, ClusterRenderInputs facts) =>
         IsEnabled(spec.Kubelet?.Configuration) || facts.PoolKubelets.Values.Any(pool => IsEnabled(pool.Settings.Configuration))
             ? HandOverSeconds(spec)
             : null;

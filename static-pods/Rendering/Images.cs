@@ -41,7 +41,7 @@ public static class Images
         source.Image ?? $"{spec.ImageRepository}/kubelet:{spec.KubeletTag() ?? spec.Version}";
 
     /// <summary>The image of agent and operator.</summary>
-    public static string Cpctl(ControlPlaneSpec spec, ClusterFacts facts) => spec.Images.Cpctl ?? facts.CpctlImage;
+    public static string Cpctl(ControlPlaneSpec spec, ClusterRenderInputs facts) => spec.Images.Cpctl ?? facts.CpctlImage;
 
     /// <summary>The image of agent and operator in a revision; null when it has none.</summary>
     public static string? OfAgent(Revision revision) =>
@@ -54,7 +54,7 @@ public static class Images
     public static IReadOnlyList<string> InManifest(string manifest) => PodStartRequirements.Read(manifest).Images;
 
     /// <summary>The distinct images that a control-plane node needs. They are pulled before anything is changed.</summary>
-    public static IReadOnlyList<string> All(ControlPlaneSpec spec, ClusterFacts facts) =>
+    public static IReadOnlyList<string> All(ControlPlaneSpec spec, ClusterRenderInputs facts) =>
         [
             .. new[] { Etcd(spec), ApiServer(spec), ControllerManager(spec), Scheduler(spec) }
                 .Concat(OfAddOns(spec))

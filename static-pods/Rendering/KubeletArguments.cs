@@ -11,7 +11,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// </summary>
 internal static class KubeletArguments
 {
-    public static string Render(ControlPlaneSpec spec, JsonArray? taints, ClusterFacts facts, PoolKubelet? pool = null)
+    public static string Render(ControlPlaneSpec spec, JsonArray? taints, ClusterRenderInputs facts, PoolKubelet? pool = null)
     {
         var trust = ComponentKeyHashes.Kubelet(facts.Keys);
         var version = ReleaseVersion.Parse(spec.Version);

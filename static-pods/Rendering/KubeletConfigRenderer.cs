@@ -17,7 +17,12 @@ internal static class KubeletConfigRenderer
     /// <summary>Renders config.yaml and cpctl.env.</summary>
     /// <param name="facts">Supplies the cluster's CAs, whose change must restart the kubelet, and how it reaches the API.</param>
     /// <param name="pool">The overrides from the node's pool; null if there are none.</param>
-    public static IReadOnlyList<RevisionFile> Render(ControlPlaneSpec spec, NodeRole role, ClusterFacts facts, PoolKubelet? pool = null)
+    public static IReadOnlyList<RevisionFile> Render(
+        ControlPlaneSpec spec,
+        NodeRole role,
+        ClusterRenderInputs facts,
+        PoolKubelet? pool = null
+    )
     {
         // Render for the kubelet's version, which may lag behind the spec's: a kubelet from an image is upgraded after the API servers.
         if (pool?.Program is { } program)

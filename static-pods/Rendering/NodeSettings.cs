@@ -19,7 +19,7 @@ public static class NodeSettings
     public static string FilePath => Path.Combine(NodeFiles.Paths.ConfigDirectory, "settings.yaml");
 
     /// <summary>Renders a revision's settings.yaml: a ControlPlane spec with only the fields that concern the agent.</summary>
-    internal static RevisionFile Render(ControlPlaneSpec spec, ClusterFacts facts)
+    internal static RevisionFile Render(ControlPlaneSpec spec, ClusterRenderInputs facts)
     {
         var all = JsonSerializer.SerializeToNode(spec, ApiJson.Default.ControlPlaneSpec)!.AsObject();
         var settings = new JsonObject();

@@ -24,15 +24,15 @@ public static class RevisionKeys
 
     /// <summary>The keys for which a revision was rendered; null if it predates any rotation.</summary>
     /// <exception cref="InvalidDataException">The keys file is invalid.</exception>
-    public static KeysStatus? Of(Revision revision) => Read(revision.Content.Files);
+    public static ClusterKeysStatus? Of(Revision revision) => Read(revision.Content.Files);
 
     /// <summary>The endpoints of the KMS plugins that a revision's API servers need; its manifests mount their sockets.</summary>
     public static IReadOnlyList<string> KmsEndpoints(IEnumerable<RevisionFile> files) => Read(files)?.KmsEndpoints ?? [];
 
-    internal static IEnumerable<RevisionFile> Render(KeysStatus? keys)
+    internal static IEnumerable<RevisionFile> Render(ClusterKeysStatus? keys)
     {
         if (keys is not null)
-            yield return new(FilePath, ComponentNames.Keys, JsonSerializer.Serialize(keys, ApiJson.Default.KeysStatus) + "\n");
+            yield return new(FilePath, ComponentNames.Keys, JsonSerializer.Serialize(keys, ApiJson.Default.ClusterKeysStatus) + "\n");
     }
 
     /// <summary>Computes a hash that changes whenever a component must restart to use rotated CAs or keys.</summary>
@@ -44,7 +44,7 @@ public static class RevisionKeys
     /// Key rings whose active key the component reads only at startup. The hash changes with that key, and when the retired key is dropped.
     /// </param>
     /// <returns>Null if none of these key rings has been rotated.</returns>
-    internal static string? Mark(KeysStatus? keys, ReadOnlySpan<string> accepts, ReadOnlySpan<string> produces = default)
+    internal static string? Mark(ClusterKeysStatus? keys, ReadOnlySpan<string> accepts, ReadOnlySpan<string> produces = default)
     {
         var text = new StringBuilder();
         foreach (var name in accepts)
@@ -74,19 +74,20 @@ public static class RevisionKeys
             : file.Component == ComponentNames.Kubelet && line.StartsWith(KubeletComment, StringComparison.Ordinal);
 
     /// <summary>The keys that a worker needs: only the cluster CA. A worker has no signing keys, so the generation is omitted.</summary>
-    internal static KeysStatus? OfWorker(KeysStatus? keys) =>
-        keys?.KeyRing(RotationName.Cluster) is { } line ? new KeysStatus { Lines = [line] } : null;
+    internal static ClusterKeysStatus? OfWorker(ClusterKeysStatus? keys) =>
+        keys?.KeyRing(RotationName.Cluster) is { } line ? new ClusterKeysStatus { Lines = [line] } : null;
 
-    public static KeysStatus? Read(IEnumerable<RevisionFile> files) =>
+    public static ClusterKeysStatus? Read(IEnumerable<RevisionFile> files) =>
         files.FirstOrDefault(file => file.Component == ComponentNames.Keys) is { } file ? Read(file.Path, file.Text) : null;
 
     /// <param name="path">The file's path, for error messages.</param>
     /// <exception cref="InvalidDataException">The text is not a valid keys file.</exception>
-    public static KeysStatus Read(string path, string text)
+    public static ClusterKeysStatus Read(string path, string text)
     {
         try
         {
-            return JsonSerializer.Deserialize(text, ApiJson.Default.KeysStatus) ?? throw new InvalidDataException($"{path} is empty");
+            return JsonSerializer.Deserialize(text, ApiJson.Default.ClusterKeysStatus)
+                ?? throw new InvalidDataException($"{path} is empty");
         }
         catch (JsonException e)
         {

@@ -14,7 +14,7 @@ public static class RevisionRenderer
     /// <summary>Renders the files of a control-plane node.</summary>
     /// <param name="spec">A spec with defaults applied that has passed <c>SpecRules.Check</c>.</param>
     /// <param name="facts">The inputs besides the spec.</param>
-    public static RevisionContent Render(ControlPlaneSpec spec, ClusterFacts facts)
+    public static RevisionContent Render(ControlPlaneSpec spec, ClusterRenderInputs facts)
     {
         var hasTokenSigner = spec.ApiServer.ServiceAccountSigningEndpoint is not null;
         List<RevisionFile> files =
@@ -67,7 +67,12 @@ public static class RevisionRenderer
     /// <param name="facts">The rendering inputs besides the spec.</param>
     /// <param name="pool">The kubelet overrides from the worker's pool; null if there are none.</param>
     /// <param name="settings">The text of the <see cref="WorkerSettings"/> that the spec contains; null derives it from the spec.</param>
-    public static RevisionContent RenderWorker(ControlPlaneSpec spec, ClusterFacts facts, PoolKubelet? pool = null, string? settings = null)
+    public static RevisionContent RenderWorker(
+        ControlPlaneSpec spec,
+        ClusterRenderInputs facts,
+        PoolKubelet? pool = null,
+        string? settings = null
+    )
     {
         var file = NodeSettings.Render(spec, facts);
         return RevisionContent.Of([

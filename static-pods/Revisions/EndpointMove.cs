@@ -42,7 +42,7 @@ public sealed record EndpointMove(string From, string To, string? Obstacle)
         if (settings.ControlPlaneEndpoint is not { } from || controlPlane.Spec.ControlPlaneEndpoint is not { } to || from == to)
             return null;
 
-        var reporting = EndpointReports.Reporting(nodes, now);
+        var reporting = ApiReachabilityReports.Reporting(nodes, now);
         var isPartial = controlPlane.Metadata.Annotations?.GetValueOrDefault(PartialAnnotation) == to;
         var lostName = LostName(from, controlPlane.Spec, nodes) is { } name
             ? $"kubeconfigs that name {name} would stop working: add it to spec.certSANs, and remove it when none is left"
@@ -52,7 +52,7 @@ public sealed record EndpointMove(string From, string To, string? Obstacle)
             to,
             Problem(controlPlane.Spec, nodes)
                 ?? lostName
-                ?? MissingCertificates(EndpointSans.Host(to), latest, settings, reporting)
+                ?? MissingCertificates(EndpointCertificateNames.Host(to), latest, settings, reporting)
                 ?? Unreached(to, reporting, isPartial)
                 ?? OtherServer(to, reporting, nodes)
         );
@@ -81,8 +81,8 @@ public sealed record EndpointMove(string From, string To, string? Obstacle)
     /// <summary>Returns the old endpoint's host if certificates issued for <paramref name="spec"/> would omit it; otherwise null.</summary>
     public static string? LostName(string from, ControlPlaneSpec spec, IReadOnlyList<ControlPlaneNode> nodes)
     {
-        var host = EndpointSans.Host(from);
-        string[] kept = [EndpointSans.Host(spec.ControlPlaneEndpoint ?? from), .. spec.CertSANs, .. spec.VirtualAddresses];
+        var host = EndpointCertificateNames.Host(from);
+        string[] kept = [EndpointCertificateNames.Host(spec.ControlPlaneEndpoint ?? from), .. spec.CertSANs, .. spec.VirtualAddresses];
 
         // A node's IP stays valid on the API server's port, as that node's certificate covers it. Another port is a load balancer.
         var isOwnServer = IsOfNode(host, nodes) && from.EndsWith($":{ComponentPorts.ApiServer}", StringComparison.Ordinal);
@@ -99,7 +99,7 @@ public sealed record EndpointMove(string From, string To, string? Obstacle)
             : spec with
             {
                 ControlPlaneEndpoint = From,
-                CertSANs = [.. spec.CertSANs.Union([EndpointSans.Host(To)], StringComparer.OrdinalIgnoreCase)],
+                CertSANs = [.. spec.CertSANs.Union([EndpointCertificateNames.Host(To)], StringComparer.OrdinalIgnoreCase)],
             };
 
     private static bool IsOfNode(string host, IReadOnlyList<ControlPlaneNode> nodes) =>
@@ -122,18 +122,18 @@ public sealed record EndpointMove(string From, string To, string? Obstacle)
             !isNamed || node.Status!.LastGoodRevision != latest || ServingCertificate(node)?.Served == false
         );
         return servers.Count == 0 ? "no control-plane node reports"
-            : behind.Count > 0 ? $"waiting for a certificate with {host} on {EndpointReports.Names(behind)}"
+            : behind.Count > 0 ? $"waiting for a certificate with {host} on {ApiReachabilityReports.Names(behind)}"
             : null;
     }
 
     private static string? Unreached(string to, IReadOnlyList<ControlPlaneNode> reporting, bool isPartial)
     {
-        var missing = reporting.Where(node => EndpointReports.Of(node, to) is not { Problem: null }).ToList();
+        var missing = reporting.Where(node => ApiReachabilityReports.Of(node, to) is not { Problem: null }).ToList();
 
         // A switch although some nodes can't reach the endpoint requires that all kubelets and kube-proxies use a loopback API proxy.
         if (missing.Count == 0 || (isPartial && missing.Count < reporting.Count && !reporting.Any(AgentCapabilities.LacksLocalEndpoint)))
             return null;
-        return EndpointReports.Failures(missing, to) ?? $"waiting for {EndpointReports.Names(missing)} to try it";
+        return ApiReachabilityReports.Failures(missing, to) ?? $"waiting for {ApiReachabilityReports.Names(missing)} to try it";
     }
 
     /// <summary>
@@ -148,11 +148,11 @@ public sealed record EndpointMove(string From, string To, string? Obstacle)
             .OfType<string>()
             .ToHashSet(StringComparer.Ordinal);
         var misled = reporting
-            .Where(node => EndpointReports.Of(node, to) is { Problem: null } report && !own.Contains(report.Fingerprint ?? ""))
+            .Where(node => ApiReachabilityReports.Of(node, to) is { Problem: null } report && !own.Contains(report.Fingerprint ?? ""))
             .ToList();
         return misled.Count == 0
             ? null
-            : $"from {EndpointReports.Names(misled)}, it leads to a server whose certificate no API server of this cluster has";
+            : $"from {ApiReachabilityReports.Names(misled)}, it leads to a server whose certificate no API server of this cluster has";
     }
 
     private static CertificateStatus? ServingCertificate(ControlPlaneNode node) =>

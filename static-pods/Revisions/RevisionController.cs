@@ -65,7 +65,7 @@ public sealed partial class RevisionController : ControlPlaneController
         Follow(caches.ConfigMaps, change => IsEdit(change, caches.Sources));
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "revisions",
             Reads: ["ControlPlane", "ControlPlaneNode", "Node", "ConfigMap"],

@@ -10,7 +10,7 @@ namespace Cpctl.StaticPods.Revisions;
 /// </summary>
 /// <param name="facts">The inputs besides the spec.</param>
 /// <param name="nodes">Lists all ControlPlaneNodes, for their agents' capabilities and their pools' kubelet settings.</param>
-public sealed class SpecRevisionComparison(ClusterFacts facts, Func<IReadOnlyList<ControlPlaneNode>> nodes, TimeProvider time)
+public sealed class SpecRevisionComparison(ClusterRenderInputs facts, Func<IReadOnlyList<ControlPlaneNode>> nodes, TimeProvider time)
 {
     private static readonly SortedDictionary<string, PoolKubelet> NoPools = new(StringComparer.Ordinal);
 

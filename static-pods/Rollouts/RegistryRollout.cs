@@ -16,7 +16,7 @@ public static class RegistryRollout
     public const string CredentialsSecret = "registry-credentials";
 
     /// <summary>The id by which a node's status reports its registry settings.</summary>
-    /// <param name="text">The node's <see cref="NodeRegistries.Text"/>.</param>
+    /// <param name="text">The node's <see cref="NodeImageRegistries.Text"/>.</param>
     /// <param name="credentials">The resourceVersion of <see cref="CredentialsSecret"/>; null if there is none.</param>
     public static string? IdOf(string? text, string? credentials = null) => text is null ? null : PoolKubelet.IdOf(text + credentials);
 
@@ -38,7 +38,7 @@ public static class RegistryRollout
             from node in nodes
             where TakesTurns(node)
             group node by node.Spec.PoolRegistries into alike
-            let wanted = IdOf(new NodeRegistries(cluster.Spec.Registries, alike.Key).Text, credentials)
+            let wanted = IdOf(new NodeImageRegistries(cluster.Spec.Registries, alike.Key).Text, credentials)
             let members = alike.Select(node => RolloutRetry.SkipIfOff(Member(node, wanted, now), node, cluster)).ToArray()
             let next = BatchRolloutPlan.Next(wanted, BatchRolloutPlan.BatchOf(cluster.Spec.Rollout, members.Length), hold, members)
             select (Pool: alike.Key, Step: next, Updated: members.Count(member => member.Has(wanted)), Total: members.Length)
@@ -73,8 +73,8 @@ public static class RegistryRollout
         string? credentials
     ) =>
         [
-            .. from own in pools.Select(pool => NodeRegistries.Write(pool.Spec.Registries)).Append(null)
-            group own by IdOf(new NodeRegistries(cluster.Spec.Registries, own).Text, credentials) into same
+            .. from own in pools.Select(pool => NodeImageRegistries.Write(pool.Spec.Registries)).Append(null)
+            group own by IdOf(new NodeImageRegistries(cluster.Spec.Registries, own).Text, credentials) into same
             let wanted = same.Key
             let alike = nodes.Where(node => TakesTurns(node) && same.Contains(node.Spec.PoolRegistries, StringComparer.Ordinal)).ToArray()
             select CanaryTracker.OfSettings(BatchRolloutSummary.Registries, wanted, alike, nodes, cluster, now) with

@@ -38,13 +38,13 @@ public sealed partial class RolloutController : ControlPlaneController
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly RevisionStore _revisions;
     private readonly GateClient _gate;
-    private readonly RolloutProgress _progress;
+    private readonly RolloutDecisionStore _progress;
 
     public RolloutController(
         IKubernetesClient client,
         RolloutCaches caches,
-        IGateStore gate,
-        RolloutProgress progress,
+        IDisruptionGateStore gate,
+        RolloutDecisionStore progress,
         TimeProvider time,
         ILogger<RolloutController> logger
     )
@@ -60,7 +60,7 @@ public sealed partial class RolloutController : ControlPlaneController
         Follow(caches.RevisionSecrets);
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "rollout",
             Reads: ["Secret", "EtcdBackup"],
@@ -72,10 +72,10 @@ public sealed partial class RolloutController : ControlPlaneController
                     ["spec.allowedRestart", "metadata.annotations.cpctl.dev/target-set-at"],
                     "the disruption that the node is allowed, and when it got its revision"
                 ),
-                MultiWriterFields.NodeTarget,
+                MultiWriterDeclarations.NodeTarget,
                 new(["ControlPlane"], "cluster", ["status.gate"], "a copy of the gate's etcd key"),
                 new(["ControlPlane"], "cluster", ["status.revisionCanaries"], "the nodes that try the latest revision, or failed with it"),
-                MultiWriterFields.Gate,
+                MultiWriterDeclarations.Gate,
             ]
         );
 
@@ -173,7 +173,7 @@ public sealed partial class RolloutController : ControlPlaneController
         };
         return state with
         {
-            Trial = RevisionCanary.Of(state, controlPlane, current, _revisions.Find, Time.GetUtcNow()),
+            Trial = RevisionCanaryFactory.Of(state, controlPlane, current, _revisions.Find, Time.GetUtcNow()),
             UpdateDelay = AutoUpdateThrottle.ForRollout(controlPlane, state.Done, Time.GetUtcNow()) ?? BackupDelay?.Invoke(controlPlane),
             LatestEtcd = state.Outdated.Any(state.RestartsEtcd) ? _revisions.EtcdOf(latest) : null,
         };

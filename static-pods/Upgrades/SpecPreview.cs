@@ -26,7 +26,7 @@ public sealed record SpecPreview(
     /// Placeholder cluster facts with which both the applied and the new spec are rendered, so that only the spec and its file sources
     /// cause differences.
     /// </summary>
-    private static readonly ClusterFacts Facts = new(Guid.Empty, "", "");
+    private static readonly ClusterRenderInputs Facts = new(Guid.Empty, "", "");
 
     /// <summary>Descriptions of what applying the file would delete.</summary>
     public IReadOnlyList<string> Deletions { get; init; } = [];

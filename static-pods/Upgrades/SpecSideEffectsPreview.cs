@@ -8,10 +8,10 @@ namespace Cpctl.StaticPods.Upgrades;
 /// <summary>The effects of a changed spec on workers, registries, backups, archives and updates. Pure.</summary>
 internal static class SpecSideEffectsPreview
 {
-    public static IEnumerable<PreviewedChange> Of(ControlPlaneSpec present, UpgradePlanInputs facts, ClusterFacts cluster)
+    public static IEnumerable<PreviewedChange> Of(ControlPlaneSpec present, UpgradePlanInputs facts, ClusterRenderInputs cluster)
     {
         var wanted = facts.Wanted;
-        var fields = ChangedFields.Between(present, wanted).ToList();
+        var fields = SpecFieldDiff.Between(present, wanted).ToList();
         bool Changes(string section) => fields.Exists(line => line.StartsWith($"spec.{section}", StringComparison.Ordinal));
         IEnumerable<PreviewedChange> If(string section, IEnumerable<PreviewedChange> effects) => Changes(section) ? effects : [];
         return
@@ -39,7 +39,7 @@ internal static class SpecSideEffectsPreview
     /// Lists the components that the new spec would restart on workers, by rendering their files before and after. A setting that a
     /// worker's pool overrides restarts nothing on that worker.
     /// </summary>
-    private static IEnumerable<PreviewedChange> Workers(ControlPlaneSpec present, UpgradePlanInputs facts, ClusterFacts cluster) =>
+    private static IEnumerable<PreviewedChange> Workers(ControlPlaneSpec present, UpgradePlanInputs facts, ClusterRenderInputs cluster) =>
         facts
             .Nodes.Where(node => !node.IsControlPlane)
             .GroupBy(node => node.PoolSettings, StringComparer.Ordinal)

@@ -22,7 +22,12 @@ public sealed record UpgradePlan(
 
     public static UpgradePlan Of(UpgradePlanInputs facts)
     {
-        var images = UpgradeImages.Of(facts);
-        return new(UpgradeChanges.Of(facts), images, facts.ApiUses, [.. UpgradeFindings.Of(facts, images).OrderBy(one => one.Severity)]);
+        var images = UpgradeImageCheck.Of(facts);
+        return new(
+            UpgradeVersionChanges.Of(facts),
+            images,
+            facts.ApiUses,
+            [.. UpgradeFindings.Of(facts, images).OrderBy(one => one.Severity)]
+        );
     }
 }

@@ -59,8 +59,8 @@ public sealed class ActiveAgentTests : IDisposable
     {
         using var agent = Compose(NodeRole.ControlPlane);
 
-        string[] duties = [.. OnEveryNode, "PeerApiServerMonitor", "OperatorWatch", "ArchivePruner", "AddressHolder", "ScrapeServer"];
-        string[] watches = ["AddressWatch", "LeaderWatch", "ServiceRouteWatch", "Demotion"];
+        string[] duties = [.. OnEveryNode, "PeerApiServerMonitor", "OperatorWatch", "ArchivePruner", "VirtualIPController", "ScrapeServer"];
+        string[] watches = ["AddressWatch", "OperatorLeaseWatchdog", "ServiceRouteWatch", "Demotion"];
         Assert.Equal(duties, agent.Duties.Select(duty => duty.GetType().Name));
         Assert.Equal(1, _dutiesAsked);
         Assert.Equal(watches, agent.Role.Watches.Select(watch => watch.Target!.GetType().Name));

@@ -25,7 +25,7 @@ public sealed class ProgramsTests : IDisposable
         File.CreateSymbolicLink(Place("second"), "/bin/true");
         string[] folders = ["missing", "plain", "folder", "dangling", "loop", "link-to-plain", "first", "second"];
 
-        Assert.Equal(Place("first"), Programs.Find("tool", string.Join(':', folders.Select(_folder.At))));
+        Assert.Equal(Place("first"), ExternalPrograms.Find("tool", string.Join(':', folders.Select(_folder.At))));
     }
 
     [Fact]
@@ -33,17 +33,17 @@ public sealed class ProgramsTests : IDisposable
     {
         File.CreateSymbolicLink(Place("bin"), "/bin/true");
 
-        Assert.Null(Programs.Find("tool", $":.:{Path.GetRelativePath(Environment.CurrentDirectory, _folder.At("bin"))}"));
+        Assert.Null(ExternalPrograms.Find("tool", $":.:{Path.GetRelativePath(Environment.CurrentDirectory, _folder.At("bin"))}"));
     }
 
     [Theory]
     [InlineData(null)]
     [InlineData("")]
     public void Find_NoPath_SearchesTheSystemFolders(string? path) =>
-        Assert.EndsWith("/bin/sh", Programs.Find("sh", path), StringComparison.Ordinal);
+        Assert.EndsWith("/bin/sh", ExternalPrograms.Find("sh", path), StringComparison.Ordinal);
 
     [Fact]
-    public void Find_PathWithoutTheSystemFolders_DoesNotSearchThem() => Assert.Null(Programs.Find("sh", _folder.Path));
+    public void Find_PathWithoutTheSystemFolders_DoesNotSearchThem() => Assert.Null(ExternalPrograms.Find("sh", _folder.Path));
 
     [Fact]
     public async Task Start_ProgramBesideThisExecutable_IsNotFound()
@@ -52,7 +52,7 @@ public sealed class ProgramsTests : IDisposable
         var link = File.CreateSymbolicLink(Path.Combine(AppContext.BaseDirectory, name), "/bin/true");
         try
         {
-            var refusal = Assert.Throws<Win32Exception>(() => Programs.Start(new ProcessStartInfo(name)));
+            var refusal = Assert.Throws<Win32Exception>(() => ExternalPrograms.Start(new ProcessStartInfo(name)));
 
             Assert.Equal($"{name} was not found in PATH", refusal.Message);
             Assert.Equal(-1, (await ProgramRunResult.RunAsync(name, [], TestContext.Current.CancellationToken)).ExitCode);

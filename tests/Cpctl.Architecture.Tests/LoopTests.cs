@@ -35,7 +35,7 @@ public sealed partial class LoopTests
         "agent/Failover/EtcdRelay.cs",
         "agent/Scraping/ConnectionLimiter.cs",
         "agent/Scraping/ScrapeListener.cs",
-        "cluster/Nodes/Requests/EvictionWatch.cs",
+        "cluster/Nodes/Requests/EvictionRotationWatcher.cs",
         "etcd-operator/Membership/GateClient.cs",
     ];
 
@@ -46,7 +46,7 @@ public sealed partial class LoopTests
         "EventQueue",
         "Informer",
         "KeyedController",
-        "Leadership",
+        "LeaderElectionLoop",
         "ProcessHealth",
     ];
 

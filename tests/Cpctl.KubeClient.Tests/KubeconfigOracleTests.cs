@@ -213,8 +213,8 @@ public sealed class KubeconfigOracleTests : IAsyncDisposable
 
         await client(files);
 
-        var told = KubectlDocuments.FirstDocument(await File.ReadAllTextAsync(info, Eventually.Within));
-        var stored = KubectlDocuments.FirstDocument(await File.ReadAllTextAsync(files[0], Eventually.Within))?["users"]?[0]?["user"];
+        var told = KubectlDocumentReader.FirstDocument(await File.ReadAllTextAsync(info, Eventually.Within));
+        var stored = KubectlDocumentReader.FirstDocument(await File.ReadAllTextAsync(files[0], Eventually.Within))?["users"]?[0]?["user"];
         return string.Join(
             '\n',
             [.. _seen, .. _server.ClientSubjects.Distinct(), Sorted(told)?.ToJsonString(), Sorted(stored?["auth-provider"])?.ToJsonString()]

@@ -38,7 +38,7 @@ public sealed class KmsPluginTests
         await plugin.StartAsync();
 
         var endpoint = $"unix://{temp.At("kms.sock")}";
-        var status = await KmsPlugin.ProbeAsync(endpoint, "3s", triedKey, TimeProvider.System, TestContext.Current.CancellationToken);
+        var status = await KmsPluginProbe.ProbeAsync(endpoint, "3s", triedKey, TimeProvider.System, TestContext.Current.CancellationToken);
 
         Assert.Equal(
             new KmsPluginStatus
@@ -100,7 +100,7 @@ public sealed class KmsPluginTests
     [InlineData("1m", 10)]
     [InlineData(null, 10)]
     public void Limit_IsTheTimeoutOfApiServersUpToTenSeconds(string? timeout, double seconds) =>
-        Assert.Equal(TimeSpan.FromSeconds(seconds), KmsPlugin.Limit(timeout));
+        Assert.Equal(TimeSpan.FromSeconds(seconds), KmsPluginProbe.Limit(timeout));
 
     [Theory]
     [InlineData("v2", "ok", "key", null)]
@@ -109,8 +109,8 @@ public sealed class KmsPluginTests
     [InlineData("v2", "the HSM is locked", "key", "it reports \"the HSM is locked\"")]
     [InlineData("v2", "ok", "", "it names no key")]
     public void Problem_OfAnAnswer_IsWhatAnApiServerWouldRefuse(string version, string health, string keyId, string? expected) =>
-        Assert.Equal(expected, KmsPlugin.Problem(version, health, keyId));
+        Assert.Equal(expected, KmsPluginProbe.Problem(version, health, keyId));
 
     private static Task<KmsPluginStatus> AskAsync(string endpoint) =>
-        KmsPlugin.ProbeAsync(endpoint, TimeProvider.System, TestContext.Current.CancellationToken);
+        KmsPluginProbe.ProbeAsync(endpoint, TimeProvider.System, TestContext.Current.CancellationToken);
 }

@@ -8,19 +8,20 @@ namespace Cpctl.FakeApi;
 internal static class Declarations
 {
     /// <summary>Returns a client that refuses what the declaration lacks.</summary>
-    public static DeclaredClient For(this IKubernetesClient client, ControllerReadsAndWrites declaration) => new(client, () => declaration);
+    public static DeclaredClient For(this IKubernetesClient client, ControllerAccessDeclaration declaration) =>
+        new(client, () => declaration);
 
-    public static ControllerReadsAndWrites Of(IController controller) =>
-        controller.GetType().GetProperty("Declaration")?.GetValue(null) as ControllerReadsAndWrites
+    public static ControllerAccessDeclaration Of(IController controller) =>
+        controller.GetType().GetProperty("Declaration")?.GetValue(null) as ControllerAccessDeclaration
         ?? throw new InvalidOperationException($"{controller.GetType().Name} needs a public static property Declaration.");
 
     public static string PluralOf(string kind) => kind == "NetworkPolicy" ? "networkpolicies" : kind.ToLowerInvariant().TrimEnd('s') + "s";
 
-    public static bool MayRead(this ControllerReadsAndWrites controller, string plural) =>
+    public static bool MayRead(this ControllerAccessDeclaration controller, string plural) =>
         plural == "events"
         || controller.Reads.Concat(controller.Writes.SelectMany(part => part.Kinds)).Any(kind => PluralOf(kind) == plural);
 
-    public static bool MayWrite(this ControllerReadsAndWrites controller, string plural, string name, string path) =>
+    public static bool MayWrite(this ControllerAccessDeclaration controller, string plural, string name, string path) =>
         plural == "events"
         || controller.Writes.Any(part => part.Kinds.Any(kind => PluralOf(kind) == plural) && HasName(part, name) && HasField(part, path));
 

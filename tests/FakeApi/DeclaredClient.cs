@@ -8,7 +8,7 @@ namespace Cpctl.FakeApi;
 
 /// <summary>Passes requests on to another client, and throws for one that the calling controller has not declared.</summary>
 /// <param name="caller">Returns the declaration of the calling controller; null for a caller that is no controller.</param>
-internal sealed class DeclaredClient(IKubernetesClient inner, Func<ControllerReadsAndWrites?> caller) : IKubernetesClient
+internal sealed class DeclaredClient(IKubernetesClient inner, Func<ControllerAccessDeclaration?> caller) : IKubernetesClient
 {
     /// <summary>The refused requests, for tests in which a controller's loop catches the exception.</summary>
     public ConcurrentQueue<string> Undeclared { get; } = [];
@@ -103,7 +103,7 @@ internal sealed class DeclaredClient(IKubernetesClient inner, Func<ControllerRea
             : inner;
     }
 
-    private InvalidOperationException Refusal(ControllerReadsAndWrites controller, string request)
+    private InvalidOperationException Refusal(ControllerAccessDeclaration controller, string request)
     {
         var text = $"The controller {controller.Name} {request}, which its Declaration lacks.";
         Undeclared.Enqueue(text);

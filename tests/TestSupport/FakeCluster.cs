@@ -49,13 +49,13 @@ internal sealed class FakeCluster
     public SignerSet? Signers { get; set; }
 
     /// <summary>What the operator knows beside the spec.</summary>
-    public ClusterFacts Facts { get; init; } = TestSpecs.Facts;
+    public ClusterRenderInputs Facts { get; init; } = TestSpecs.Facts;
 
     public SpecRevisionComparison OfSpec => _ofSpec ??= new(Facts, ListNodes, Time);
 
     public OperatorState OperatorState => _operatorState ??= new OperatorState("cp1", Time);
 
-    public RolloutProgress Progress { get; } = new();
+    public RolloutDecisionStore Progress { get; } = new();
 
     public ManifestsReport? Manifests { get; set; }
 

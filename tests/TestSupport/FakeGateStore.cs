@@ -7,7 +7,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Cpctl.TestSupport;
 
 /// <summary>The gate's key in memory. Like etcd, it answers only with a quorum.</summary>
-internal sealed class FakeGateStore : IGateStore
+internal sealed class FakeGateStore : IDisruptionGateStore
 {
     private long _revision;
 
@@ -28,8 +28,8 @@ internal sealed class FakeGateStore : IGateStore
 
     public DisruptionGateRecord Record
     {
-        get => Bytes is null ? new() : JsonSerializer.Deserialize(Bytes, GateJson.Default.DisruptionGateRecord)!;
-        set => Bytes = JsonSerializer.SerializeToUtf8Bytes(value, GateJson.Default.DisruptionGateRecord);
+        get => Bytes is null ? new() : JsonSerializer.Deserialize(Bytes, DisruptionGateJson.Default.DisruptionGateRecord)!;
+        set => Bytes = JsonSerializer.SerializeToUtf8Bytes(value, DisruptionGateJson.Default.DisruptionGateRecord);
     }
 
     public void Grant(DisruptionRequest claim) =>

@@ -64,7 +64,7 @@ internal static class Rollout
 
     public static ObservedMember Member(ulong id, bool healthy, ulong leader = 1)
     {
-        var info = new MemberInfo(id, $"cp{id}", [$"https://10.0.0.{id}:2380"], [$"https://10.0.0.{id}:2379"], false);
+        var info = new EtcdMemberListEntry(id, $"cp{id}", [$"https://10.0.0.{id}:2380"], [$"https://10.0.0.{id}:2379"], false);
         return healthy
             ? new(
                 info,

@@ -105,7 +105,7 @@ internal sealed class TestMachine : IDisposable
 
     /// <summary>Does what <c>cpctl reset</c> does to the machine's configuration.</summary>
     public Task<string?> ReleaseAsync() =>
-        MachineConfigRevert.RunAsync(Paths, new HostCommandRunner(RunAsync), Log.Add, TestContext.Current.CancellationToken);
+        MachineConfigReverter.RunAsync(Paths, new HostCommandRunner(RunAsync), Log.Add, TestContext.Current.CancellationToken);
 
     public void SaveReport() => _service.SaveReport();
 

@@ -12,7 +12,7 @@ internal static class TestSpecs
     /// <summary>A theory's row for the newest supported Kubernetes minor.</summary>
     public static TheoryData<string> NewestRow => new(Newest);
 
-    public static ClusterFacts Facts { get; } =
+    public static ClusterRenderInputs Facts { get; } =
         new(Guid.Parse("6f1f4d0e-94b4-4b59-9d3c-000000000001"), "10.0.0.1:6443", "registry.example/cpctl:0.1.0-abc");
 
     public static NodeIdentity Node { get; } = new("cp1", "10.0.0.1", NodeRole.ControlPlane, Facts.ClusterId, Facts.ControlPlaneEndpoint);

@@ -155,7 +155,7 @@ internal static class RunningUpdateDecision
 
         var isEverywhere = target.CompletedAt is not null || situation.Outcome.IsEverywhere;
         var isOfKubelet = target.CompletedAt is not null && situation.Kubelets.Failure is not null;
-        if (isOfKubelet || (isEverywhere && ReleaseChoice.IsOtherMinor(target.Kubernetes, before.Kubernetes)))
+        if (isOfKubelet || (isEverywhere && ReleaseSelector.IsOtherMinor(target.Kubernetes, before.Kubernetes)))
         {
             var kept = UpdateTargetBuilder.WithoutKubelets(target, before, situation.Now);
             return (kept, $"the control plane keeps the release, and kubelets run {kept.KubeletTag!.Split('@')[0]}");
@@ -163,7 +163,7 @@ internal static class RunningUpdateDecision
 
         // Decide whether every node may have run the new version. A node that lacked an image has not: it kept its old components.
         var mayBeEverywhere = isEverywhere || (situation.Outcome.HasReachedAll && !mayBeMissing);
-        return mayBeEverywhere && ReleaseChoice.IsOtherMinor(target.Etcd, before.Etcd)
+        return mayBeEverywhere && ReleaseSelector.IsOtherMinor(target.Etcd, before.Etcd)
             ? (UpdateTargetBuilder.WithEtcdOf(target, before), $"nodes return to {before.Name}, but keep etcd {target.Etcd}")
             : (before, $"nodes return to {before.Name}");
     }

@@ -35,9 +35,9 @@ public sealed partial class UpdateController : ControlPlaneController
     private static readonly TimeSpan LongVerification = TimeSpan.FromMinutes(10);
 
     private readonly UpdateCaches _caches;
-    private readonly RolloutProgress _progress;
+    private readonly RolloutDecisionStore _progress;
     private readonly UpdateDependencies _sources;
-    private readonly ReleaseIndexPoll _index;
+    private readonly ReleaseIndexPoller _index;
     private readonly UpdateVerifier _verifier;
     private readonly UpdateReporter _reporter;
     private ((string Release, DateTimeOffset Look, int Kubelets) Of, long At, IReadOnlyList<UpdateObstacle> Objections)? _plan;
@@ -47,7 +47,7 @@ public sealed partial class UpdateController : ControlPlaneController
         IKubernetesClient client,
         EventRecorder recorder,
         UpdateCaches caches,
-        RolloutProgress progress,
+        RolloutDecisionStore progress,
         UpdateDependencies sources,
         TimeProvider time,
         ILogger<UpdateController> logger
@@ -55,7 +55,7 @@ public sealed partial class UpdateController : ControlPlaneController
         : base(Declaration.Name, caches.ControlPlanes, Debounce, time, logger)
     {
         (_caches, _progress, _sources) = (caches, progress, sources);
-        _index = new ReleaseIndexPoll(sources.ReadIndex, time, logger);
+        _index = new ReleaseIndexPoller(sources.ReadIndex, time, logger);
         _verifier = new UpdateVerifier(sources.Verify, time);
         _reporter = new UpdateReporter(client, recorder);
         Follow(caches.ControlPlanes, change => change.Object.Spec.Updates is not null || change.Object.Status?.Updates is not null);
@@ -68,7 +68,7 @@ public sealed partial class UpdateController : ControlPlaneController
         bool IsUnderWay() => caches.ControlPlanes.Get(null, ControlPlane.OnlyName)?.Status?.Updates?.Target is { FinishedAt: null };
     }
 
-    public static ControllerReadsAndWrites Declaration { get; } =
+    public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "updates",
             Reads: ["ControlPlaneNode", "Node", "NodePool", "Secret", "ConfigMap", "DaemonSet"],
@@ -124,14 +124,14 @@ public sealed partial class UpdateController : ControlPlaneController
     /// numbers its release indexes separately. A reset keeps the target and previous versions, and the list of failed releases.
     /// </summary>
     private static UpdatesStatus Known(UpdatesStatus? status, UpdatesSpec updates, DateTimeOffset now) =>
-        status is not null && UrlPasswords.Hide(status.Source) == UrlPasswords.Hide(updates.Source)
+        status is not null && UrlPasswordRedactor.Hide(status.Source) == UrlPasswordRedactor.Hide(updates.Source)
             ? status with
             {
-                Source = UrlPasswords.Hide(updates.Source),
+                Source = UrlPasswordRedactor.Hide(updates.Source),
             }
             : new UpdatesStatus
             {
-                Source = UrlPasswords.Hide(updates.Source),
+                Source = UrlPasswordRedactor.Hide(updates.Source),
                 LastLookAt = Rfc3339.WholeSecond(now),
                 Target = status?.Target,
                 Previous = status?.Previous,
@@ -149,8 +149,8 @@ public sealed partial class UpdateController : ControlPlaneController
             Status = known,
             Index = check.Index,
             IndexProblem = check.Problem,
-            Release = check.Index is { } index ? ReleaseChoice.Of(index, controlPlane, known.Failed, now) : null,
-            Outcome = NodeUpdateProgress.Of(controlPlane.Spec, _caches.Revisions, nodes, _progress.Step),
+            Release = check.Index is { } index ? ReleaseSelector.Of(index, controlPlane, known.Failed, now) : null,
+            Outcome = ControlPlaneUpdateProgress.Of(controlPlane.Spec, _caches.Revisions, nodes, _progress.Step),
             Kubelets = KubeletUpdateState.Of(controlPlane.Spec, _caches.Pools.List(), all, _caches.KubeNodes.List(), now),
             WorkersBehind = workers.Behind.Count == 0 ? null : workers.Step.Reason,
             Nodes = nodes.Count,

@@ -44,7 +44,7 @@ internal static class UpdateDecision
                 : status;
         }
 
-        status = status with { MissingSecurityFixes = ReleaseChoice.MissingSecurityFixes(index, situation.ControlPlane) };
+        status = status with { MissingSecurityFixes = ReleaseSelector.MissingSecurityFixes(index, situation.ControlPlane) };
         if (situation.Release is not { } release)
             return status;
 

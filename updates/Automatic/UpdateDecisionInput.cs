@@ -17,14 +17,14 @@ internal sealed record UpdateDecisionInput
     /// <summary>Why there is no usable index; null before the first fetch.</summary>
     public string? IndexProblem { get; init; }
 
-    /// <summary>The release to install next, as <see cref="ReleaseChoice"/> finds it; null when the cluster runs the newest.</summary>
+    /// <summary>The release to install next, as <see cref="ReleaseSelector"/> finds it; null when the cluster runs the newest.</summary>
     public Release? Release { get; init; }
 
     /// <summary>The obstacles that `cpctl upgrade plan` finds for the release.</summary>
     public IReadOnlyList<UpdateObstacle> Objections { get; init; } = [];
 
     /// <summary>The control-plane nodes' progress in installing the update's versions.</summary>
-    public required NodeUpdateProgress Outcome { get; init; }
+    public required ControlPlaneUpdateProgress Outcome { get; init; }
 
     public KubeletUpdateState Kubelets { get; init; } = new();
 

@@ -9,7 +9,7 @@ using Cpctl.Updates.Verification;
 namespace Cpctl.Updates.Automatic;
 
 /// <summary>The inputs of updates that do not come from the operator's caches.</summary>
-/// <param name="ReadIndex">As in <see cref="ReleaseIndexPoll"/>.</param>
+/// <param name="ReadIndex">As in <see cref="ReleaseIndexPoller"/>.</param>
 /// <param name="Plan">Computes `cpctl upgrade plan` for a target.</param>
 /// <param name="Verify">Runs the checks of `cpctl verify`.</param>
 public sealed record UpdateDependencies(

@@ -27,14 +27,14 @@ internal static class UpdateEvents
             && after.Failed.All(failed => failed.Name != available.Name)
         )
         {
-            yield return EventText.Normal(EventReasons.UpdateFound, $"release {ReleaseText.Of(available)} is available");
+            yield return EventText.Normal(EventReasons.UpdateFound, $"release {ReleaseFormatter.Of(available)} is available");
         }
 
         if (after.Target is not { } target)
             yield break;
         if (target.CompletedAt is null && target.SetAt != before?.Target?.SetAt)
-            yield return EventText.Normal(EventReasons.UpdateBegun, $"begins to install release {ReleaseText.Of(target)}");
+            yield return EventText.Normal(EventReasons.UpdateBegun, $"begins to install release {ReleaseFormatter.Of(target)}");
         else if (target.FinishedAt is not null && before?.Target is { FinishedAt: null } last && last.SetAt == target.SetAt)
-            yield return EventText.Normal(EventReasons.UpdateInstalled, $"release {ReleaseText.Of(target)} is installed");
+            yield return EventText.Normal(EventReasons.UpdateInstalled, $"release {ReleaseFormatter.Of(target)} is installed");
     }
 }

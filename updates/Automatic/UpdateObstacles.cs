@@ -35,7 +35,7 @@ internal static class UpdateObstacles
     public static IEnumerable<UpdateObstacle> Of(UpdateDecisionInput situation, Release release)
     {
         var (controlPlane, updates, now) = (situation.ControlPlane, situation.ControlPlane.Spec.Updates!, situation.Now);
-        if (ReleaseChoice.Failure(release, situation.Status.Failed, now) is { } failed)
+        if (ReleaseSelector.Failure(release, situation.Status.Failed, now) is { } failed)
         {
             var again = failed.RetryAt is { } from ? $"is tried again from {Rfc3339.Seconds(from)} on" : "is not tried again";
             yield return Of(ConditionReasons.ReleaseFailed, $"release {failed.Name} failed in this cluster and {again}: {failed.Message}");
@@ -48,7 +48,7 @@ internal static class UpdateObstacles
         if (PauseAnnotation.IsRolloutPaused(controlPlane))
             yield return Of(ConditionReasons.UpdatesHeld, "the rollout is paused");
 
-        if (!ReleaseChoice.IsOldEnough(release, updates, now))
+        if (!ReleaseSelector.IsOldEnough(release, updates, now))
         {
             yield return Of(
                 ConditionReasons.ReleaseTooNew,
@@ -61,7 +61,10 @@ internal static class UpdateObstacles
         foreach (var objection in situation.Objections)
             yield return objection;
 
-        if (situation.Kubelets.Behind is { Count: > 0 } behind && ReleaseChoice.IsOtherMinor(release.Kubernetes, controlPlane.Spec.Version))
+        if (
+            situation.Kubelets.Behind is { Count: > 0 } behind
+            && ReleaseSelector.IsOtherMinor(release.Kubernetes, controlPlane.Spec.Version)
+        )
         {
             yield return Of(
                 ConditionReasons.KubeletsBehind,
@@ -73,7 +76,7 @@ internal static class UpdateObstacles
         if (
             situation.Nodes == NeedsConsent
             && !controlPlane.Spec.Rollout.AllowOutage
-            && ReleaseChoice.IsNext(release.Etcd, controlPlane.Spec.EtcdVersion, controlPlane.Spec)
+            && ReleaseSelector.IsNext(release.Etcd, controlPlane.Spec.EtcdVersion, controlPlane.Spec)
         )
         {
             yield return Of(

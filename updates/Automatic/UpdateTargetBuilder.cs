@@ -28,7 +28,7 @@ internal static class UpdateTargetBuilder
             CpctlImage = CpctlImage(release, controlPlane) ?? running.CpctlImage,
             SetAt = Rfc3339.WholeSecond(now),
         };
-        return EffectiveSpec.IsSame(release.Etcd, running.Etcd) || ReleaseChoice.IsNext(release.Etcd, running.Etcd, controlPlane.Spec)
+        return EffectiveSpec.IsSame(release.Etcd, running.Etcd) || ReleaseSelector.IsNext(release.Etcd, running.Etcd, controlPlane.Spec)
             ? target
             : WithEtcdOf(running, target);
     }

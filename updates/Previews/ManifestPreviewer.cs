@@ -66,7 +66,7 @@ public sealed class ManifestPreviewer(IKubernetesClient api, IDynamicClient obje
                 file.Cluster is not { } written ? present
                 : replaces ? KubectlApplyPrediction.Replaced(present, written)
                 : KubectlApplyPrediction.Applied(present, written, LastSpec(stored?.Metadata));
-            fields.AddRange(ChangedFields.Between(present, wanted));
+            fields.AddRange(SpecFieldDiff.Between(present, wanted));
             return wanted;
         }
     }
@@ -106,8 +106,8 @@ public sealed class ManifestPreviewer(IKubernetesClient api, IDynamicClient obje
                 KubectlApplyPrediction.LastApplied(stored?.Metadata)
             );
             maps.Add(wanted.Deserialize(ApiJson.Default.ConfigMap)!);
-            fields.AddRange(ChangedFields.Between($"ConfigMap {name} data", present["data"], wanted["data"]));
-            fields.AddRange(ChangedFields.Between($"ConfigMap {name} binaryData", present["binaryData"], wanted["binaryData"]));
+            fields.AddRange(SpecFieldDiff.Between($"ConfigMap {name} data", present["data"], wanted["data"]));
+            fields.AddRange(SpecFieldDiff.Between($"ConfigMap {name} binaryData", present["binaryData"], wanted["binaryData"]));
         }
 
         return maps;
@@ -138,7 +138,7 @@ public sealed class ManifestPreviewer(IKubernetesClient api, IDynamicClient obje
                 : present;
             if (pool is null)
                 fields.Add($"NodePool {name} is new");
-            fields.AddRange(ChangedFields.Between($"NodePool {name} spec", Json(present), Json(wanted)));
+            fields.AddRange(SpecFieldDiff.Between($"NodePool {name} spec", Json(present), Json(wanted)));
             pools.Add(new(name, present, wanted, NodesOf(name)));
         }
 

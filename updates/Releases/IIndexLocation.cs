@@ -12,7 +12,7 @@ internal interface IIndexLocation
 }
 
 /// <summary>A location to which an index can be written.</summary>
-internal interface IIndexTarget : IIndexLocation
+internal interface IWritableIndexLocation : IIndexLocation
 {
     /// <exception cref="CpctlException">The location rejects the write.</exception>
     Task WriteAsync(SignedIndex index, CancellationToken cancellationToken);

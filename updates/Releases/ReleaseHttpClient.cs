@@ -16,7 +16,7 @@ namespace Cpctl.Updates.Releases;
 /// <param name="trust">The trusted CAs; null for the system's.</param>
 /// <param name="credentials">For registries; null for none.</param>
 /// <param name="proxies">Choose the proxy of each request.</param>
-internal sealed class ReleaseHttpClient(TrustAnchors? trust, CredentialsFile? credentials, ProxyRules proxies, TimeProvider time)
+internal sealed class ReleaseHttpClient(TrustAnchors? trust, DockerConfigCredentials? credentials, ProxyRules proxies, TimeProvider time)
     : IDisposable
 {
     /// <summary>How long a request may wait for the server without receiving anything.</summary>

@@ -44,10 +44,10 @@ public sealed class ReleaseIndexFetcher(IKubernetesClient client, TimeProvider t
             throw new InvalidDataException(Failure($"there was no complete answer within {Limit.TotalSeconds:0} s"), e);
         }
 
-        string Failure(string why) => $"{UrlPasswords.Hide(updates.Source)} can't be fetched: {why}";
+        string Failure(string why) => $"{UrlPasswordRedactor.Hide(updates.Source)} can't be fetched: {why}";
     }
 
-    private async Task<CredentialsFile?> CredentialsAsync(CancellationToken cancellationToken)
+    private async Task<DockerConfigCredentials?> CredentialsAsync(CancellationToken cancellationToken)
     {
         var secret = await client.TryGetAsync(
             ResourceTypes.Secrets,

@@ -114,14 +114,19 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
                 where host.IsNode
                 let hasRole = host.Role == host.Entry.Role
                 let kubelet = isDryRun ? null : host.StagedKubelet
-                select new Placement(host.Name!, hasRole ? host.Entry.Pool : null, host.Entry.Zone, kubelet, hasRole),
+                select new NodePoolPlacement(host.Name!, hasRole ? host.Entry.Pool : null, host.Entry.Zone, kubelet, hasRole),
             ],
             isDryRun
         );
 
     /// <param name="found">The cluster's state.</param>
     /// <param name="mayRemove">Whether a member that the file does not list may be removed.</param>
-    public async Task RunAsync(ApiHost apiHost, ClusterResponse found, Func<Member, bool> mayRemove, CancellationToken cancellationToken)
+    public async Task RunAsync(
+        KubectlHost apiHost,
+        ClusterResponse found,
+        Func<Member, bool> mayRemove,
+        CancellationToken cancellationToken
+    )
     {
         Setup.Version = found.Version ?? Setup.Version;
         MembershipChanges.RecognizeWiped(Fleet.Hosts, found.Namings());
@@ -170,7 +175,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     }
 
     /// <summary>Runs a command's work and returns the outcome for every host, even if the work fails.</summary>
-    public async Task<RunReport> ReportAsync(Func<Task> work)
+    public async Task<ClusterRunReport> ReportAsync(Func<Task> work)
     {
         CpctlException[] end = [];
         try
@@ -185,7 +190,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         foreach (var host in Fleet.Working)
             host.Rest(host.IsNode ? "done" : "not a node");
         var hasChanged = !_isDryRun && (Changes.Count > 0 || Fleet.Hosts.Any(host => host.Changes.Count > 0));
-        return new RunReport(
+        return new ClusterRunReport(
             [
                 .. Fleet.Hosts.Select(host => new HostApplyResult(
                     host.Label,
@@ -213,7 +218,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
             ]
         );
 
-        string Reword(string text) => FileRemedies.Of(text, hasChanged);
+        string Reword(string text) => ClusterFileRemedyText.Of(text, hasChanged);
     }
 
     public void Warn(RemoteHost host, string text)
@@ -230,7 +235,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
     private static string RoleOf(RemoteHost host) => host.IsControlPlane ? NodeRoles.ControlPlane : NodeRoles.Worker;
 
-    private async Task StoreKubeconfigAsync(ApiHost apiHost, CancellationToken cancellationToken)
+    private async Task StoreKubeconfigAsync(KubectlHost apiHost, CancellationToken cancellationToken)
     {
         var (received, trusted) = (await apiHost.KubeconfigAsync(cancellationToken), HostCATrustRules.Authorities(Fleet.Hosts, KnownPins));
         var server = await KubeconfigFile.ChooseServerAsync(_file.Kubeconfig, received, [.. ControlPlaneNodes], Say, cancellationToken);
@@ -242,7 +247,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     /// <param name="following">The nodes whose role is changed if the cluster file gives them another.</param>
     /// <returns>The nodes that were removed because the cluster file does not list them.</returns>
     private async Task<List<Member>> ChangeMembersAsync(
-        ApiHost apiHost,
+        KubectlHost apiHost,
         MembershipChanges plan,
         List<Member> following,
         CancellationToken cancellationToken
@@ -279,7 +284,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         return [.. plan.RemovedFirst, .. last];
     }
 
-    private async Task ChangeRoleAsync(ApiHost apiHost, RemoteHost host, CancellationToken cancellationToken)
+    private async Task ChangeRoleAsync(KubectlHost apiHost, RemoteHost host, CancellationToken cancellationToken)
     {
         var verb = host.IsControlPlane ? "demote" : "promote";
         if (!_isDryRun)
@@ -293,14 +298,14 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         host.Changes.Add(verb);
     }
 
-    private async Task PruneAsync(ApiHost apiHost, Member member, CancellationToken cancellationToken)
+    private async Task PruneAsync(KubectlHost apiHost, Member member, CancellationToken cancellationToken)
     {
         if (Drains && !_isDryRun)
             await apiHost.DrainAsync(member, cancellationToken);
         await RemoveAsync(apiHost, member, cancellationToken);
     }
 
-    private async Task RemoveAsync(ApiHost apiHost, Member member, CancellationToken cancellationToken)
+    private async Task RemoveAsync(KubectlHost apiHost, Member member, CancellationToken cancellationToken)
     {
         if (!_isDryRun)
             await apiHost.RemoveAsync(member, cancellationToken);
@@ -308,7 +313,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         apiHost.Host.Rest($"node {apiHost.Host.Name}");
     }
 
-    private async Task JoinAsync(ApiHost apiHost, RemoteHost host, CancellationToken cancellationToken)
+    private async Task JoinAsync(KubectlHost apiHost, RemoteHost host, CancellationToken cancellationToken)
     {
         if (!_isDryRun)
         {
@@ -320,7 +325,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         host.Changes.Add("join");
     }
 
-    private async Task VerifyAsync(ApiHost apiHost, ClusterResponse answer, bool hasPruned, CancellationToken cancellationToken)
+    private async Task VerifyAsync(KubectlHost apiHost, ClusterResponse answer, bool hasPruned, CancellationToken cancellationToken)
     {
         Notes.AddRange(answer.Members.Select(member => member.AddressProblem()).OfType<string>());
         if (answer.HasNoNetworkPlugin && !_file.HasManifests)

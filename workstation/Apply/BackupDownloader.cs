@@ -57,7 +57,7 @@ internal sealed class BackupDownloader(string folder, TimeProvider time)
     private async Task<string> FetchAsync(NewestBackup newest, IReadOnlyList<RemoteHost> nodes, CancellationToken cancellationToken)
     {
         var name = newest.File!;
-        if (!BundleRecord.IsBundleName(name) || !name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '.'))
+        if (!BundleMetadata.IsBundleName(name) || !name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '.'))
             throw new IOException("its name is not that of a bundle");
         var path = Path.Combine(folder, name);
         if (RecordOf(path) is not null && await IsIntactAsync(path, newest, cancellationToken))
@@ -85,13 +85,13 @@ internal sealed class BackupDownloader(string folder, TimeProvider time)
         throw new IOException(string.Join("; ", reasons));
     }
 
-    private async Task<BundleRecord> CopyAsync(RemoteHost node, NewestBackup newest, CancellationToken cancellationToken)
+    private async Task<BundleMetadata> CopyAsync(RemoteHost node, NewestBackup newest, CancellationToken cancellationToken)
     {
         // The leading dot hides an incomplete bundle from commands that search the folder for backups.
         var (name, received) = (newest.File!, Path.Combine(folder, Partial));
         node.Report("copying the newest backup");
         RemovePartials();
-        await ReceiveAsync(node, $"{newest.Directory}/{name}{BundleRecord.Suffix}", received + BundleRecord.Suffix, cancellationToken);
+        await ReceiveAsync(node, $"{newest.Directory}/{name}{BundleMetadata.Suffix}", received + BundleMetadata.Suffix, cancellationToken);
         await ReceiveAsync(node, $"{newest.Directory}/{name}", received, cancellationToken);
         if (
             RecordOf(received) is not { } record
@@ -103,7 +103,7 @@ internal sealed class BackupDownloader(string folder, TimeProvider time)
         }
 
         File.Move(received, Path.Combine(folder, name), overwrite: true);
-        File.Move(received + BundleRecord.Suffix, Path.Combine(folder, name + BundleRecord.Suffix), overwrite: true);
+        File.Move(received + BundleMetadata.Suffix, Path.Combine(folder, name + BundleMetadata.Suffix), overwrite: true);
         return record;
     }
 
@@ -122,17 +122,17 @@ internal sealed class BackupDownloader(string folder, TimeProvider time)
     private static async Task<bool> IsIntactAsync(string path, NewestBackup newest, CancellationToken cancellationToken) =>
         File.Exists(path) && (await BundleStore.DescribeAsync(path, cancellationToken)).Hash == newest.Sha256;
 
-    private static BundleRecord? RecordOf(string bundle) =>
-        File.Exists(bundle + BundleRecord.Suffix) ? BundleRecord.TryParse(File.ReadAllBytes(bundle + BundleRecord.Suffix)) : null;
+    private static BundleMetadata? RecordOf(string bundle) =>
+        File.Exists(bundle + BundleMetadata.Suffix) ? BundleMetadata.TryParse(File.ReadAllBytes(bundle + BundleMetadata.Suffix)) : null;
 
-    private void RemoveEarlier(BundleRecord newest)
+    private void RemoveEarlier(BundleMetadata newest)
     {
         foreach (var path in Directory.GetFiles(folder).Where(path => Path.GetFileName(path) != newest.File))
         {
             if (RecordOf(path) is { } record && record.IsOfTheSameEtcd(newest) && record.Revision <= newest.Revision)
             {
                 File.Delete(path);
-                File.Delete(path + BundleRecord.Suffix);
+                File.Delete(path + BundleMetadata.Suffix);
             }
         }
     }
@@ -140,6 +140,6 @@ internal sealed class BackupDownloader(string folder, TimeProvider time)
     private void RemovePartials()
     {
         File.Delete(Path.Combine(folder, Partial));
-        File.Delete(Path.Combine(folder, Partial + BundleRecord.Suffix));
+        File.Delete(Path.Combine(folder, Partial + BundleMetadata.Suffix));
     }
 }

@@ -30,7 +30,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
     /// <summary>How long to follow the rollout; null not to wait for it.</summary>
     public TimeSpan? RolloutLimit { get; init; }
 
-    public async Task<RunReport> RunAsync(CancellationToken cancellationToken)
+    public async Task<ClusterRunReport> RunAsync(CancellationToken cancellationToken)
     {
         await file.ReadObjectsAsync(cancellationToken);
         using var run = new ApplyAndRecoverSteps(file, ssh, IsDryRun, time, progress) { Drains = Prunes, FollowsFile = true };
@@ -45,9 +45,9 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
             }
 
             var request = run.Request(file.Objects, isDryRun: true);
-            var (apiHost, found) = await ApiHost.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
+            var (apiHost, found) = await KubectlHost.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
             apiHost.Fleet = IsDryRun ? null : run.Fleet;
-            var spec = new SpecConvergence(file, run, apiHost, IsDryRun, RolloutLimit, time);
+            var spec = new ClusterSpecApplier(file, run, apiHost, IsDryRun, RolloutLimit, time);
             run.FollowRollout = spec.FollowAsync;
             found = await spec.ApplyAsync(found, cancellationToken);
             await run.RunAsync(apiHost, found, member => Prunes && member.WasListed, cancellationToken);
@@ -94,7 +94,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
             throw objection;
         var key =
             file.HasBackupSettings ? null
-            : File.Exists(file.RecoveryKey) ? IdentityFiles.Read([file.RecoveryKey])[0]
+            : File.Exists(file.RecoveryKey) ? AgeKeyReader.Read([file.RecoveryKey])[0]
             : AgeIdentity.Create();
         var configuration = file.FirstConfiguration(key?.Recipient.ToString());
         await run.PrepareAsync(run.Fleet.Working, configuration, cancellationToken);
@@ -142,7 +142,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
         host.Rest($"node {host.Name}");
     }
 
-    private async Task FetchBackupAsync(ApplyAndRecoverSteps run, ApiHost apiHost, CancellationToken cancellationToken)
+    private async Task FetchBackupAsync(ApplyAndRecoverSteps run, KubectlHost apiHost, CancellationToken cancellationToken)
     {
         var note = await new BackupDownloader(file.BackupFolder, time).RunAsync(
             async token => (await apiHost.AskAsync(new ClusterRequest(null, [], IsDryRun: true), token)).Backup,

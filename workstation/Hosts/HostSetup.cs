@@ -69,7 +69,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
         if (host.HasStagedCpctl)
             await host.DoAsync("copying cpctl", uploads.Copy(program, StagedCpctl, "755"), cancellationToken);
 
-        var changesRuntime = RuntimeNeeds.ContainerdChange(facts, file.Spec) is not null;
+        var changesRuntime = HostRuntimePlanner.ContainerdChange(facts, file.Spec) is not null;
         string[] pending =
         [
             .. changesRuntime ? RuntimeChecks : [],
@@ -146,7 +146,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
 
     /// <summary>Returns the script that installs the kubelet at a path. Any <see cref="KubeletArchive"/> must be uploaded first.</summary>
     /// <param name="version">The version to download if the file names no kubelet.</param>
-    public RemoteScript KubeletScript(HostFacts facts, string version, string target)
+    public RemoteScript KubeletScript(HostSurveyResult facts, string version, string target)
     {
         const string unpack =
             """tar -xOf "$1" host/kubelet >"$2.partial" && chmod 755 "$2.partial" && sync "$2.partial" && mv "$2.partial" "$2" """;
@@ -173,7 +173,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
     private async Task InstallRuntimeAsync(RemoteHost host, CancellationToken cancellationToken)
     {
         var facts = host.Facts!;
-        var missing = RuntimeNeeds.Packages(facts, downloads: NeedsKubelet(facts) && KubeletUrl(facts, Version) is not null);
+        var missing = HostRuntimePlanner.Packages(facts, downloads: NeedsKubelet(facts) && KubeletUrl(facts, Version) is not null);
         string[] names = [.. missing.Select(package => package.Name)];
         try
         {
@@ -189,12 +189,12 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
         }
 
         await SetProxyAsync(host, cancellationToken);
-        if (RuntimeNeeds.ContainerdChange(facts, file.Spec) is { } change)
+        if (HostRuntimePlanner.ContainerdChange(facts, file.Spec) is { } change)
             await ChangeAsync(host, "containerd", change, cancellationToken);
     }
 
     /// <summary>Whether a kubelet must be installed. If kubelets come as packages, preflight requires the package instead.</summary>
-    private bool NeedsKubelet(HostFacts facts) =>
+    private bool NeedsKubelet(HostSurveyResult facts) =>
         (!facts.Has("has-kubelet") || IsTooNew(facts.OwnKubelet)) && file.Spec.Kubelet?.Source?.Type != KubeletSourceSpec.PackageType;
 
     private bool IsTooNew(string? kubelet) =>
@@ -203,7 +203,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
         && own.IsNewerMinorThan(servers)
         && !Ignored.Contains("--ignore=kubelet", StringComparer.Ordinal);
 
-    private string? KubeletUrl(HostFacts facts, string version) =>
+    private string? KubeletUrl(HostSurveyResult facts, string version) =>
         KubeletArchive is not null ? null
         : file.Hosts.Kubelet is null ? $"https://dl.k8s.io/release/{version}/bin/linux/{facts.Architecture}/kubelet"
         : file.KubeletUrl;

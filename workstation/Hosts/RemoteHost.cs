@@ -16,7 +16,7 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
     public SshSession? Session { get; set; }
 
     /// <summary>The facts gathered from the host; null until it has answered.</summary>
-    public HostFacts? Facts { get; set; }
+    public HostSurveyResult? Facts { get; set; }
 
     /// <summary>The error after which the command skipped this host; null if there was none.</summary>
     public CpctlException? Failure { get; private set; }
@@ -114,6 +114,6 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
         Former = Facts?.Node is { } node ? new NodeNaming(node.Name, node.Ip) : Former;
 
         // Run the script without cpctl's proxy variables, because it reports the host's own.
-        Facts = HostFacts.Parse((await Session!.RunAsync(survey, cancellationToken)).OrThrow("examining the host"), now);
+        Facts = HostSurveyResult.Parse((await Session!.RunAsync(survey, cancellationToken)).OrThrow("examining the host"), now);
     }
 }

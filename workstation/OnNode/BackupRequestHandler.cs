@@ -10,9 +10,9 @@ namespace Cpctl.Workstation.OnNode;
 /// <summary>Answers, on a host, the queries of <c>cpctl recover</c> about a backup. Changes nothing.</summary>
 public static class BackupRequestHandler
 {
-    public static async Task<string> AnswerAsync(BackupOpenServices access, string request, CancellationToken cancellationToken)
+    public static async Task<string> AnswerAsync(BackupOpenDependencies access, string request, CancellationToken cancellationToken)
     {
-        var (location, at, cluster, opening) = JsonSerializer.Deserialize(request, RequestJson.Default.BackupRequest)!;
+        var (location, at, cluster, opening) = JsonSerializer.Deserialize(request, WorkstationRequestJson.Default.BackupRequest)!;
         IReadOnlyList<InventoryBackup> found;
         if (opening is null)
         {
@@ -29,7 +29,7 @@ public static class BackupRequestHandler
             found = [await BackupRestoreCheck.OpenAsync(access, source, pin, cluster, cancellationToken)];
         }
 
-        return JsonSerializer.Serialize(found, RequestJson.Default.IReadOnlyListInventoryBackup);
+        return JsonSerializer.Serialize(found, WorkstationRequestJson.Default.IReadOnlyListInventoryBackup);
     }
 }
 

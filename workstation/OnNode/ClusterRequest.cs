@@ -11,12 +11,17 @@ namespace Cpctl.Workstation.OnNode;
 /// <param name="Objects">The objects to apply, as YAML documents; null for none.</param>
 /// <param name="Placements">Pools and zones. Nodes that have not joined yet are skipped.</param>
 /// <param name="MarksVerified">Whether to record that the current nodes have passed <c>cpctl verify</c>.</param>
-internal sealed record ClusterRequest(string? Objects, IReadOnlyList<Placement> Placements, bool IsDryRun, bool MarksVerified = false);
+internal sealed record ClusterRequest(
+    string? Objects,
+    IReadOnlyList<NodePoolPlacement> Placements,
+    bool IsDryRun,
+    bool MarksVerified = false
+);
 
 /// <summary>The pool and zone to assign to a node. Null keeps the current value.</summary>
 /// <param name="Kubelet">The name of the kubelet binary that was copied to the node for a rollout.</param>
 /// <param name="HasFileRole">Whether the node has the role that the file gives it.</param>
-internal sealed record Placement(string Name, string? Pool, string? Zone, string? Kubelet, bool HasFileRole);
+internal sealed record NodePoolPlacement(string Name, string? Pool, string? Zone, string? Kubelet, bool HasFileRole);
 
 /// <summary>The answer to a workstation's request: the cluster's state, and what the request changed.</summary>
 /// <param name="Changes">What the request changed, or in a dry run would change.</param>
@@ -99,4 +104,4 @@ internal sealed record Member(string Name, string Ip, bool IsControlPlane, bool 
 [JsonSerializable(typeof(SurvivingMember))]
 [JsonSerializable(typeof(BackupRequest))]
 [JsonSerializable(typeof(IReadOnlyList<InventoryBackup>))]
-internal sealed partial class RequestJson : JsonSerializerContext;
+internal sealed partial class WorkstationRequestJson : JsonSerializerContext;

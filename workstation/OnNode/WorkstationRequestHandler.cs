@@ -26,13 +26,18 @@ public static class WorkstationRequestHandler
     /// <summary>The <see cref="ListedAnnotation"/> value that means <see cref="Member.FollowsRole"/>. The other is "true".</summary>
     private const string WithRole = "with-role";
 
-    public static string Describe(SurvivingMember survivor) => JsonSerializer.Serialize(survivor, RequestJson.Default.SurvivingMember);
+    public static string Describe(SurvivingMember survivor) =>
+        JsonSerializer.Serialize(survivor, WorkstationRequestJson.Default.SurvivingMember);
 
     public static Task<string> AnswerAsync(KubernetesClient api, string request, CancellationToken cancellationToken) =>
         ApiErrorTranslator.ExplainAsync(async () =>
             JsonSerializer.Serialize(
-                await AnswerAsync(api, JsonSerializer.Deserialize(request, RequestJson.Default.ClusterRequest)!, cancellationToken),
-                RequestJson.Default.ClusterResponse
+                await AnswerAsync(
+                    api,
+                    JsonSerializer.Deserialize(request, WorkstationRequestJson.Default.ClusterRequest)!,
+                    cancellationToken
+                ),
+                WorkstationRequestJson.Default.ClusterResponse
             )
         );
 
@@ -100,7 +105,7 @@ public static class WorkstationRequestHandler
             Version = cluster.Status?.Version,
             Endpoint = cluster.Endpoint,
             VirtualEndpoint = cluster.Spec.VirtualAddresses.FirstOrDefault(address =>
-                cluster.Endpoint is { } endpoint && address == EndpointSans.Host(endpoint)
+                cluster.Endpoint is { } endpoint && address == EndpointCertificateNames.Host(endpoint)
             ),
             HasSpares = cluster.Spec.ControlPlane is not null,
             Deadlock = DeadlockOf(cluster, nodes.Count(node => node.Spec.Role == NodeRoles.ControlPlane)),
@@ -110,7 +115,7 @@ public static class WorkstationRequestHandler
 
     private static async Task<List<string>> PlaceAsync(
         KubernetesClient api,
-        Placement wanted,
+        NodePoolPlacement wanted,
         ControlPlaneNode node,
         KubeNode? kubelet,
         bool isDryRun,
@@ -134,7 +139,7 @@ public static class WorkstationRequestHandler
         {
             changes.Add($"node {wanted.Name}: pool {pool}");
             if (!isDryRun)
-                await new PoolAssignment(api).ChangeAsync(wanted.Name, pool, dryRun: false, cancellationToken);
+                await new NodePoolAssigner(api).ChangeAsync(wanted.Name, pool, dryRun: false, cancellationToken);
         }
 
         if (wanted.Zone is { } zone && kubelet is not null && zone != kubelet.Metadata.Labels?.GetValueOrDefault(WellKnownNames.ZoneLabel))

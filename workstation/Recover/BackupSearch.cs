@@ -30,7 +30,7 @@ internal sealed class BackupSearch
         _given = given with { Identity = given.Identity ?? (File.Exists(file.RecoveryKey) ? file.RecoveryKey : null) };
         At = given.At is null ? null : NewestBackupFinder.Pin(given.At.Trim(), time);
         if (given.Identity is { } key)
-            _ = IdentityFiles.Read([key]);
+            _ = AgeKeyReader.Read([key]);
         if (given.AuthorityPin is { } pin && !AuthorityPin.TryParse(pin, out _))
             throw Unusable("--ca-cert-hash", $"{pin} is not a pin", "Write sha256: and 64 hexadecimal digits.");
         if (given.Backup is not { } named || BundleStoreOpener.IsBucket(named))
@@ -45,7 +45,7 @@ internal sealed class BackupSearch
     public string? At { get; }
 
     /// <summary>What the workstation needs to open a backup in a bucket itself; null to let a host open it.</summary>
-    public BackupOpenServices? Access { get; init; }
+    public BackupOpenDependencies? Access { get; init; }
 
     /// <summary>The errors from backup locations that could not be listed or verified.</summary>
     public ConcurrentQueue<string> Problems { get; } = [];
@@ -61,7 +61,7 @@ internal sealed class BackupSearch
     public RestoreSource RequireKey()
     {
         if (_given.Identity is { } key)
-            _ = IdentityFiles.Read([key]);
+            _ = AgeKeyReader.Read([key]);
         return CanOpen
             ? _given with
             {
@@ -126,7 +126,13 @@ internal sealed class BackupSearch
         };
     }
 
-    private Task<InventoryBackup> OpenAsync(BackupOpenServices? access, string location, string? at, Guid? cluster, CancellationToken token)
+    private Task<InventoryBackup> OpenAsync(
+        BackupOpenDependencies? access,
+        string location,
+        string? at,
+        Guid? cluster,
+        CancellationToken token
+    )
     {
         var source = new BackupSource(location, at, RequireKey().Identity is { } key ? [key] : []);
         return BackupRestoreCheck.OpenAsync(access, source, AuthorityPin.ParseOrNull(Pin), cluster, token);

@@ -21,7 +21,7 @@ public sealed class ClusterRecovery(
     ClusterFile file,
     SshOptions ssh,
     RestoreSource source,
-    BackupOpenServices access,
+    BackupOpenDependencies access,
     bool isDryRun,
     TimeProvider time,
     IHostProgress progress
@@ -62,20 +62,20 @@ public sealed class ClusterRecovery(
         return new RecoveryProposal([.. Hosts.Select(host => (host.Label, host.Name, StateOf(host)))], steps, rejected);
     }
 
-    public Task<RunReport> RunAsync(CancellationToken cancellationToken) =>
+    public Task<ClusterRunReport> RunAsync(CancellationToken cancellationToken) =>
         _run.ReportAsync(async () =>
         {
             if (_decision is not null)
                 await FollowAsync(_decision, cancellationToken);
             _run.Notes.AddRange(Hosts.SelectMany(host => host.PhaseWarnings.Select(warning => $"{host.Name}: {warning}")));
-            (ApiHost ApiHost, ClusterResponse Answer) found = default;
+            (KubectlHost KubectlHost, ClusterResponse Answer) found = default;
             await new Polling(time, TimeSpan.FromSeconds(1)).UntilAsync(
                 "the cluster's API",
                 ApiLimit,
                 async token =>
                 {
                     found = await TryFindApiHostAsync(token) ?? default;
-                    return found.ApiHost is null ? "it answers on no control-plane host" : null;
+                    return found.KubectlHost is null ? "it answers on no control-plane host" : null;
                 },
                 _ => { },
                 "See `cpctl status` on a control-plane host, and run the same command again.",
@@ -84,7 +84,7 @@ public sealed class ClusterRecovery(
             var answer = found.Answer!;
             var distrusting = HostCATrustRules.WorkersWithoutCA(
                 _run.Fleet.Working,
-                found.ApiHost!.Host,
+                found.KubectlHost!.Host,
                 _decision?.Chosen?.Backup is not null
             );
             if (_decision is not null || distrusting.Count > 0)
@@ -107,7 +107,7 @@ public sealed class ClusterRecovery(
                 };
             }
 
-            await _run.RunAsync(found.ApiHost!, answer, IsLost, cancellationToken);
+            await _run.RunAsync(found.KubectlHost!, answer, IsLost, cancellationToken);
             if (EffectiveSpec.IsLater(file.Spec.Version, _run.Setup.Version))
                 _run.Notes.Add($"The cluster runs {_run.Setup.Version}: `cpctl apply` upgrades it to the file's {file.Spec.Version}.");
         });
@@ -129,11 +129,16 @@ public sealed class ClusterRecovery(
         || host.Facts is { IsNode: true, Node.Role: NodeRole.ControlPlane }
         || (host.Facts is null && file.Spec.ControlPlane is not null);
 
-    private async Task<(ApiHost ApiHost, ClusterResponse Answer)?> TryFindApiHostAsync(CancellationToken cancellationToken)
+    private async Task<(KubectlHost KubectlHost, ClusterResponse Answer)?> TryFindApiHostAsync(CancellationToken cancellationToken)
     {
         try
         {
-            return await ApiHost.FindAsync(_run.ControlPlaneNodes, _run.Request(objects: null, isDryRun: true), time, cancellationToken);
+            return await KubectlHost.FindAsync(
+                _run.ControlPlaneNodes,
+                _run.Request(objects: null, isDryRun: true),
+                time,
+                cancellationToken
+            );
         }
         catch (CpctlException e) when (e.Code == ExitCode.Unreachable)
         {
@@ -142,7 +147,7 @@ public sealed class ClusterRecovery(
     }
 
     /// <returns>The steps that replace lost nodes (none if there are none), and the rejected options.</returns>
-    private (IReadOnlyList<string> Steps, IReadOnlyList<string> Rejected) Replacement(ApiHost apiHost, ClusterResponse answer)
+    private (IReadOnlyList<string> Steps, IReadOnlyList<string> Rejected) Replacement(KubectlHost apiHost, ClusterResponse answer)
     {
         MembershipChanges.RecognizeWiped(Hosts, answer.Namings());
         var plan = MembershipChanges.Of(Hosts, answer.Members, IsLost);
@@ -205,7 +210,7 @@ public sealed class ClusterRecovery(
             async host =>
             {
                 var found = await host.DoAsync("reading etcd's data", RemoteScript.Cpctl("for-workstation", "survivor"), cancellationToken);
-                _disks[host] = JsonSerializer.Deserialize(found, RequestJson.Default.SurvivingMember)!;
+                _disks[host] = JsonSerializer.Deserialize(found, WorkstationRequestJson.Default.SurvivingMember)!;
                 host.Rest(StateOf(host));
             },
             cancellationToken

@@ -126,9 +126,12 @@ internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, Remo
         CancellationToken cancellationToken
     )
     {
-        var script = Script("", ["for-workstation", "backup", JsonSerializer.Serialize(request, RequestJson.Default.BackupRequest)]);
+        var script = Script(
+            "",
+            ["for-workstation", "backup", JsonSerializer.Serialize(request, WorkstationRequestJson.Default.BackupRequest)]
+        );
         var answer = await host.DoAsync(work, script.With(keys), cancellationToken);
-        return JsonSerializer.Deserialize(answer, RequestJson.Default.IReadOnlyListInventoryBackup)!;
+        return JsonSerializer.Deserialize(answer, WorkstationRequestJson.Default.IReadOnlyListInventoryBackup)!;
     }
 
     private RemoteScript Script(string upload, string[] arguments)

@@ -48,7 +48,7 @@ public sealed class ClusterReset(ClusterFile file, SshOptions ssh, bool isDryRun
         return steps;
     }
 
-    public Task<RunReport> RunAsync(CancellationToken cancellationToken) =>
+    public Task<ClusterRunReport> RunAsync(CancellationToken cancellationToken) =>
         _run.ReportAsync(async () =>
         {
             await Fleet.EachAsync(Nodes, host => _run.Setup.InstallCpctlAsync(host, cancellationToken), cancellationToken);
@@ -116,7 +116,7 @@ public sealed class ClusterReset(ClusterFile file, SshOptions ssh, bool isDryRun
         try
         {
             var request = _run.Request(objects: null, isDryRun: true);
-            var (_, answer) = await ApiHost.FindAsync(_run.ControlPlaneNodes, request, time, cancellationToken);
+            var (_, answer) = await KubectlHost.FindAsync(_run.ControlPlaneNodes, request, time, cancellationToken);
             var unlisted = MembershipChanges.Of(_run.Fleet.Hosts, answer.Members, _ => false).Unlisted;
             return unlisted.Count == 0 ? null : $"{NameList.Of(unlisted.Select(member => member.Name))}, which the file does not list,";
         }

@@ -20,7 +20,7 @@ internal sealed class PreResetBackup(ClusterFile file, string key, Guid? cluster
 
     private string Recipient =>
         File.Exists(key)
-            ? IdentityFiles.Read([key])[0].Recipient.ToString()
+            ? AgeKeyReader.Read([key])[0].Recipient.ToString()
             : throw Refusal($"there is no recovery key {key}", "Name one with --identity, or create one with `cpctl backup keygen`.");
 
     /// <summary>Describes the final backup as a step of the reset plan.</summary>

@@ -30,13 +30,13 @@ public sealed class BackupTunnel(
         return $"{access.Endpoints[0].Port} {access.BearerToken} {Convert.ToBase64String(Encoding.UTF8.GetBytes(access.AuthorityPem!))}";
     }
 
-    /// <inheritdoc cref="RemoteCommandRun.RunAsync"/>
+    /// <inheritdoc cref="RemoteCommandRunner.RunAsync"/>
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
         var output = new Pipe();
         await using var writer = new StreamWriter(output.Writer.AsStream()) { AutoFlush = true };
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var run = new RemoteCommandRun(command, transports, streams with { Out = writer }, time);
+        var run = new RemoteCommandRunner(command, transports, streams with { Out = writer }, time);
         var (running, listening) = (run.RunAsync(ended.Token), ListenAsync(run, output.Reader.AsStream(), ended.Token));
         await Task.WhenAny(running, listening);
         await ended.CancelAsync();
@@ -56,7 +56,7 @@ public sealed class BackupTunnel(
             ? (port, token, authority)
             : throw new CpctlException(ExitCode.Failed, "the backup can't be reached", "the node's answer is invalid", "Examine the node.");
 
-    private async Task ListenAsync(RemoteCommandRun run, Stream output, CancellationToken cancellationToken)
+    private async Task ListenAsync(RemoteCommandRunner run, Stream output, CancellationToken cancellationToken)
     {
         using var lines = new StreamReader(output);
         var folder = Directory.CreateTempSubdirectory("cpctl-backup-");
@@ -81,7 +81,7 @@ public sealed class BackupTunnel(
         }
     }
 
-    private async Task ForwardAsync(Socket socket, RemoteCommandRun run, int port, CancellationToken cancellationToken)
+    private async Task ForwardAsync(Socket socket, RemoteCommandRunner run, int port, CancellationToken cancellationToken)
     {
         await using var client = new NetworkStream(socket, ownsSocket: true);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

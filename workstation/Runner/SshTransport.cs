@@ -132,7 +132,7 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
     }
 
     /// <summary>Throws for a host of another cluster. Its CA or its endpoint must match; the other may have been changed.</summary>
-    private void RequireOwn(HostFacts facts)
+    private void RequireOwn(HostSurveyResult facts)
     {
         var known = RemoteCredentialCheck.Authorities(Cluster?.AuthorityPem).Select(AuthorityPin.Of).ToList();
         var held = facts.Authorities.Select(AuthorityPin.Of).ToList();
@@ -150,9 +150,9 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
 
     private string CopyOfCpctl(string id) => $"{Root}/{RemoteJobPaths.WorkPrefix}{id}/cpctl";
 
-    private async Task<HostFacts> ProbeAsync(SshSession session, string id, CancellationToken cancellationToken)
+    private async Task<HostSurveyResult> ProbeAsync(SshSession session, string id, CancellationToken cancellationToken)
     {
         var probe = new RemoteScript(Probe, Root, $"{Root}/{RemoteJobPaths.Sockets}/{id}", CopyOfCpctl(id), RemoteJobRelay.Protocol);
-        return HostFacts.Parse((await session.RunAsync(probe, cancellationToken)).OrThrow("examining the host"), time.GetUtcNow());
+        return HostSurveyResult.Parse((await session.RunAsync(probe, cancellationToken)).OrThrow("examining the host"), time.GetUtcNow());
     }
 }

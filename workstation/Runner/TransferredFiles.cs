@@ -65,8 +65,8 @@ internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
             if (command.ReadsClusterFile && _paths[given] == given)
                 _paths[given] = await WithoutHostsAsync(given, cancellationToken);
             Inputs.Add((_names[index], _paths[given]));
-            if (File.Exists(given + BundleRecord.Suffix) && BundleRecord.IsBundleName(Path.GetFileName(given)))
-                Inputs.Add((_names[index] + BundleRecord.Suffix, given + BundleRecord.Suffix));
+            if (File.Exists(given + BundleMetadata.Suffix) && BundleMetadata.IsBundleName(Path.GetFileName(given)))
+                Inputs.Add((_names[index] + BundleMetadata.Suffix, given + BundleMetadata.Suffix));
         }
 
         if (GivenResult is { } result)
@@ -151,7 +151,7 @@ internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
         && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '.');
 
     private static bool IsBundleOrRecord(string name) =>
-        BundleRecord.IsBundleName(Path.GetExtension(name) == BundleRecord.Suffix ? Path.GetFileNameWithoutExtension(name) : name);
+        BundleMetadata.IsBundleName(Path.GetExtension(name) == BundleMetadata.Suffix ? Path.GetFileNameWithoutExtension(name) : name);
 
     /// <summary>Lists only backup files (bundles, metadata, segments), because the directory may also hold the recovery key.</summary>
     private static List<string> BackupsIn(string directory)

@@ -105,7 +105,7 @@ internal sealed class SshSession : IDisposable
     {
         try
         {
-            return Programs.Start(
+            return ExternalPrograms.Start(
                 new ProcessStartInfo(options.Program, arguments)
                 {
                     UseShellExecute = false,

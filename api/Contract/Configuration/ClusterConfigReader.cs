@@ -15,7 +15,7 @@ public static class ClusterConfigReader
     /// <param name="fileName">The file name to show in problems.</param>
     public static ClusterConfigResult Read(string text, string fileName)
     {
-        YamlDocumentNode document;
+        ParsedYamlDocument document;
         try
         {
             var documents = YamlReader.ReadAll(text);
@@ -53,9 +53,9 @@ public static class ClusterConfigReader
         };
 
     /// <param name="document">A document whose root is a mapping.</param>
-    internal static ClusterConfigResult Read(YamlDocumentNode document, string fileName) => new DocumentCheck(document, fileName).Run();
+    internal static ClusterConfigResult Read(ParsedYamlDocument document, string fileName) => new DocumentCheck(document, fileName).Run();
 
-    private static string? KindOf(YamlDocumentNode document) => (document.Root as JsonObject)?["kind"]?.ToString();
+    private static string? KindOf(ParsedYamlDocument document) => (document.Root as JsonObject)?["kind"]?.ToString();
 
     private static ClusterConfigResult Failed(string fileName, Position position, string what, string why) =>
         new(
@@ -63,7 +63,7 @@ public static class ClusterConfigReader
             [new ConfigProblem("", what, why, "docs/configuration.md shows a complete example.") { File = fileName, Position = position }]
         );
 
-    private sealed class DocumentCheck(YamlDocumentNode document, string fileName)
+    private sealed class DocumentCheck(ParsedYamlDocument document, string fileName)
     {
         /// <summary>The number of preceding characters that a message quotes to locate an unexpected character.</summary>
         private const int QuotedLength = 30;

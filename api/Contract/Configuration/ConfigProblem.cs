@@ -8,7 +8,7 @@ namespace Cpctl.Api.Contract.Configuration;
 public sealed record ConfigProblem(string Path, string What, string Why, string Remedy)
 {
     /// <summary>What is wrong. If the text quotes a URL, the URL's password is hidden.</summary>
-    public string What { get; init; } = UrlPasswords.Hide(What);
+    public string What { get; init; } = UrlPasswordRedactor.Hide(What);
 
     /// <summary>The position in the file; null when the object did not come from a file.</summary>
     public Position? Position { get; init; }

@@ -52,7 +52,7 @@ public sealed class KubectlManifestFile
     }
 
     /// <returns>The YAML documents of the text; empty if the text is not YAML.</returns>
-    private static IReadOnlyList<YamlDocumentNode> Documents(string text)
+    private static IReadOnlyList<ParsedYamlDocument> Documents(string text)
     {
         try
         {
@@ -64,7 +64,7 @@ public sealed class KubectlManifestFile
         }
     }
 
-    private void Add(YamlDocumentNode document, JsonObject root)
+    private void Add(ParsedYamlDocument document, JsonObject root)
     {
         var kind = root["kind"]?.ToString();
         var isNamed = kind is "NodePool" or "ConfigMap";
@@ -101,7 +101,7 @@ public sealed class KubectlManifestFile
     }
 
     /// <returns>The object's spec, after the object has been validated against the schema.</returns>
-    private JsonObject Checked(YamlDocumentNode document, JsonObject root, JsonObject schema)
+    private JsonObject Checked(ParsedYamlDocument document, JsonObject root, JsonObject schema)
     {
         if (root["apiVersion"]?.ToString() is not (CpctlApiGroup.Current or CpctlApiGroup.Earlier))
         {
@@ -120,7 +120,7 @@ public sealed class KubectlManifestFile
         return root["spec"] as JsonObject ?? [];
     }
 
-    private void AddConfigMap(YamlDocumentNode document, JsonObject root)
+    private void AddConfigMap(ParsedYamlDocument document, JsonObject root)
     {
         try
         {
@@ -139,6 +139,6 @@ public sealed class KubectlManifestFile
         }
     }
 
-    private void Problem(YamlDocumentNode document, string path, string what, string why, string remedy) =>
+    private void Problem(ParsedYamlDocument document, string path, string what, string why, string remedy) =>
         _problems.Add(new ConfigProblem(path, what, why, remedy) { File = _file, Position = document.KeyOf(path) });
 }

@@ -7,10 +7,10 @@ namespace Cpctl.Api.Contract.Configuration;
 /// <summary>A JSON merge patch (RFC 7386) of a ControlPlane's spec, from a file as <c>kubectl patch --type merge</c> takes it.</summary>
 public sealed class SpecPatch
 {
-    private readonly YamlDocumentNode _document;
+    private readonly ParsedYamlDocument _document;
     private readonly string _file;
 
-    private SpecPatch(YamlDocumentNode document, string file) => (_document, _file) = (document, file);
+    private SpecPatch(ParsedYamlDocument document, string file) => (_document, _file) = (document, file);
 
     /// <summary>The fields under spec in the patch file.</summary>
     public JsonObject Fields => _document.Root!["spec"]!.AsObject();

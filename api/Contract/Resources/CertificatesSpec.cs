@@ -24,7 +24,7 @@ public sealed record CertificatesSpec
 }
 
 /// <summary>A request to renew a node's certificates before they are due.</summary>
-public sealed record CertificateRenewal
+public sealed record CertificateRenewalRequest
 {
     /// <summary>Identifies the renewal request; the agent acts on each id once.</summary>
     public string Id { get; set; } = "";

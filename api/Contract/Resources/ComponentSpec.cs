@@ -16,7 +16,7 @@ public abstract record ComponentSpec
     public IReadOnlyDictionary<string, string> ExtraFiles { get; set; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>Secrets and ConfigMaps whose keys become further files in <see cref="FilesDirectory"/>.</summary>
-    public IReadOnlyList<FileSource> ExtraFilesFrom { get; set; } = [];
+    public IReadOnlyList<ExtraFilesSource> ExtraFilesFrom { get; set; } = [];
 
     public IReadOnlyList<ExtraVolume> ExtraVolumes { get; set; } = [];
 
@@ -26,7 +26,7 @@ public abstract record ComponentSpec
 }
 
 /// <summary>Refers to either a Secret or a ConfigMap in namespace cpctl-system whose keys become files of a component.</summary>
-public sealed record FileSource
+public sealed record ExtraFilesSource
 {
     public string? Secret { get; set; }
 

@@ -62,7 +62,7 @@ public sealed record ControlPlaneNodeSpec
     /// <summary>The id of a request that the agent restart the kubelet once, so that the kubelet recreates a deleted Node object.</summary>
     public string? RegisterNode { get; set; }
 
-    public CertificateRenewal? RenewCertificates { get; set; }
+    public CertificateRenewalRequest? RenewCertificates { get; set; }
 
     /// <summary>
     /// The new settings from the ControlPlane that this worker is to apply, as JSON. The operator sets the field when a rollout reaches the

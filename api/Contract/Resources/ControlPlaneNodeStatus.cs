@@ -33,7 +33,7 @@ public sealed record ControlPlaneNodeStatus
     public IReadOnlyList<string> StrayManifests { get; set; } = [];
 
     /// <summary>Fingerprints of the CA, signing and encryption keys that the node has adopted; null if no key was ever rotated.</summary>
-    public KeysStatus? Keys { get; set; }
+    public ClusterKeysStatus? Keys { get; set; }
 
     /// <summary>
     /// The state of the cluster's CA and signing keys on the node's disk; null for workers, and when the agent does not report it.
@@ -46,10 +46,10 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>
     /// Whether the node reaches the cluster's API endpoint and, while spec.controlPlaneEndpoint is being changed, the new one.
     /// </summary>
-    public IReadOnlyList<EndpointStatus> Endpoints { get; set; } = [];
+    public IReadOnlyList<ApiReachabilityStatus> Endpoints { get; set; } = [];
 
     /// <summary>The API servers of other control-plane nodes that this node does not reach.</summary>
-    public IReadOnlyList<EndpointStatus> UnreachableApiServers { get; set; } = [];
+    public IReadOnlyList<ApiReachabilityStatus> UnreachableApiServers { get; set; } = [];
 
     /// <summary>Id of the <see cref="RestartRequest"/> that was carried out last.</summary>
     public string? Restarted { get; set; }
@@ -60,7 +60,7 @@ public sealed record ControlPlaneNodeStatus
     /// </summary>
     public string? RegisteredNode { get; set; }
 
-    /// <summary>Id of the <see cref="CertificateRenewal"/> that was carried out last.</summary>
+    /// <summary>Id of the <see cref="CertificateRenewalRequest"/> that was carried out last.</summary>
     public string? RenewedCertificates { get; set; }
 
     /// <summary>
@@ -218,7 +218,7 @@ public sealed record NodeSigningKeysStatus
 }
 
 /// <summary>Whether a node reaches the API at an endpoint.</summary>
-public sealed record EndpointStatus
+public sealed record ApiReachabilityStatus
 {
     /// <summary>The API endpoint that was probed, as host:port.</summary>
     public string Endpoint { get; set; } = "";

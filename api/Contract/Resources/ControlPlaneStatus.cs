@@ -36,11 +36,11 @@ public sealed record ControlPlaneStatus
 
     /// <summary>
     /// The API endpoint (host:port) in the newest control-plane revision; null if an operator of an earlier release wrote the status. See
-    /// <see cref="EndpointInUse"/>.
+    /// <see cref="ActiveApiEndpoint"/>.
     /// </summary>
     public string? Endpoint { get; set; }
 
-    public IReadOnlyList<NodeRevision> Nodes { get; set; } = [];
+    public IReadOnlyList<NodeRevisionStatus> Nodes { get; set; } = [];
 
     /// <summary>
     /// The NodePool of each control-plane node. If a ControlPlaneNode is deleted, its entry stays while its etcd member exists, so that the
@@ -72,7 +72,7 @@ public sealed record ControlPlaneStatus
     public DateTimeOffset? SoonestCertificateExpiry { get; set; }
 
     /// <summary>Fingerprints of the CA, signing and encryption keys that are published to the nodes; null until one is rotated.</summary>
-    public KeysStatus? Keys { get; set; }
+    public ClusterKeysStatus? Keys { get; set; }
 
     /// <summary>The key rotation that is under way, or the last one.</summary>
     public KeyRotationStatus? Rotation { get; set; }
@@ -94,7 +94,7 @@ public sealed record ControlPlaneStatus
 }
 
 /// <summary>The control-plane revision of one node, as the operator last observed it.</summary>
-public sealed record NodeRevision
+public sealed record NodeRevisionStatus
 {
     public string Name { get; set; } = "";
 

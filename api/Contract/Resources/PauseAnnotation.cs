@@ -22,11 +22,11 @@ public static class PauseAnnotation
         controlPlane.Spec.Backup is { Paused: true } || IsSet(controlPlane, Backup);
 
     /// <summary>
-    /// Returns the ControlPlane patch for <c>cpctl rollout pause</c> or <c>resume</c>. If a <see cref="FirstReleaseOperator"/> manages the
+    /// Returns the ControlPlane patch for <c>cpctl rollout pause</c> or <c>resume</c>. If a <see cref="LegacyOperatorCheck"/> manages the
     /// cluster, the patch pauses through the spec, because that operator ignores the annotation.
     /// </summary>
     public static JsonObject OfRollout(ControlPlane controlPlane, bool paused) =>
-        paused && FirstReleaseOperator.Manages(controlPlane)
+        paused && LegacyOperatorCheck.Manages(controlPlane)
             ? new JsonObject { ["spec"] = new JsonObject { ["rollout"] = new JsonObject { ["paused"] = true } } }
             : Patch(Rollout, "rollout", controlPlane.Spec.Rollout.Paused, paused);
 

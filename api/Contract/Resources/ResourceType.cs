@@ -99,13 +99,13 @@ public static class ResourceTypes
         new("authorization.k8s.io", "v1", "SubjectAccessReview", "subjectaccessreviews", false);
 
     /// <summary>The resource type of CustomResourceDefinitions, of which only the metadata is read.</summary>
-    public static ResourceType<PartialObject> Definitions { get; } =
+    public static ResourceType<MetadataOnlyObject> Definitions { get; } =
         Any("apiextensions.k8s.io", "v1", "customresourcedefinitions", isNamespaced: false);
 
-    public static ResourceType<PartialObject> NetworkPolicies { get; } =
+    public static ResourceType<MetadataOnlyObject> NetworkPolicies { get; } =
         Any("networking.k8s.io", "v1", "networkpolicies", isNamespaced: true);
 
     /// <summary>Describes any resource, for callers that need only its metadata.</summary>
-    public static ResourceType<PartialObject> Any(string group, string version, string plural, bool isNamespaced) =>
+    public static ResourceType<MetadataOnlyObject> Any(string group, string version, string plural, bool isNamespaced) =>
         new(group, version, "", plural, isNamespaced);
 }

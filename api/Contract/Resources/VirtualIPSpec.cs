@@ -10,7 +10,7 @@ public sealed record VirtualIPSpec
     public string? Interface { get; set; }
 }
 
-public static class VirtualIPAddresses
+public static class VirtualIPExtensions
 {
     extension(ControlPlaneSpec spec)
     {

@@ -34,7 +34,7 @@ public static class WellKnownNames
 
     /// <summary>
     /// The annotation on <see cref="SignersSecret"/> that holds signed hashes of the Secret's encrypted entries (boxes), so that readers
-    /// can detect forged ones. See <c>SignedSignersDigest</c>.
+    /// can detect forged ones. See <c>SignersSecretSignature</c>.
     /// </summary>
     public const string SignedBoxesAnnotation = "cpctl.dev/signed-boxes";
 

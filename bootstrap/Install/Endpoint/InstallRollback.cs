@@ -10,7 +10,7 @@ namespace Cpctl.Bootstrap.Install.Endpoint;
 /// Stops this node's bootstrap because an older cluster already uses the same API endpoint. The API server is cut off first, because the
 /// load balancer sends requests to both clusters while it answers. The node's files remain until <c>cpctl reset</c> archives them.
 /// </summary>
-internal sealed class InstallRollback(NodePaths paths, IApiServerSlots slots, StaticPodStop stop, Archive archive)
+internal sealed class InstallRollback(NodePaths paths, IApiServerSlots slots, StaticPodStopper stop, Archive archive)
 {
     public async Task RunAsync(Action<string> report, CancellationToken cancellationToken)
     {

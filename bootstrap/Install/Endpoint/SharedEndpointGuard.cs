@@ -60,7 +60,7 @@ public sealed class SharedEndpointGuard(Installation installation, IApiServerSlo
             using var theirs = check;
             if (theirs is null || AuthorityPin.Of(theirs) == AuthorityPin.Of(ours) || EndpointConflict.HasPrecedence(ours, theirs))
                 continue;
-            var stop = new StaticPodStop(installation.Cri, installation.Node.Name, installation.Polling);
+            var stop = new StaticPodStopper(installation.Cri, installation.Node.Name, installation.Polling);
             await new InstallRollback(installation.Paths, slots, stop, installation.Archive).RunAsync(report, cancellationToken);
             throw Lost(theirs);
         }

@@ -64,7 +64,7 @@ public sealed class EtcdPhase(Installation installation) : IPhase, IAsyncDisposa
     private async Task HandOverAsync(CancellationToken cancellationToken)
     {
         var (node, paths, time) = (installation.Node, installation.Paths, installation.Time);
-        var route = new TemporaryEtcdRoute(installation.Cri, node.Name, time);
+        var route = new TemporaryEtcdRedirect(installation.Cri, node.Name, time);
         string[] members = [EtcdUrls.BootstrapClient(node.Ip), EtcdUrls.Client(node.Ip)];
         await new BootstrapMemberReplacement(node.Name, EtcdUrls.Peer(node.Ip), members, EtcdCredentialFiles.Agent(paths), time).RunAsync(
             () => route.CloseAsync(cancellationToken),

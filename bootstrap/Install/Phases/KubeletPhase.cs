@@ -35,18 +35,18 @@ public sealed class KubeletPhase(Installation installation) : IPhase
 
         var (spec, paths) = (installation.Spec, installation.Paths);
         if (installation.RegistryCredentials is { } credentials)
-            new KubeletCredentials(paths, installation.Time).Add(credentials);
-        if (new RegistryHosts(paths, installation.Time).Apply(spec.Registries).Problem is { } problem)
+            new KubeletRegistryCredentials(paths, installation.Time).Add(credentials);
+        if (new ContainerdRegistryConfig(paths, installation.Time).Apply(spec.Registries).Problem is { } problem)
             progress.Warn(problem);
-        var facts = new ClusterFacts(installation.Identity.ClusterId, installation.Endpoint, spec.Images.Cpctl!);
-        installation.PullFailures = await new ImagePrePull(installation.Host, installation.Cri, paths).PullAsync(
+        var facts = new ClusterRenderInputs(installation.Identity.ClusterId, installation.Endpoint, spec.Images.Cpctl!);
+        installation.PullFailures = await new ImagePrePuller(installation.Host, installation.Cri, paths).PullAsync(
             spec.Images.Pause,
             Images.All(spec, facts),
             progress,
             cancellationToken
         );
 
-        var kubelet = new KubeletSupervision(installation.Host, installation.Paths);
+        var kubelet = new KubeletServiceManager(installation.Host, installation.Paths);
 
         // Write the initial files only on the first run, so that a rerun does not undo the agent's changes or deletions.
         if (!installation.Journal.IsDone(Name, FirstNodeFiles.Step))
@@ -62,13 +62,16 @@ public sealed class KubeletPhase(Installation installation) : IPhase
 
         if (!await HasOwnEtcdAsync(cancellationToken))
         {
-            await new TemporaryEtcdRoute(installation.Cri, installation.Record.NodeName, installation.Time).OpenAsync(
+            await new TemporaryEtcdRedirect(installation.Cri, installation.Record.NodeName, installation.Time).OpenAsync(
                 StaticPod.ApiServer.PodName(files.Revision.ComponentRevisions[ComponentNames.ApiServer]),
                 cancellationToken
             );
         }
 
-        await new KubeletStart(kubelet, installation.Cri, installation.Paths, installation.Wait()).EnsureAsync(progress, cancellationToken);
+        await new KubeletStarter(kubelet, installation.Cri, installation.Paths, installation.Wait()).EnsureAsync(
+            progress,
+            cancellationToken
+        );
     }
 
     /// <summary>
@@ -86,6 +89,6 @@ public sealed class KubeletPhase(Installation installation) : IPhase
     }
 
     /// <summary>The KMS keys of a restored cluster, which its first API server needs to decrypt Secrets. Null without a KMS.</summary>
-    private static KeysStatus? KmsKeys(SignerSet signers) =>
+    private static ClusterKeysStatus? KmsKeys(SignerSet signers) =>
         signers.Encryption.KmsEndpoints.Count == 0 ? null : KeysStatusBuilder.Describe(signers, [RotationName.Encryption]);
 }

@@ -68,7 +68,7 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
             return node;
         await CheckAsync(
             [NodeAddressCheck.Definition, SysctlsCheck.Definition],
-            JoinPreflight.Subject(node, joining.IsWorker, joining.Paths) with
+            JoinPreflightInput.Subject(node, joining.IsWorker, joining.Paths) with
             {
                 Spec = spec,
             },
@@ -83,7 +83,7 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
     private Task CheckKubeletAsync(IPhaseProgress progress, CancellationToken cancellationToken) =>
         CheckAsync(
             [CgroupDriverCheck.Definition, PodNetworkCheck.Definition],
-            JoinPreflight.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
+            JoinPreflightInput.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
             {
                 Spec = joining.ControlPlane.Spec,
                 KubernetesVersion = joining.ControlPlane.Spec.Version,
@@ -100,7 +100,7 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
             return;
         await CheckAsync(
             [KmsPluginCheck.Definition],
-            JoinPreflight.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
+            JoinPreflightInput.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
             {
                 KmsEndpoints = endpoints,
             },
@@ -119,7 +119,7 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
         CancellationToken cancellationToken
     )
     {
-        var checks = PreflightChecks.Standard(joining.Host, joining.Cri, joining.Time).Only(only);
+        var checks = PreflightRunner.Standard(joining.Host, joining.Cri, joining.Time).Only(only);
         var report = await checks.RunAsync(subject with { Ignored = joining.Input.Ignored }, cancellationToken);
         foreach (var warning in report.Warnings)
             progress.Warn($"{warning.What} ({warning.Remedy})");
@@ -156,8 +156,8 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
                     cancellationToken
                 );
             // An older operator does not sign the CA keys that it sends, so a new node can't verify their origin.
-            if (joining.Signers is null && FirstReleaseOperator.Manages(controlPlane))
-                throw FirstReleaseOperator.Refusal("this cpctl can't join a control-plane node");
+            if (joining.Signers is null && LegacyOperatorCheck.Manages(controlPlane))
+                throw LegacyOperatorCheck.Refusal("this cpctl can't join a control-plane node");
             return joining.Signers is null ? "the operator has not sealed the signers to this node yet" : null;
         }
         catch (Exception e) when (e is KubernetesTransportException or KubernetesApiException)

@@ -31,7 +31,7 @@ internal sealed class IdentityPhase(JoinContext joining) : IPhase
         staging.Begin(joining.Input);
         using (var client = new KubernetesClient(WithToken(), joining.Time, NullLogger.Instance))
         {
-            var join = new NodeJoin(client, staging.Paths, joining.Time);
+            var join = new NodeJoinClient(client, staging.Paths, joining.Time);
             if (!join.HasIdentity(node.Name, node.Ip, role, joining.Authority))
                 await RequestAsync(join, progress, cancellationToken);
         }
@@ -48,7 +48,7 @@ internal sealed class IdentityPhase(JoinContext joining) : IPhase
             throw OtherJoin();
         var options = new KubernetesClientOptions { IsDryRun = true };
         using var client = new KubernetesClient(WithToken(), joining.Time, NullLogger.Instance, options);
-        var join = new NodeJoin(client, staging.Paths, joining.Time);
+        var join = new NodeJoinClient(client, staging.Paths, joining.Time);
         try
         {
             // Skip the token check if an interrupted join already got the node's identity. The token is then no longer needed.
@@ -61,7 +61,7 @@ internal sealed class IdentityPhase(JoinContext joining) : IPhase
         }
     }
 
-    private async Task RequestAsync(NodeJoin join, IPhaseProgress progress, CancellationToken cancellationToken)
+    private async Task RequestAsync(NodeJoinClient join, IPhaseProgress progress, CancellationToken cancellationToken)
     {
         using var limit = new CancellationTokenSource(Limit, joining.Time);
         using var both = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, limit.Token);
@@ -86,7 +86,7 @@ internal sealed class IdentityPhase(JoinContext joining) : IPhase
     }
 
     /// <summary>Retries temporary failures with the same keys, so that an API server being replaced does not fail the join.</summary>
-    private async Task RequestUntilAnsweredAsync(NodeJoin join, IPhaseProgress progress, CancellationToken cancellationToken)
+    private async Task RequestUntilAnsweredAsync(NodeJoinClient join, IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var (node, role) = (joining.Input.Node, joining.Input.Role);
         await RetryPipeline.JoinIdentity.RunAsync(

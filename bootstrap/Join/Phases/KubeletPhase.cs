@@ -36,7 +36,7 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
     {
         // Install the registry credentials before the first pull. The agent pulls the other images before it starts anything.
         if ((joining.Input.RegistryCredentials ?? await ClustersCredentialsAsync(cancellationToken)) is { } credentials)
-            new KubeletCredentials(joining.Paths, joining.Time).Add(credentials);
+            new KubeletRegistryCredentials(joining.Paths, joining.Time).Add(credentials);
         await PutRegistriesInPlaceAsync(progress, cancellationToken);
         var image = await CpctlImage.OfClusterAsync(
             joining.ControlPlane,
@@ -46,14 +46,14 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
             ReleasedImage.OfThisProgram,
             cancellationToken
         );
-        joining.PullFailures = await new ImagePrePull(joining.Host, joining.Cri, joining.Paths).PullAsync(
+        joining.PullFailures = await new ImagePrePuller(joining.Host, joining.Cri, joining.Paths).PullAsync(
             joining.ControlPlane.Spec.Images.Pause,
             image is null ? [] : [image],
             progress,
             cancellationToken
         );
 
-        var kubelet = new KubeletSupervision(joining.Host, joining.Paths);
+        var kubelet = new KubeletServiceManager(joining.Host, joining.Paths);
 
         // Write the initial files only on the first run, so that a resumed join does not overwrite the agent's changes.
         if (!journal.IsDone(Name, FilesStep))
@@ -73,13 +73,13 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
             journal.Append(Name, FilesStep, PhaseJournalState.Done);
         }
 
-        await new KubeletStart(kubelet, joining.Cri, joining.Paths, joining.Wait()).EnsureAsync(progress, cancellationToken);
+        await new KubeletStarter(kubelet, joining.Cri, joining.Paths, joining.Wait()).EnsureAsync(progress, cancellationToken);
     }
 
     /// <summary>
     /// Fetches the cluster's registry credentials. Errors are ignored, because the images may be present or need no credentials.
     /// </summary>
-    private async Task<CredentialsFile?> ClustersCredentialsAsync(CancellationToken cancellationToken)
+    private async Task<DockerConfigCredentials?> ClustersCredentialsAsync(CancellationToken cancellationToken)
     {
         try
         {
@@ -100,10 +100,13 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
     /// <summary>Configures the container runtime's image registries from the settings of the cluster and of this node's NodePool.</summary>
     private async Task PutRegistriesInPlaceAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        var registries = new NodeRegistries(joining.ControlPlane.Spec.Registries, await PoolsRegistriesAsync(cancellationToken)).Merge();
-        if (new RegistryHosts(joining.Paths, joining.Time).Apply(registries).Problem is { } problem)
+        var registries = new NodeImageRegistries(
+            joining.ControlPlane.Spec.Registries,
+            await PoolsRegistriesAsync(cancellationToken)
+        ).Merge();
+        if (new ContainerdRegistryConfig(joining.Paths, joining.Time).Apply(registries).Problem is { } problem)
             progress.Warn(problem);
-        var subject = JoinPreflight.Subject(joining.Input.Node, joining.IsWorker, joining.Paths);
+        var subject = JoinPreflightInput.Subject(joining.Input.Node, joining.IsWorker, joining.Paths);
         var spec = joining.ControlPlane.Spec with { Registries = registries };
         var machine = new PreflightMachine(joining.Host, joining.Cri, joining.Time);
         foreach (var finding in await RegistriesCheck.Definition.RunAsync(subject with { Spec = spec }, machine, cancellationToken))
@@ -136,7 +139,7 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
     /// </summary>
     private Revision WorkerRevision(string cpctlImage)
     {
-        var facts = new ClusterFacts(joining.Identity.ClusterId, joining.Identity.Endpoint, cpctlImage);
+        var facts = new ClusterRenderInputs(joining.Identity.ClusterId, joining.Identity.Endpoint, cpctlImage);
         return Revision.After(null, RevisionRenderer.RenderWorker(joining.ControlPlane.Spec, facts));
     }
 

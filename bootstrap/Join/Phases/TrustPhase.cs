@@ -19,7 +19,7 @@ internal sealed class TrustPhase(JoinContext joining) : IPhase
     {
         progress.Report($"verifying the identity of {joining.Input.Endpoint}");
         joining.Authority = await FetchAsync(progress, cancellationToken);
-        var time = await ServerClock.ReadAsync(joining.Input.Url, joining.Authority, cancellationToken);
+        var time = await ApiServerClock.ReadAsync(joining.Input.Url, joining.Authority, cancellationToken);
         var findings = ClockCheck.Definition.Named(ClockCheck.Compare(joining.Time.GetUtcNow(), time));
         var report = new PreflightReport(findings).Ignoring(joining.Input.Ignored);
         foreach (var warning in report.Warnings)

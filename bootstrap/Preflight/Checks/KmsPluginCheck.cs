@@ -20,7 +20,7 @@ internal static class KmsPluginCheck
 
     private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
-        var plugins = await Task.WhenAll(subject.KmsEndpoints.Select(endpoint => KmsPlugin.ProbeAsync(endpoint, machine.Time, token)));
+        var plugins = await Task.WhenAll(subject.KmsEndpoints.Select(endpoint => KmsPluginProbe.ProbeAsync(endpoint, machine.Time, token)));
         return
         [
             .. plugins

@@ -25,7 +25,7 @@ internal static class RegistriesCheck
     private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
         var isRead = (await machine.Cri.SettingsAsync(token)).ReadsRegistryHosts ?? await IsConfiguredAsync(subject, machine.Host, token);
-        return isRead ? [] : [Finding.Error(RegistryHosts.NotRead, RegistryHosts.HowToRead)];
+        return isRead ? [] : [Finding.Error(ContainerdRegistryConfig.NotRead, ContainerdRegistryConfig.HowToRead)];
     }
 
     /// <summary>

@@ -20,7 +20,7 @@ internal sealed class ClusterCaRotationHooks(IKubernetesClient client, TimeProvi
 
     private readonly ExtensionApiCaHooks _extensions = new(client, AuthorityKind.Cluster, ExtensionApiCaHooks.Clients);
     private readonly PodCaReader _pods = new(client);
-    private readonly WorkerTrustStates _workers = new(client);
+    private readonly WorkerTrustStateReader _workers = new(client);
 
     /// <summary>
     /// How long to wait for pods to receive the new CA. A kubelet updates a mounted ConfigMap or Secret within its syncFrequency (one

@@ -16,7 +16,7 @@ namespace Cpctl.Pki.Rotation.Hooks;
 /// </summary>
 /// <param name="storage">Reads the raw values in etcd and provides the client that rewrites them.</param>
 /// <param name="logger">Logs the counts.</param>
-internal sealed partial class ReencryptionHooks(EncryptedObjectsAccess storage, TimeProvider time, ILogger logger) : IRotationHooks
+internal sealed partial class ReencryptionHooks(ReencryptionClients storage, TimeProvider time, ILogger logger) : IRotationHooks
 {
     /// <summary>The API server's --request-timeout: requests in flight at its shutdown end within this time.</summary>
     private static readonly TimeSpan LongestRequest = TimeSpan.FromSeconds(60);
@@ -105,7 +105,7 @@ internal sealed partial class ReencryptionHooks(EncryptedObjectsAccess storage, 
     {
         var versions = new Dictionary<StoredResource, string?>();
         foreach (var resource in page.Select(one => one.Resource).Distinct())
-            versions[resource] = await ServedVersion.FindAsync(client, resource, cancellationToken);
+            versions[resource] = await ServedVersionDiscovery.FindAsync(client, resource, cancellationToken);
 
         var options = new ParallelOptions { MaxDegreeOfParallelism = Parallel, CancellationToken = cancellationToken };
         await System.Threading.Tasks.Parallel.ForEachAsync(page, options, async (one, cancellationToken) =>

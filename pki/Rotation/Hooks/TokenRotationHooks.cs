@@ -62,7 +62,7 @@ internal sealed partial class TokenRotationHooks(IKubernetesClient client, TimeP
             var patch = new JsonObject
             {
                 ["metadata"] = new JsonObject { ["resourceVersion"] = secret.Metadata.ResourceVersion },
-                ["data"] = new JsonObject { [LegacySaToken.DataKey] = Convert.ToBase64String(signed) },
+                ["data"] = new JsonObject { [LegacyServiceAccountToken.DataKey] = Convert.ToBase64String(signed) },
             };
             try
             {
@@ -89,7 +89,7 @@ internal sealed partial class TokenRotationHooks(IKubernetesClient client, TimeP
     /// Lists the Secrets whose service-account token was signed by a retired key and must be re-signed. Signatures are verified, so that
     /// nobody can get forged claims signed by writing them to a Secret.
     /// </summary>
-    private async IAsyncEnumerable<(Secret Secret, LegacySaToken Token)> OldAsync(
+    private async IAsyncEnumerable<(Secret Secret, LegacyServiceAccountToken Token)> OldAsync(
         RotationContext context,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
@@ -100,23 +100,23 @@ internal sealed partial class TokenRotationHooks(IKubernetesClient client, TimeP
         {
             var options = new ListOptions
             {
-                FieldSelector = $"type={LegacySaToken.SecretType}",
+                FieldSelector = $"type={LegacyServiceAccountToken.SecretType}",
                 Limit = Page,
                 Continue = page,
             };
             var list = await client.ListAsync(ResourceTypes.Secrets, null, options, cancellationToken);
             foreach (var secret in list.Items)
             {
-                if (LegacySaToken.Of(secret) is { } token && retired.Any(pem => IsSignedBy(token, pem)))
+                if (LegacyServiceAccountToken.Of(secret) is { } token && retired.Any(pem => IsSignedBy(token, pem)))
                     yield return (secret, token);
             }
 
             page = list.Metadata.Continue;
         } while (!string.IsNullOrEmpty(page));
 
-        static bool IsSignedBy(LegacySaToken token, string pem)
+        static bool IsSignedBy(LegacyServiceAccountToken token, string pem)
         {
-            using var key = TokenPublicKey.FromPem(pem);
+            using var key = ServiceAccountPublicKey.FromPem(pem);
             return token.IsSignedBy(key);
         }
     }

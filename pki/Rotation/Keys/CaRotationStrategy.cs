@@ -35,7 +35,7 @@ internal sealed class CaRotationStrategy(string name, AuthorityKind kind) : KeyR
         return signers.With(Kind, new AuthorityKeyRing { Active = signers[Kind].Active });
     }
 
-    internal override NodeTrustState TrustOf(ControlPlaneNode node, KeyRing ring, Func<long, KeysStatus?> keysOf) =>
+    internal override NodeTrustState TrustOf(ControlPlaneNode node, KeyRing ring, Func<long, ClusterKeysStatus?> keysOf) =>
         TrustStateReader.OfCertificates(node, Name, ring, keysOf);
 
     internal override string Sentence(string step) =>

@@ -38,7 +38,7 @@ internal sealed class EncryptionRotationStrategy() : KeyRotationStrategy(Rotatio
         return signers.With(new EncryptionKeys { Active = signers.Encryption.Active });
     }
 
-    internal override NodeTrustState TrustOf(ControlPlaneNode node, KeyRing ring, Func<long, KeysStatus?> keysOf) =>
+    internal override NodeTrustState TrustOf(ControlPlaneNode node, KeyRing ring, Func<long, ClusterKeysStatus?> keysOf) =>
         TrustStateReader.OfComponents(node, Name, keysOf);
 
     internal override string Sentence(string step) =>

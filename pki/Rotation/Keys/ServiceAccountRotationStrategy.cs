@@ -41,7 +41,7 @@ internal sealed class ServiceAccountRotationStrategy() : KeyRotationStrategy(Rot
         return signers.With(new ServiceAccountKeys { Active = signers.ServiceAccounts.Active });
     }
 
-    internal override NodeTrustState TrustOf(ControlPlaneNode node, KeyRing ring, Func<long, KeysStatus?> keysOf) =>
+    internal override NodeTrustState TrustOf(ControlPlaneNode node, KeyRing ring, Func<long, ClusterKeysStatus?> keysOf) =>
         TrustStateReader.OfComponents(node, Name, keysOf);
 
     internal override string Sentence(string step) =>
@@ -57,7 +57,7 @@ internal sealed class ServiceAccountRotationStrategy() : KeyRotationStrategy(Rot
 
     private static string Fingerprint(string pem)
     {
-        using var key = TokenPublicKey.FromPem(pem);
+        using var key = ServiceAccountPublicKey.FromPem(pem);
         return key.Fingerprint;
     }
 }

@@ -112,7 +112,7 @@ internal sealed class ProvidedAuthoritySecret(IKubernetesClient client)
         var authorities = AuthorityBundle.Read(
             ClusterInfo.AuthoritiesOf(info) ?? throw CannotBeSealed($"ConfigMap {ClusterInfo.Namespace}/{ClusterInfo.Name} contains no CA")
         );
-        return SignedSignersDigest.Of(signers) is { } signed && signed.IsSignedBy(authorities, clusterId)
+        return SignersSecretSignature.Of(signers) is { } signed && signed.IsSignedBy(authorities, clusterId)
             ? signed.Genuine(signers)
             : throw CannotBeSealed(
                 $"Secret {WellKnownNames.SystemNamespace}/{WellKnownNames.SignersSecret} is not signed by the cluster CA: "

@@ -10,7 +10,7 @@ namespace Cpctl.Pki.Rotation.Schedule;
 /// </summary>
 /// <param name="nodes">Every ControlPlaneNode.</param>
 /// <param name="due">
-/// The rotations that evictions (<see cref="EvictionRotations.DueAsync"/>) and <see cref="EncryptionChangeRule"/> require.
+/// The rotations that evictions (<see cref="PostEvictionRotations.DueAsync"/>) and <see cref="EncryptionChangeRule"/> require.
 /// </param>
 /// <param name="now">By the operator's clock.</param>
 /// <param name="heldUp">

@@ -59,10 +59,10 @@ internal sealed class AwsCredentialChain(string? authorities)
             StartInfoOf(process).FileName = "/bin/sh";
         return found switch
         {
-            AssumeRoleAWSCredentials role => new RoleCredentials(Adapt(role.SourceCredentials, region), region, authorities, sts =>
+            AssumeRoleAWSCredentials role => new AssumedRoleCredentials(Adapt(role.SourceCredentials, region), region, authorities, sts =>
                 sts.CredentialsFromAssumeRoleAuthenticationAsync(role.RoleArn, role.RoleSessionName, role.Options)
             ),
-            AssumeRoleWithWebIdentityCredentials role => new RoleCredentials(
+            AssumeRoleWithWebIdentityCredentials role => new AssumedRoleCredentials(
                 new AnonymousAWSCredentials(),
                 region,
                 authorities,

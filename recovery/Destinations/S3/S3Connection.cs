@@ -9,7 +9,7 @@ internal sealed class S3Connection : IDisposable
 {
     private readonly S3HttpClientFactory _http;
     private readonly AmazonS3Client _client;
-    private readonly S3Errors _errors;
+    private readonly S3ErrorTranslator _errors;
 
     /// <param name="handler">The connection takes ownership.</param>
     /// <param name="retries">
@@ -19,7 +19,7 @@ internal sealed class S3Connection : IDisposable
     {
         Location = location;
         _http = new S3HttpClientFactory(handler);
-        _errors = new S3Errors(location, credentials);
+        _errors = new S3ErrorTranslator(location, credentials);
         _client = new AmazonS3Client(
             credentials.Identity,
             new AmazonS3Config

@@ -98,13 +98,13 @@ internal sealed class S3Destination : IBackupDestination
 
     public async Task StoreAsync(string name, Stream content, CancellationToken cancellationToken)
     {
-        if (BundleRecord.IsBundleName(name))
+        if (BundleMetadata.IsBundleName(name))
             await new S3UploadCleanup(_connection, _time).ClearAsync(cancellationToken);
         await new S3Upload(_connection, _time).StoreAsync(name, content, cancellationToken);
     }
 
     public Task<Deletion> DeleteAsync(string name, CancellationToken cancellationToken) =>
-        new S3Deletion(_connection, name).RunAsync(cancellationToken);
+        new S3ObjectDeleter(_connection, name).RunAsync(cancellationToken);
 
     public void Dispose() => _connection.Dispose();
 }

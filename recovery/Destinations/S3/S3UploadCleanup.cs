@@ -43,7 +43,7 @@ internal sealed class S3UploadCleanup(S3Connection connection, TimeProvider time
     }
 
     private bool IsAbandoned(MultipartUpload upload) =>
-        BundleRecord.IsBundleName(Place.NameOf(upload.Key ?? ""))
+        BundleMetadata.IsBundleName(Place.NameOf(upload.Key ?? ""))
         && upload.Initiated is { } begun
         && time.GetUtcNow().UtcDateTime - begun.ToUniversalTime() > Abandoned;
 }

@@ -91,9 +91,9 @@ internal sealed class CopyEtcdKeysPhase(RecoveryContext recovery, InPlaceRequest
         }
 
         await etcd.PutAsync(
-            RegistryKeys.ControlPlane,
+            WellKnownEtcdKeys.ControlPlane,
             InPlaceControlPlaneMerger.Merge(
-                present.Values[RegistryKeys.ControlPlane],
+                present.Values[WellKnownEtcdKeys.ControlPlane],
                 order.ControlPlane,
                 recovery.Member,
                 order.Record.Epoch

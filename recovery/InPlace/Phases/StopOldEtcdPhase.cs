@@ -21,7 +21,7 @@ internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool 
         + "this node returns to its previous state, and removed nodes join again by themselves.";
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
     private readonly string _own = EtcdUrls.Client(recovery.Node.Ip);
-    private readonly ShrinkToOneMember _fence = new(pool, EtcdUrls.Client(recovery.Node.Ip), EtcdUrls.Peer(recovery.Node.Ip));
+    private readonly EtcdClusterShrinker _fence = new(pool, EtcdUrls.Client(recovery.Node.Ip), EtcdUrls.Peer(recovery.Node.Ip));
 
     public string Name => InPlacePhaseNames.Fence;
 

@@ -20,7 +20,7 @@ internal sealed class CopyEtcdDataPhase(RecoveryContext recovery) : IPhase
         try
         {
             var log = await Task.Run(
-                () => FullWalCopy.Make(recovery.Paths.EtcdDataDirectory, recovery.Files.Copy, cancellationToken),
+                () => CommittedWalCopier.Make(recovery.Paths.EtcdDataDirectory, recovery.Files.Copy, cancellationToken),
                 cancellationToken
             );
             var found = $"last entry {log.LastIndex} of term {log.LastTerm}, recorded as committed {log.RecordedCommit}";
@@ -29,7 +29,7 @@ internal sealed class CopyEtcdDataPhase(RecoveryContext recovery) : IPhase
         }
         catch (InvalidDataException e)
         {
-            throw SurvivorDataError.Unusable(recovery.Paths, e);
+            throw UnusableEtcdDataError.Unusable(recovery.Paths, e);
         }
         catch (IOException e)
         {

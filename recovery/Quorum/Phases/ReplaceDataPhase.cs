@@ -47,7 +47,7 @@ internal sealed class ReplaceDataPhase(RecoveryContext recovery, long knownEpoch
 
         if (Directory.Exists(recovery.Files.Building))
             Directory.Delete(recovery.Files.Building);
-        new NewEtcdIdentity(recovery).Write(Name, epoch);
+        new NewEtcdIdentityWriter(recovery).Write(Name, epoch);
         AtomicFile.Write(recovery.Files.Rebuilt, "", FileModes.Secret);
     }
 

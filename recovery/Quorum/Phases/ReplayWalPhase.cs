@@ -23,7 +23,7 @@ internal sealed class ReplayWalPhase(RecoveryContext recovery) : IPhase
         {
             var manifests = new StoppedManifests(recovery.Paths, files);
             if (manifests.PodsOf(ComponentNames.Etcd) is not [.., var node])
-                throw SurvivorDataError.Unusable(recovery.Paths, new IOException("there is no manifest of etcd"));
+                throw UnusableEtcdDataError.Unusable(recovery.Paths, new IOException("there is no manifest of etcd"));
 
             AtomicFile.Write(manifest, WalReplayEtcd.Manifest(manifests.Text(node), recovery.Paths.OnNode(files.Copy)), FileModes.Secret);
             var revision = await ServeAsync(progress, cancellationToken);

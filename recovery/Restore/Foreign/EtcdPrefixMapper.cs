@@ -3,7 +3,7 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Recovery.Restore.Foreign;
 
-/// <summary>Maps the etcd keys of a cluster whose prefix may differ from that of <see cref="RegistryKeys"/>.</summary>
+/// <summary>Maps the etcd keys of a cluster whose prefix may differ from that of <see cref="WellKnownEtcdKeys"/>.</summary>
 /// <param name="prefix">kube-apiserver's --etcd-prefix.</param>
 internal sealed class EtcdPrefixMapper(string prefix)
 {
@@ -13,6 +13,6 @@ internal sealed class EtcdPrefixMapper(string prefix)
     public string? Normal(ReadOnlySpan<byte> key)
     {
         var text = Encoding.UTF8.GetString(key);
-        return text.StartsWith(_prefix, StringComparison.Ordinal) ? RegistryKeys.Root + text[_prefix.Length..] : null;
+        return text.StartsWith(_prefix, StringComparison.Ordinal) ? WellKnownEtcdKeys.Root + text[_prefix.Length..] : null;
     }
 }

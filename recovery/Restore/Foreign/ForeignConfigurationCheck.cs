@@ -17,7 +17,7 @@ internal static class ForeignConfigurationCheck
     /// <param name="encryption">The EncryptionConfiguration file; null if none was given.</param>
     /// <returns>One sentence per problem; empty if the configuration fits.</returns>
     public static IReadOnlyList<string> Problems(
-        ForeignClusterFacts facts,
+        ForeignSnapshotContent facts,
         ReleaseVersion? writtenFor,
         ControlPlaneSpec spec,
         string config,
@@ -38,7 +38,7 @@ internal static class ForeignConfigurationCheck
                 .. Encrypted(facts, encryption),
             ];
 
-    private static IEnumerable<string> Services(ForeignClusterFacts facts, ControlPlaneSpec spec, string config)
+    private static IEnumerable<string> Services(ForeignSnapshotContent facts, ControlPlaneSpec spec, string config)
     {
         // Compute the kubernetes Service's IP from the service subnet. With dual-stack, only the first range matters.
         var first = ServiceNetwork.Address(spec.Networking.ServiceSubnet, 1);
@@ -71,7 +71,7 @@ internal static class ForeignConfigurationCheck
     }
 
     private static IEnumerable<string> Etcd(ReleaseVersion? writtenFor, ControlPlaneSpec spec, string config) =>
-        writtenFor is not null && !ClusterVersion.CanBeReadBy(writtenFor, ReleaseVersion.Parse(spec.EtcdVersion))
+        writtenFor is not null && !EtcdClusterVersion.CanBeReadBy(writtenFor, ReleaseVersion.Parse(spec.EtcdVersion))
             ?
             [
                 $"{config}: spec.etcd.version {spec.EtcdVersion} is older than the data, "
@@ -83,7 +83,7 @@ internal static class ForeignConfigurationCheck
     /// Checks that spec.version has the old cluster's minor version or the next. An older API server may not understand the stored objects,
     /// and one that is two minor versions newer may have dropped their API versions.
     /// </summary>
-    private static IEnumerable<string> Kubernetes(ForeignClusterFacts facts, ControlPlaneSpec spec, string config)
+    private static IEnumerable<string> Kubernetes(ForeignSnapshotContent facts, ControlPlaneSpec spec, string config)
     {
         var version = ReleaseVersion.Parse(spec.Version);
         var (old, source) = ReleaseVersion.TryParse(facts.Kubeadm?.Version ?? "") is { } written
@@ -105,7 +105,7 @@ internal static class ForeignConfigurationCheck
     private static ReleaseVersion? Newest(IEnumerable<ForeignNode> nodes) =>
         nodes.Select(node => ReleaseVersion.TryParse(node.KubeletVersion ?? "")).Max();
 
-    private static IEnumerable<string> Encrypted(ForeignClusterFacts facts, string? file)
+    private static IEnumerable<string> Encrypted(ForeignSnapshotContent facts, string? file)
     {
         foreach (var use in facts.Encrypted.Where(use => use.Unreadable > 0))
         {

@@ -5,7 +5,7 @@ using Cpctl.Etcd.Restoration;
 namespace Cpctl.Recovery.Restore.Foreign;
 
 /// <summary>Decides which etcd keys are changed or dropped in the restore of a cluster that cpctl did not create. Pure.</summary>
-internal sealed class ForeignEtcdKeyEditor(ForeignClusterFacts facts, EtcdPrefixMapper places, ValueDecryptor decryptor)
+internal sealed class ForeignEtcdKeyEditor(ForeignSnapshotContent facts, EtcdPrefixMapper places, EtcdValueDecryptor decryptor)
 {
     private const string Mirror = "kubernetes.io/config.mirror";
 
@@ -20,14 +20,14 @@ internal sealed class ForeignEtcdKeyEditor(ForeignClusterFacts facts, EtcdPrefix
             return RestoreKeyAction.Drop;
 
         // Decrypt all resources except Secrets, because cpctl's API servers are configured to decrypt only Secrets.
-        if (!place.StartsWith(RegistryKeys.Secrets, StringComparison.Ordinal) && EncryptionPrefix.Of(value) is { } encrypted)
+        if (!place.StartsWith(WellKnownEtcdKeys.Secrets, StringComparison.Ordinal) && EncryptionPrefix.Of(value) is { } encrypted)
         {
             return RestoreKeyAction.Replace(
                 decryptor.Open(encrypted, key, value).Content ?? throw new InvalidDataException($"no key opens {place}")
             );
         }
 
-        return place.StartsWith(RegistryKeys.Pods, StringComparison.Ordinal) && IsOfLostNode(value)
+        return place.StartsWith(WellKnownEtcdKeys.Pods, StringComparison.Ordinal) && IsOfLostNode(value)
             ? RestoreKeyAction.Drop
             : RestoreKeyAction.Keep;
     }

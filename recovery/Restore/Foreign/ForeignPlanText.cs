@@ -45,7 +45,7 @@ internal static class ForeignPlanText
 
     private static string Before(string? old, string? now) => old is null || old == now ? "" : $", before {old}";
 
-    private static string Secrets(ForeignClusterFacts facts) =>
+    private static string Secrets(ForeignSnapshotContent facts) =>
         facts.SecretKeys.Count == 0
             ? "not encrypted; new and changed Secrets will be"
             : $"read with {string.Join(", ", facts.SecretKeys.Select(key => key.Name))}, written with a new key";

@@ -37,12 +37,12 @@ internal sealed class ForeignRestoreResolver(IHost host, ICri cri, NodePaths pat
         };
         if (SavedBootstrapSettings.TryLoad(paths) is { } begun && BootstrapJournal.Finished(paths) is null)
         {
-            RestoreResolver.RefuseOther(begun, node, snapshot);
+            RestoreRequestResolver.RefuseOther(begun, node, snapshot);
             RefuseDrift(begun, given);
             return new BootstrapRequestResolver.Resolved(begun, IsResumed: true, AlreadyDone: null);
         }
 
-        RestoreResolver.RefuseMember(paths, isBundle: false);
+        RestoreRequestResolver.RefuseMember(paths, isBundle: false);
 
         var existing = config with { Spec = KubeProxyEnabledDefault.OfExistingCluster(config.Spec, isOwn: false) };
         var completed = await new NewClusterDefaults(cri).CompleteAsync(existing, node, cancellationToken);

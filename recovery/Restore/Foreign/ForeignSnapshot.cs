@@ -27,13 +27,13 @@ internal sealed class ForeignSnapshot : IRestoredCluster
     private ForeignSnapshot(
         IByteSource file,
         SnapshotReport report,
-        ForeignClusterFacts facts,
+        ForeignSnapshotContent facts,
         string prefix,
         IReadOnlyList<EncryptionKey> keys,
         SignerSet signers
     ) => (_file, _report, Facts, _prefix, _keys, Signers) = (file, report, facts, prefix, keys, signers);
 
-    public ForeignClusterFacts Facts { get; }
+    public ForeignSnapshotContent Facts { get; }
 
     public SignerSet Signers { get; }
 
@@ -55,7 +55,7 @@ internal sealed class ForeignSnapshot : IRestoredCluster
     /// <summary>The cluster-wide settings of the old etcd, such as enabled authentication, that the restored etcd will not have.</summary>
     public IReadOnlyList<string> Modes => _report.Database.Modes;
 
-    public IReadOnlyList<MemberInfo> Members => _report.Database.Members;
+    public IReadOnlyList<EtcdMemberListEntry> Members => _report.Database.Members;
 
     public AuthorityKeyRing EtcdAuthorities => Signers.Etcd;
 
@@ -80,11 +80,15 @@ internal sealed class ForeignSnapshot : IRestoredCluster
     /// </summary>
     public IReadOnlyList<RevisionFile> SourcedFiles => [];
 
-    public CredentialsFile? RegistryCredentials => null;
+    public DockerConfigCredentials? RegistryCredentials => null;
 
     public void Build(RestoredSpec spec, string directory, RestoredMember member, CancellationToken cancellationToken)
     {
-        var editor = new ForeignEtcdKeyEditor(Facts.RestoredOn(spec.Node?.Name), new EtcdPrefixMapper(_prefix), new ValueDecryptor(_keys));
+        var editor = new ForeignEtcdKeyEditor(
+            Facts.RestoredOn(spec.Node?.Name),
+            new EtcdPrefixMapper(_prefix),
+            new EtcdValueDecryptor(_keys)
+        );
         RestoredDirBuilder.Build(_file, directory, member, new RevisionBump(RestoredDirBuilder.Bump), editor.Edit, cancellationToken);
     }
 
@@ -98,10 +102,10 @@ internal sealed class ForeignSnapshot : IRestoredCluster
         OpenedBundle bundle,
         KubeadmBundle kubeadm,
         CancellationToken cancellationToken
-    ) => BackupErrors.ExplainAsync(path, () =>
+    ) => BackupErrorTranslator.ExplainAsync(path, () =>
         {
             var (report, spec, keys) = (bundle.Report.Snapshot!, kubeadm.ControlPlane.Spec, kubeadm.Encryption.Keys);
-            var facts = ForeignClusterFacts.Read(bundle.Snapshot, EtcdPrefix.Of(spec), keys, cancellationToken) with
+            var facts = ForeignSnapshotContent.Read(bundle.Snapshot, EtcdPrefix.Of(spec), keys, cancellationToken) with
             {
                 Kubeadm = kubeadm.Original,
             };
@@ -136,7 +140,7 @@ internal sealed class ForeignSnapshot : IRestoredCluster
         ControlPlaneSpec spec,
         TimeProvider time,
         CancellationToken cancellationToken
-    ) => BackupErrors.ExplainAsync(path, async () =>
+    ) => BackupErrorTranslator.ExplainAsync(path, async () =>
         {
             if (BackupFileReader.KindOf(path) != BackupKind.Snapshot)
             {
@@ -158,7 +162,7 @@ internal sealed class ForeignSnapshot : IRestoredCluster
             var file = new FileByteSource(path);
             try
             {
-                var facts = ForeignClusterFacts.Read(file, prefix, encryption.Keys, cancellationToken);
+                var facts = ForeignSnapshotContent.Read(file, prefix, encryption.Keys, cancellationToken);
                 Require([
                     .. pki.Problems,
                     .. encryption.Problems,

@@ -9,18 +9,18 @@ namespace Cpctl.Recovery.Restore.Present;
 /// </summary>
 internal static class ObjectsKeptOnRestore
 {
-    public const string JoinTokens = RegistryKeys.Secrets + "kube-system/bootstrap-token-";
-    public const string NodePools = RegistryKeys.Root + "cpctl.dev/nodepools/";
-    private const string OwnSecrets = RegistryKeys.Secrets + WellKnownNames.SystemNamespace + "/";
+    public const string JoinTokens = WellKnownEtcdKeys.Secrets + "kube-system/bootstrap-token-";
+    public const string NodePools = WellKnownEtcdKeys.Root + "cpctl.dev/nodepools/";
+    private const string OwnSecrets = WellKnownEtcdKeys.Secrets + WellKnownNames.SystemNamespace + "/";
 
     /// <summary>The etcd key prefixes that a restore takes only from the running cluster, so that deleted objects stay deleted.</summary>
     public static IReadOnlyList<string> Revocable { get; } =
     [
         // Keep the list of evicted nodes, so that they can't rejoin, and so that the key rotations after an eviction still happen.
-        RegistryKeys.ConfigMaps + "cpctl-system/evicted-nodes",
+        WellKnownEtcdKeys.ConfigMaps + "cpctl-system/evicted-nodes",
         // Keep the list of issued kubeconfigs, which stay valid, and the bindings that `cpctl kubeconfig revoke` deletes.
-        RegistryKeys.ConfigMaps + "cpctl-system/issued-kubeconfigs",
-        RegistryKeys.ClusterRoleBindings + "cpctl:user:",
+        WellKnownEtcdKeys.ConfigMaps + "cpctl-system/issued-kubeconfigs",
+        WellKnownEtcdKeys.ClusterRoleBindings + "cpctl:user:",
         // Keep the current join tokens: one that was used up after the backup must not become valid again.
         JoinTokens,
         ControlPlaneInSnapshot.RegistryCredentialsKey,
@@ -40,7 +40,9 @@ internal static class ObjectsKeptOnRestore
     /// adoption state, which follow separate rules.
     /// </summary>
     public static bool IsOverlaid(string key) =>
-        IsBelow(key, Overlaid) && key != RegistryKeys.Signers && !IsBelow(key, [RegistryKeys.Revisions, .. RegistryKeys.HandOver]);
+        IsBelow(key, Overlaid)
+        && key != WellKnownEtcdKeys.Signers
+        && !IsBelow(key, [WellKnownEtcdKeys.Revisions, .. WellKnownEtcdKeys.HandOver]);
 
     public static bool IsBelow(string key, IEnumerable<string> folders) =>
         folders.Any(folder => key.StartsWith(folder, StringComparison.Ordinal));

@@ -12,8 +12,8 @@ namespace Cpctl.Recovery.Restore.Present;
 /// <summary>The hashes of the objects in a backup or a running cluster that grant access, restrict it or start work.</summary>
 internal sealed class SecurityObjectHashes
 {
-    public const string Jobs = RegistryKeys.Root + "jobs/";
-    public const string CronJobs = RegistryKeys.Root + "cronjobs/";
+    public const string Jobs = WellKnownEtcdKeys.Root + "jobs/";
+    public const string CronJobs = WellKnownEtcdKeys.Root + "cronjobs/";
 
     /// <summary>The number of etcd keys per range request. It is small, because a Secret can have 1 MiB.</summary>
     private const int Page = 50;
@@ -21,28 +21,28 @@ internal sealed class SecurityObjectHashes
     /// <summary>The kinds that grant access. The restore plan reports such an object if the restore recreates or reverts it.</summary>
     public static IReadOnlyList<(string Folder, string Kind)> Grants { get; } =
     [
-        (RegistryKeys.ClusterRoleBindings, "ClusterRoleBindings"),
-        (RegistryKeys.Root + "rolebindings/", "RoleBindings"),
-        (RegistryKeys.ClusterRoles, "ClusterRoles"),
-        (RegistryKeys.Root + "roles/", "Roles"),
-        (RegistryKeys.Root + "serviceaccounts/", "ServiceAccounts"),
-        (RegistryKeys.Secrets, "Secrets"),
+        (WellKnownEtcdKeys.ClusterRoleBindings, "ClusterRoleBindings"),
+        (WellKnownEtcdKeys.Root + "rolebindings/", "RoleBindings"),
+        (WellKnownEtcdKeys.ClusterRoles, "ClusterRoles"),
+        (WellKnownEtcdKeys.Root + "roles/", "Roles"),
+        (WellKnownEtcdKeys.Root + "serviceaccounts/", "ServiceAccounts"),
+        (WellKnownEtcdKeys.Secrets, "Secrets"),
         (ObjectsKeptOnRestore.NodePools, "NodePools"),
     ];
 
     /// <summary>The kinds that restrict access. The restore plan also reports such an object if the restore deletes it.</summary>
     public static IReadOnlyList<(string Folder, string Kind)> Restrictions { get; } =
     [
-        (RegistryKeys.Root + "networkpolicies/", "NetworkPolicies"),
-        (RegistryKeys.Root + "validatingwebhookconfigurations/", "ValidatingWebhookConfigurations"),
-        (RegistryKeys.Root + "mutatingwebhookconfigurations/", "MutatingWebhookConfigurations"),
-        (RegistryKeys.Root + "validatingadmissionpolicies/", "ValidatingAdmissionPolicies"),
-        (RegistryKeys.Root + "validatingadmissionpolicybindings/", "ValidatingAdmissionPolicyBindings"),
+        (WellKnownEtcdKeys.Root + "networkpolicies/", "NetworkPolicies"),
+        (WellKnownEtcdKeys.Root + "validatingwebhookconfigurations/", "ValidatingWebhookConfigurations"),
+        (WellKnownEtcdKeys.Root + "mutatingwebhookconfigurations/", "MutatingWebhookConfigurations"),
+        (WellKnownEtcdKeys.Root + "validatingadmissionpolicies/", "ValidatingAdmissionPolicies"),
+        (WellKnownEtcdKeys.Root + "validatingadmissionpolicybindings/", "ValidatingAdmissionPolicyBindings"),
     ];
 
     private static readonly string[] Folders =
     [
-        RegistryKeys.ControlPlane,
+        WellKnownEtcdKeys.ControlPlane,
         Jobs,
         CronJobs,
         .. Grants.Concat(Restrictions).Select(kind => kind.Folder),
@@ -86,7 +86,7 @@ internal sealed class SecurityObjectHashes
 
     public void Add(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
-        if (RegistryKeys.Is(key, RegistryKeys.ControlPlane))
+        if (WellKnownEtcdKeys.Is(key, WellKnownEtcdKeys.ControlPlane))
         {
             ControlPlane = StrictJson.Parse(value) as JsonObject;
             return;
@@ -94,7 +94,7 @@ internal sealed class SecurityObjectHashes
 
         foreach (var folder in Folders)
         {
-            if (RegistryKeys.IsBelow(key, folder) && !(folder == Jobs && IsComplete(value)))
+            if (WellKnownEtcdKeys.IsBelow(key, folder) && !(folder == Jobs && IsComplete(value)))
                 Hashes[Encoding.UTF8.GetString(key)] = Convert.ToBase64String(SHA256.HashData(value));
         }
     }

@@ -52,7 +52,7 @@ internal sealed record OldCluster(IReadOnlyList<string> Members, IReadOnlyList<s
             {
                 var stored = await EtcdKeyValues.ReadAsync(
                     member,
-                    [.. TakeOverEtcdKeys.Folders, RegistryKeys.ControlPlane],
+                    [.. TakeOverEtcdKeys.Folders, WellKnownEtcdKeys.ControlPlane],
                     cancellationToken
                 );
                 var facts = ControlPlaneInSnapshot.Of(stored.Values);

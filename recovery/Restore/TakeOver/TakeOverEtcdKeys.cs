@@ -14,31 +14,31 @@ internal static class TakeOverEtcdKeys
     /// <summary>The prefixes of the etcd keys that end in a node's name.</summary>
     private static readonly string[] OfNodes =
     [
-        RegistryKeys.Nodes,
-        RegistryKeys.CsiNodes,
-        RegistryKeys.NodeLeases,
-        RegistryKeys.ControlPlaneNodes,
-        RegistryKeys.ClusterRoles + "cpctl:agent:",
-        RegistryKeys.ClusterRoleBindings + "cpctl:agent:",
+        WellKnownEtcdKeys.Nodes,
+        WellKnownEtcdKeys.CsiNodes,
+        WellKnownEtcdKeys.NodeLeases,
+        WellKnownEtcdKeys.ControlPlaneNodes,
+        WellKnownEtcdKeys.ClusterRoles + "cpctl:agent:",
+        WellKnownEtcdKeys.ClusterRoleBindings + "cpctl:agent:",
     ];
 
     /// <summary>
     /// The etcd key prefixes that are copied from the running cluster, in write order. The order matters, because a ControlPlaneNode
     /// without its Node counts as removed, and an object without its owner is garbage-collected.
     /// </summary>
-    public static IReadOnlyList<string> Folders { get; } = [RegistryKeys.Revisions, .. OfNodes];
+    public static IReadOnlyList<string> Folders { get; } = [WellKnownEtcdKeys.Revisions, .. OfNodes];
 
     /// <summary>Whether --take-over replaces or drops an etcd key, so that the restore plan need not show the backup's value.</summary>
     public static bool Has(string key) =>
         ObjectsKeptOnRestore.IsRevocable(key)
-        || ObjectsKeptOnRestore.IsBelow(key, [.. Folders, RegistryKeys.Signers, .. RegistryKeys.HandOver]);
+        || ObjectsKeptOnRestore.IsBelow(key, [.. Folders, WellKnownEtcdKeys.Signers, .. WellKnownEtcdKeys.HandOver]);
 
     /// <summary>
     /// Returns the value of a copied etcd key for the restored cluster; a node loses its pending requests, such as a restart.
     /// </summary>
     /// <exception cref="InvalidDataException">A ControlPlaneNode can't be read.</exception>
     public static byte[] Edit(string key, byte[] value) =>
-        key.StartsWith(RegistryKeys.ControlPlaneNodes, StringComparison.Ordinal) ? RestoreEtcdKeyEditor.WithoutIntents(value) : value;
+        key.StartsWith(WellKnownEtcdKeys.ControlPlaneNodes, StringComparison.Ordinal) ? RestoreEtcdKeyEditor.WithoutIntents(value) : value;
 
     /// <summary>Returns the ordered etcd writes that give the restored cluster the running cluster's nodes and revocations.</summary>
     /// <param name="workers">The backup's workers.</param>

@@ -117,13 +117,13 @@ internal sealed class TakeOverPhase(Installation installation, OpenedBackup back
             .. TakeOverEtcdKeys.Folders,
             .. ObjectsKeptOnRestore.Revocable,
             .. ObjectsKeptOnRestore.Overlaid,
-            RegistryKeys.ControlPlane,
+            WellKnownEtcdKeys.ControlPlane,
         ];
         var values = (await EtcdKeyValues.ReadAsync(from, folders, cancellationToken)).Values;
         var own = pool.At(Own);
-        if (values.GetValueOrDefault(RegistryKeys.Signers) is { } signers)
+        if (values.GetValueOrDefault(WellKnownEtcdKeys.Signers) is { } signers)
         {
-            await own.PutAsync(RegistryKeys.Signers, signers, cancellationToken);
+            await own.PutAsync(WellKnownEtcdKeys.Signers, signers, cancellationToken);
             using var key = SealingKey.LoadOrCreate(installation.Paths);
             if (
                 !await new SignersSecretStore(installation.Api).PutAsync(
@@ -156,13 +156,13 @@ internal sealed class TakeOverPhase(Installation installation, OpenedBackup back
         }
 
         // Copy the old cluster's access settings into the restored ControlPlane; retry if the operator changes its status meanwhile.
-        var (present, patch) = (values[RegistryKeys.ControlPlane], installation.Record.Restored!.Patch);
+        var (present, patch) = (values[WellKnownEtcdKeys.ControlPlane], installation.Record.Restored!.Patch);
         while (
-            await own.GetAsync(RegistryKeys.ControlPlane, cancellationToken) is { } stored
-            && TakenOverSettings.Merge(stored.Value.Span, present, patch) is { } merged
+            await own.GetAsync(WellKnownEtcdKeys.ControlPlane, cancellationToken) is { } stored
+            && TakeOverSettingsMerger.Merge(stored.Value.Span, present, patch) is { } merged
         )
         {
-            await own.PutIfUnchangedAsync(RegistryKeys.ControlPlane, merged, stored.ModRevision, cancellationToken);
+            await own.PutIfUnchangedAsync(WellKnownEtcdKeys.ControlPlane, merged, stored.ModRevision, cancellationToken);
         }
 
         return true;
@@ -173,7 +173,7 @@ internal sealed class TakeOverPhase(Installation installation, OpenedBackup back
     {
         var successor = new Successor(installation.Record.Restored!.Epoch, Own, installation.Node.Endpoint(ComponentPorts.ApiServer));
         if (
-            await member.GetAsync(RegistryKeys.ControlPlane, cancellationToken) is not { } stored
+            await member.GetAsync(WellKnownEtcdKeys.ControlPlane, cancellationToken) is not { } stored
             || StrictJson.Parse(stored.Value.Span) is not JsonObject controlPlane
         )
         {
@@ -185,7 +185,7 @@ internal sealed class TakeOverPhase(Installation installation, OpenedBackup back
         annotations[Successor.Annotation] = successor.ToText();
         return (
             await member.PutIfUnchangedAsync(
-                RegistryKeys.ControlPlane,
+                WellKnownEtcdKeys.ControlPlane,
                 Encoding.UTF8.GetBytes(controlPlane.ToJsonString() + "\n"),
                 stored.ModRevision,
                 cancellationToken

@@ -11,7 +11,7 @@ internal static class AgentManifest
 
     private static string HealthPort => $"{ComponentPorts.Agent}";
 
-    public static string Render(ControlPlaneSpec spec, ClusterFacts facts, NodeRole role)
+    public static string Render(ControlPlaneSpec spec, ClusterRenderInputs facts, NodeRole role)
     {
         var name = StaticPod.Agent.PodName(NodePlaceholders.ComponentRevision);
         return PodManifest.Render(
@@ -54,14 +54,14 @@ internal static class AgentManifest
     /// The Linux capabilities that the agent needs. It reads, chowns and chmods host files of several owners, redirects the API port
     /// and sets the routes of pods. On a control-plane node it sends raw packets to detect another machine with the virtual IP.
     /// </summary>
-    private static IReadOnlyList<string> Capabilities(ControlPlaneSpec spec, ClusterFacts facts, NodeRole role) =>
+    private static IReadOnlyList<string> Capabilities(ControlPlaneSpec spec, ClusterRenderInputs facts, NodeRole role) =>
         [
             .. facts.HasComponentCredentials ? ["CHOWN", "DAC_OVERRIDE", "FOWNER"] : Array.Empty<string>(),
             "NET_ADMIN",
             .. role == NodeRole.ControlPlane && spec.VirtualIP is not null ? ["NET_RAW"] : Array.Empty<string>(),
         ];
 
-    private static IEnumerable<HostMount> Mounts(ControlPlaneSpec spec, ClusterFacts facts, NodeRole role)
+    private static IEnumerable<HostMount> Mounts(ControlPlaneSpec spec, ClusterRenderInputs facts, NodeRole role)
     {
         yield return HostMount.Writable("kubernetes", NodeFiles.Paths.KubernetesDirectory, "Directory");
         yield return HostMount.Writable("state", NodeFiles.Paths.StateDirectory, "Directory");

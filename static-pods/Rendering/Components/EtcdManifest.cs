@@ -21,7 +21,7 @@ public static class EtcdManifest
 
     /// <param name="trust">A hash of etcd's CAs, which etcd reads only at startup.</param>
     /// <param name="facts">The agents' capabilities, which select the loader's name and the credentials mount.</param>
-    public static string Render(ControlPlaneSpec spec, string? trust, ClusterFacts facts)
+    public static string Render(ControlPlaneSpec spec, string? trust, ClusterRenderInputs facts)
     {
         var version = ReleaseVersion.Parse(spec.EtcdVersion);
         var health = EtcdVersionTable.HealthPaths(version);

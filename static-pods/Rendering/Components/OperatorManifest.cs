@@ -8,7 +8,7 @@ internal static class OperatorManifest
 {
     private static string HealthPort => $"{ComponentPorts.Operator}";
 
-    public static string Render(ControlPlaneSpec spec, ClusterFacts facts) =>
+    public static string Render(ControlPlaneSpec spec, ClusterRenderInputs facts) =>
         PodManifest.Render(
             new PodDescription
             {

@@ -34,7 +34,7 @@ internal static class RevisionChanges
     {
         var (old, present) = after.IsManifest
             ? (Settings(before.Text), Settings(after.Text))
-            : (YamlFields.In(before), YamlFields.In(after));
+            : (YamlFlattener.In(before), YamlFlattener.In(after));
         string[] named =
         [
             .. present

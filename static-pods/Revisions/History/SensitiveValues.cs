@@ -15,7 +15,7 @@ public static partial class SensitiveValues
     /// <param name="name">The name of the flag or field.</param>
     /// <param name="value">A path, boolean or number is never secret; a URL with a password always is, whatever the name.</param>
     public static bool Is(string name, string value) =>
-        (SecretName().IsMatch(name) && !Harmless().IsMatch(value)) || UrlPasswords.AreIn($"{name}={value}");
+        (SecretName().IsMatch(name) && !Harmless().IsMatch(value)) || UrlPasswordRedactor.AreIn($"{name}={value}");
 
     /// <summary>The text without confidential values.</summary>
     /// <param name="text">A file's content.</param>

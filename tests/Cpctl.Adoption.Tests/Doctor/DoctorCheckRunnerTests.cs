@@ -365,7 +365,7 @@ public sealed class DoctorCheckRunnerTests : IDisposable
 
         var controlPlane = ReportedCluster.ReportedControlPlane();
         controlPlane.Spec.Backup = new BackupSpec { Schedule = "0 * * * *" };
-        _cluster.Own = new(new OwnObjects(controlPlane, [ReportedCluster.Node("cp1")]));
+        _cluster.Own = new(new CpctlApiObjects(controlPlane, [ReportedCluster.Node("cp1")]));
         return controlPlane;
     }
 }

@@ -39,7 +39,7 @@ internal sealed class ExaminedCluster : IDisposable
 
     public string? QuorumProblem { get; set; }
 
-    public ObservedFact<OwnObjects>? Own { get; set; }
+    public ObservationResult<CpctlApiObjects>? Own { get; set; }
 
     public static KubeNode Node(int number, bool isControlPlane = true) =>
         new()
@@ -59,7 +59,13 @@ internal sealed class ExaminedCluster : IDisposable
 
     public static ObservedMember Member(int number) =>
         new(
-            new MemberInfo((ulong)number, $"cp{number}", [$"https://10.0.0.{number}:2380"], [$"https://10.0.0.{number}:2379"], false),
+            new EtcdMemberListEntry(
+                (ulong)number,
+                $"cp{number}",
+                [$"https://10.0.0.{number}:2380"],
+                [$"https://10.0.0.{number}:2379"],
+                false
+            ),
             new MemberStatus(7, (ulong)number, "3.5.30", 200_000_000, 150_000_000, 1, 3, 50, 50, false, 10, []),
             ServesQuorumReads: true,
             Problem: null
@@ -79,7 +85,7 @@ internal sealed class ExaminedCluster : IDisposable
 
     public IReadOnlyList<Finding> Findings(params string[] ignored) => DoctorCheckRunner.Of(Facts(), ignored).Findings;
 
-    public DoctorFacts Facts()
+    public DoctorObservations Facts()
     {
         var node = DoctorNode.Read(new NodeServices(TimeProvider.System, new FakeHost(), Files.Paths));
         var view = new ClusterView
@@ -89,13 +95,13 @@ internal sealed class ExaminedCluster : IDisposable
             Members = Members,
             Alarms = Alarms,
         };
-        return new DoctorFacts
+        return new DoctorObservations
         {
             Now = ReportedCluster.Now,
             Node = node,
             Certificates = new(node.InspectCertificates(ReportedCluster.Now)),
             SecretProvider = new(node.ApiServer is null ? "aescbc" : node.ReadSecretProvider()),
-            Api = new ApiFacts
+            Api = new ApiObservations
             {
                 Version = new(new ReleaseVersion(1, 31, 4)),
                 Nodes = new(Nodes),
@@ -109,7 +115,9 @@ internal sealed class ExaminedCluster : IDisposable
                     .Where(member => member.Status is not null)
                     .ToDictionary(
                         member => member.Id,
-                        member => new ObservedFact<IReadOnlyDictionary<string, double>>(member.Id == 1 ? Series : SeriesOf(snapshots: 0))
+                        member => new ObservationResult<IReadOnlyDictionary<string, double>>(
+                            member.Id == 1 ? Series : SeriesOf(snapshots: 0)
+                        )
                     ),
                 new(Secrets)
             ),

@@ -73,7 +73,7 @@ public sealed class ClonedNodeGuardTests : IDisposable
         Assert.True(await guard.IsHeldAsync(Cancellation));
         Assert.Contains($"{Second} stands still", Problem(), StringComparison.Ordinal);
 
-        string Problem() => NodeRules.Judge(new ControlPlane(), [Stored], _time.GetUtcNow(), cause: null)[0];
+        string Problem() => NodeProblemRules.Judge(new ControlPlane(), [Stored], _time.GetUtcNow(), cause: null)[0];
     }
 
     [Fact]

@@ -15,7 +15,7 @@ public sealed class RenewalRequestTests : IDisposable
     public async Task Request_IsCarriedOutOnceAndReported_AlsoAfterAKill()
     {
         await _node.AfterFirstRevisionAsync();
-        _node.Api.AskToRenew(new CertificateRenewal { Id = "1", Names = ["apiserver"] });
+        _node.Api.AskToRenew(new CertificateRenewalRequest { Id = "1", Names = ["apiserver"] });
         await _node.ConvergeAsync();
         _node.Kill();
         await _node.ConvergeAsync();
@@ -24,7 +24,7 @@ public sealed class RenewalRequestTests : IDisposable
         Assert.Equal("1", _node.State.RenewedCertificates);
         Assert.Equal("1", _node.Report!.Node.Status!.RenewedCertificates);
 
-        _node.Api.AskToRenew(new CertificateRenewal { Id = "2" });
+        _node.Api.AskToRenew(new CertificateRenewalRequest { Id = "2" });
         await _node.ConvergeAsync();
         Assert.Equal(["1", "2"], _node.Preparation.Asked.Select(asked => asked.Id));
     }

@@ -67,7 +67,7 @@ public sealed class ApiServerDiscoveryTests
             Status = new ControlPlaneNodeStatus
             {
                 LastHeartbeat = _time.GetUtcNow().AddSeconds(-silentSeconds),
-                Endpoints = isFromBackup ? [] : [new EndpointStatus { Endpoint = Lost.Authority }],
+                Endpoints = isFromBackup ? [] : [new ApiReachabilityStatus { Endpoint = Lost.Authority }],
             },
         };
 }

@@ -151,7 +151,7 @@ internal sealed class StaticPodReaders : IDisposable
     {
         if (controlPlane.Metadata is null)
             return;
-        _ = NodeRules.Judge(controlPlane, nodes, Now, cause: null);
+        _ = NodeProblemRules.Judge(controlPlane, nodes, Now, cause: null);
         ControlPlaneNode[] members = [.. nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane)];
         var rollout = RolloutNodeList.Read(members, controlPlane, Now);
         _ = ControlPlaneStatusBuilder.Build(
@@ -164,8 +164,8 @@ internal sealed class StaticPodReaders : IDisposable
                 Now = Now,
             }
         );
-        _ = OperatorDownStatus.Patch(controlPlane, OperatorDownStatus.Why(nodes), Now);
+        _ = OperatorDownStatusBuilder.Patch(controlPlane, OperatorDownStatusBuilder.Why(nodes), Now);
         _ = Successor.Of(controlPlane);
-        _ = KnownEndpoints.Of(nodes, controlPlane);
+        _ = KnownEtcdEndpoints.Of(nodes, controlPlane);
     }
 }

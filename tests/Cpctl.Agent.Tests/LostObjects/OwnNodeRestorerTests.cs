@@ -123,7 +123,7 @@ public sealed class OwnNodeRestorerTests : IDisposable
                 .. members.Select(
                     (member, i) =>
                         new ObservedMember(
-                            new MemberInfo((ulong)i + 1, member.Name, [], [], member.IsLearner),
+                            new EtcdMemberListEntry((ulong)i + 1, member.Name, [], [], member.IsLearner),
                             null,
                             ServesQuorumReads: false,
                             null

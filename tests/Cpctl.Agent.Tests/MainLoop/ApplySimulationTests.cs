@@ -270,12 +270,12 @@ public sealed class ApplySimulationTests : IDisposable
     public async Task MemberRemovedFromTheCluster_DataIsArchivedAndTheNodeJoinsAnew()
     {
         await _node.AfterFirstRevisionAsync();
-        _node.Node.Etcd.Listed = MemberState.NotListed;
+        _node.Node.Etcd.Listed = EtcdMemberListState.NotListed;
 
         await _node.ConvergeAsync();
 
         Assert.Equal(1, _node.Node.Etcd.Archived);
-        Assert.Equal(MemberState.Voter, _node.Node.Etcd.Listed);
+        Assert.Equal(EtcdMemberListState.Voter, _node.Node.Etcd.Listed);
         Assert.Empty(_node.Node.Violations);
     }
 

@@ -70,16 +70,16 @@ public sealed class InconsistentMemberTests
         Assert.False(IsOnItsWay(Down(refusal) with { HasNoMajority = true }));
     }
 
-    private static EtcdFacts Down(EtcdStartRefusal refusal) =>
+    private static ObservedEtcdMember Down(EtcdStartRefusal refusal) =>
         Observations.Settled.Etcd with
         {
             Health = PodHealth.Bad("down"),
             Refusal = refusal,
         };
 
-    private static ApplyStep? Next(EtcdFacts etcd) => ApplyPlan.Next(Observations.Settled with { Etcd = etcd });
+    private static ApplyStep? Next(ObservedEtcdMember etcd) => ApplyPlan.Next(Observations.Settled with { Etcd = etcd });
 
-    private static bool IsOnItsWay(EtcdFacts etcd) =>
+    private static bool IsOnItsWay(ObservedEtcdMember etcd) =>
         Next(etcd) switch
         {
             ApplyStep.RemoveManifest or ApplyStep.ArchiveEtcd => true,

@@ -78,7 +78,7 @@ public sealed class KmsPluginSimulationTests : IDisposable
                 TestSpecs.Spec(),
                 TestSpecs.Facts with
                 {
-                    Keys = new KeysStatus
+                    Keys = new ClusterKeysStatus
                     {
                         Generation = previous.Number,
                         Lines = [encryption],

@@ -18,7 +18,7 @@ public sealed class RegistrySettingsUpdaterTests : IDisposable
     private string Mirror =>
         new Uri(File.ReadAllText(Path.Combine(_node.Paths.RegistryHostsDirectory, "registry.k8s.io/hosts.toml")).Split('"')[1]).Host;
 
-    private string? Password => CredentialsFile.Read(_node.Paths.RegistryCredentialsFile).For("registry.k8s.io/pause:1")?.Auth;
+    private string? Password => DockerConfigCredentials.Read(_node.Paths.RegistryCredentialsFile).For("registry.k8s.io/pause:1")?.Auth;
 
     public void Dispose() => _node.Dispose();
 
@@ -185,7 +185,7 @@ public sealed class RegistrySettingsUpdaterTests : IDisposable
 
     private void OfferPassword(string password, string version)
     {
-        var file = CredentialsFile.Parse($$"""{"auths": {"registry.k8s.io": {"auth": "{{password}}"} } }""");
+        var file = DockerConfigCredentials.Parse($$"""{"auths": {"registry.k8s.io": {"auth": "{{password}}"} } }""");
         _node.Memory.PendingCredentials = new(_version = version, file);
     }
 

@@ -52,7 +52,7 @@ public sealed class SilentKmsTests
                 Observations.Run("kube-apiserver-r1", 1, 1),
             ],
             Health = new Dictionary<string, PodHealth>(StringComparer.Ordinal),
-            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal) { [WaitKeys.Others] = TimeSpan.FromSeconds(waited) },
+            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal) { [WaitTimerKeys.Others] = TimeSpan.FromSeconds(waited) },
         };
 
         Assert.Equal(new ApplyStep.Redirect(6444), ApplyPlan.Next(node));
@@ -72,7 +72,7 @@ public sealed class SilentKmsTests
             KmsPlugins = Observations.SilentKms,
             Manifests = [.. settled.Manifests, new ManifestFile("kube-apiserver-r1", "--secure-port=6444")],
             Health = new Dictionary<string, PodHealth>(StringComparer.Ordinal),
-            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal) { [WaitKeys.Others] = TimeSpan.FromSeconds(waited) },
+            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal) { [WaitTimerKeys.Others] = TimeSpan.FromSeconds(waited) },
         };
 
         Assert.Equal(expected, ApplyPlan.Next(node).Text);
@@ -87,12 +87,15 @@ public sealed class SilentKmsTests
             Health = new Dictionary<string, PodHealth>(StringComparer.Ordinal),
             Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal)
             {
-                [WaitKeys.Component(ComponentNames.ApiServer)] = TimeSpan.FromDays(1),
+                [WaitTimerKeys.Component(ComponentNames.ApiServer)] = TimeSpan.FromDays(1),
             },
         };
 
         Assert.IsType<ApplyStep.FallBack>(ApplyPlan.Next(node));
-        Assert.Equal(WaitKeys.Others, Assert.IsType<ApplyStep.Wait>(ApplyPlan.Next(node with { KmsPlugins = Observations.SilentKms })).Key);
+        Assert.Equal(
+            WaitTimerKeys.Others,
+            Assert.IsType<ApplyStep.Wait>(ApplyPlan.Next(node with { KmsPlugins = Observations.SilentKms })).Key
+        );
 
         // Unless the kubelet's change may have stopped the plugin's pod.
         Assert.IsType<ApplyStep.FallBack>(

@@ -17,7 +17,7 @@ public sealed class WorkerSimulationTests : IDisposable
     private readonly DirectoryInfo _root = TemporaryFolder.Create();
     private readonly AgentStateStore _memory;
     private readonly StagedRevisions _staged;
-    private readonly WorkerApi _api;
+    private readonly WorkerAgentApi _api;
     private readonly FakeKubernetes _kubernetes = new();
 
     public WorkerSimulationTests()
@@ -25,7 +25,7 @@ public sealed class WorkerSimulationTests : IDisposable
         var paths = new NodePaths(_root.FullName);
         _memory = new AgentStateStore(paths);
         _staged = new StagedRevisions(paths, TestSpecs.Node);
-        _api = new WorkerApi(
+        _api = new WorkerAgentApi(
             _kubernetes,
             TestSpecs.Node,
             _staged,

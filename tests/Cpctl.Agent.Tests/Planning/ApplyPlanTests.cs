@@ -94,7 +94,7 @@ public sealed class ApplyPlanTests
                     {
                         Assert.Empty(node.ManifestsOf(ComponentNames.Etcd));
                         Assert.False(node.HasLiveRunOf(ComponentNames.Etcd));
-                        Assert.NotEqual(MemberState.Unknown, node.Etcd.State);
+                        Assert.NotEqual(EtcdMemberListState.Unknown, node.Etcd.State);
                     }
                 },
                 iter: 20_000
@@ -107,7 +107,7 @@ public sealed class ApplyPlanTests
             .Sample(
                 node =>
                 {
-                    var isVoter = node.Etcd is { HasIdentity: true, State: MemberState.Voter, Refusal: EtcdStartRefusal.None };
+                    var isVoter = node.Etcd is { HasIdentity: true, State: EtcdMemberListState.Voter, Refusal: EtcdStartRefusal.None };
                     if (
                         isVoter
                         && ApplyPlan.Next(node) is ApplyStep.RemoveManifest(var name)
@@ -185,11 +185,11 @@ public sealed class ApplyPlanTests
             );
 
     [Theory]
-    [InlineData(nameof(MemberState.NotListed), nameof(EtcdStartRefusal.None), true)]
-    [InlineData(nameof(MemberState.Foreign), nameof(EtcdStartRefusal.None), true)]
-    [InlineData(nameof(MemberState.Voter), nameof(EtcdStartRefusal.DamagedData), true)]
-    [InlineData(nameof(MemberState.Voter), nameof(EtcdStartRefusal.None), false)]
-    [InlineData(nameof(MemberState.Unknown), nameof(EtcdStartRefusal.DamagedData), false)]
+    [InlineData(nameof(EtcdMemberListState.NotListed), nameof(EtcdStartRefusal.None), true)]
+    [InlineData(nameof(EtcdMemberListState.Foreign), nameof(EtcdStartRefusal.None), true)]
+    [InlineData(nameof(EtcdMemberListState.Voter), nameof(EtcdStartRefusal.DamagedData), true)]
+    [InlineData(nameof(EtcdMemberListState.Voter), nameof(EtcdStartRefusal.None), false)]
+    [InlineData(nameof(EtcdMemberListState.Unknown), nameof(EtcdStartRefusal.DamagedData), false)]
     public void Next_MemberIsGone_StopsTheApiServerBeforeEtcd(string standing, string refusal, bool stops)
     {
         var settled = Observations.Settled;
@@ -198,7 +198,7 @@ public sealed class ApplyPlanTests
             Etcd = settled.Etcd with
             {
                 HasStarted = true,
-                State = Enum.Parse<MemberState>(standing),
+                State = Enum.Parse<EtcdMemberListState>(standing),
                 Refusal = Enum.Parse<EtcdStartRefusal>(refusal),
             },
         };
@@ -224,7 +224,7 @@ public sealed class ApplyPlanTests
             Failover = isFirstInstall ? EtcdFailoverState.Temporary : EtcdFailoverState.Closed,
             Manifests = [.. settled.Manifests.Where(manifest => manifest.PodName != "etcd-r2")],
             Pods = [.. settled.Pods.Where(run => run.PodName != "etcd-r2")],
-            Etcd = settled.Etcd with { State = MemberState.NotListed, HasIdentity = false, HasData = hasData },
+            Etcd = settled.Etcd with { State = EtcdMemberListState.NotListed, HasIdentity = false, HasData = hasData },
         };
 
         Assert.Equal(starts, ApplyPlan.Next(node) is ApplyStep.WriteManifest { Pod.PodName: "etcd-r2" });
@@ -238,20 +238,20 @@ public sealed class ApplyPlanTests
         {
             LastGood = null,
             Failover = EtcdFailoverState.Temporary,
-            Etcd = settled.Etcd with { State = MemberState.NotListed },
+            Etcd = settled.Etcd with { State = EtcdMemberListState.NotListed },
         };
 
         Assert.Equal(new ApplyStep.RemoveManifest("etcd-r2"), ApplyPlan.Next(node));
     }
 
     [Theory]
-    [InlineData(nameof(MemberState.NotListed), true)]
-    [InlineData(nameof(MemberState.Unknown), false)]
-    [InlineData(nameof(MemberState.Learner), false)]
-    [InlineData(nameof(MemberState.Voter), false)]
+    [InlineData(nameof(EtcdMemberListState.NotListed), true)]
+    [InlineData(nameof(EtcdMemberListState.Unknown), false)]
+    [InlineData(nameof(EtcdMemberListState.Learner), false)]
+    [InlineData(nameof(EtcdMemberListState.Voter), false)]
     public void Next_NodeIsLeaving_TouchesNothing(string standing, bool hasLeft)
     {
-        var etcd = Observations.Settled.Etcd with { State = Enum.Parse<MemberState>(standing) };
+        var etcd = Observations.Settled.Etcd with { State = Enum.Parse<EtcdMemberListState>(standing) };
 
         var step = ApplyPlan.Next(Observations.Settled with { IsLeaving = true, Manifests = [], Etcd = etcd });
 
@@ -355,7 +355,7 @@ public sealed class ApplyPlanTests
     private static bool MemberIsGone(NodeObservation node) =>
         node.Etcd.HasIdentity
         && (
-            node.Etcd.State is MemberState.NotListed or MemberState.Foreign or MemberState.Invited
-            || (node.Etcd.State != MemberState.Unknown && node.Etcd.Refusal != EtcdStartRefusal.None)
+            node.Etcd.State is EtcdMemberListState.NotListed or EtcdMemberListState.Foreign or EtcdMemberListState.Invited
+            || (node.Etcd.State != EtcdMemberListState.Unknown && node.Etcd.Refusal != EtcdStartRefusal.None)
         );
 }

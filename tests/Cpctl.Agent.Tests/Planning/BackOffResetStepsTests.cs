@@ -44,7 +44,7 @@ public sealed class BackOffResetStepsTests
             RunningSince = null,
             IsAlive = false,
             ContainerId = null,
-            LastExit = isKept ? new ContainerExit("ended", Ended) : null,
+            LastExit = isKept ? new ExitedContainer("ended", Ended) : null,
         };
         return settled with
         {

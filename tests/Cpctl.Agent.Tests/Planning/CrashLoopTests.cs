@@ -19,11 +19,12 @@ public sealed class CrashLoopTests
     [InlineData("137@0-40 137@50-90 137@110-150", false)] // killed by a probe or the memory limit: a slow start
     [InlineData("143@0-1 143@11-12 143@32-33", false)] // stopped by SIGTERM
     [InlineData("1@0-25 1@35-60 1@80-105", true)] // times out after 25 s on every start
-    public void Of_Ends_TellsALoopFromASlowStart(string ends, bool isLoop) => Assert.Equal(isLoop, CrashLoop.Of(Parse(ends)) is not null);
+    public void Of_Ends_TellsALoopFromASlowStart(string ends, bool isLoop) =>
+        Assert.Equal(isLoop, CrashLoopDetector.Of(Parse(ends)) is not null);
 
     [Fact]
     public void Of_ALoop_SaysHowOftenAndHow() =>
-        Assert.Equal("it exited 3 times in 33 s, each time with code 1", CrashLoop.Of(Parse("1@0-1 1@11-12 1@32-33")));
+        Assert.Equal("it exited 3 times in 33 s, each time with code 1", CrashLoopDetector.Of(Parse("1@0-1 1@11-12 1@32-33")));
 
     [Fact]
     public void Next_TheTargetsNewEtcdEndsAgainAndAgain_FallsBackBeforeTheTimeout()

@@ -75,13 +75,15 @@ public sealed class EtcdFailoverStepsTests
             Failover = EtcdFailoverState.Open,
         };
         Assert.IsType<ApplyStep.Wait>(ApplyPlan.Next(started));
-        Assert.IsType<ApplyStep.CloseFailover>(ApplyPlan.Next(started with { Etcd = started.Etcd with { State = MemberState.Voter } }));
+        Assert.IsType<ApplyStep.CloseFailover>(
+            ApplyPlan.Next(started with { Etcd = started.Etcd with { State = EtcdMemberListState.Voter } })
+        );
     }
 
     /// <summary>They would end again and again, because port 6443 leads nowhere yet.</summary>
     [Theory]
-    [InlineData(nameof(MemberState.Learner), nameof(EtcdFailoverState.Left))]
-    [InlineData(nameof(MemberState.Unknown), nameof(EtcdFailoverState.Closed))]
+    [InlineData(nameof(EtcdMemberListState.Learner), nameof(EtcdFailoverState.Left))]
+    [InlineData(nameof(EtcdMemberListState.Unknown), nameof(EtcdFailoverState.Closed))]
     public void Next_JoiningNodeHasLostItsRelay_StartsNoClientOfTheApiServer(string standing, string failover)
     {
         var node = Joining(ComponentNames.Agent, ComponentNames.Etcd, ComponentNames.ApiServer);
@@ -91,7 +93,7 @@ public sealed class EtcdFailoverStepsTests
                 node with
                 {
                     Failover = Enum.Parse<EtcdFailoverState>(failover),
-                    Etcd = node.Etcd with { State = Enum.Parse<MemberState>(standing) },
+                    Etcd = node.Etcd with { State = Enum.Parse<EtcdMemberListState>(standing) },
                 }
             )
         );
@@ -140,17 +142,17 @@ public sealed class EtcdFailoverStepsTests
     }
 
     [Theory]
-    [InlineData(nameof(MemberState.Invited), false)]
-    [InlineData(nameof(MemberState.Learner), false)]
-    [InlineData(nameof(MemberState.Unknown), false)]
-    [InlineData(nameof(MemberState.Voter), true)]
+    [InlineData(nameof(EtcdMemberListState.Invited), false)]
+    [InlineData(nameof(EtcdMemberListState.Learner), false)]
+    [InlineData(nameof(EtcdMemberListState.Unknown), false)]
+    [InlineData(nameof(EtcdMemberListState.Voter), true)]
     public void Next_FirstInstall_TheApiServerLeavesTheTemporaryEtcdWhenTheNodesOwnHasAVote(string standing, bool leaves)
     {
         var node = Observations.Settled with
         {
             LastGood = null,
             Failover = EtcdFailoverState.Temporary,
-            Etcd = Observations.Settled.Etcd with { State = Enum.Parse<MemberState>(standing) },
+            Etcd = Observations.Settled.Etcd with { State = Enum.Parse<EtcdMemberListState>(standing) },
         };
 
         var step = ApplyPlan.Next(node);
@@ -241,13 +243,13 @@ public sealed class EtcdFailoverStepsTests
     }
 
     [Theory]
-    [InlineData(nameof(MemberState.NotListed))]
-    [InlineData(nameof(MemberState.Foreign))]
+    [InlineData(nameof(EtcdMemberListState.NotListed))]
+    [InlineData(nameof(EtcdMemberListState.Foreign))]
     public void Next_TheNodeIsNoMemberAnyMore_MustNotWriteThroughOthers(string standing)
     {
         var node = Replacing with { Failover = EtcdFailoverState.Open };
         Assert.IsType<ApplyStep.CloseFailover>(
-            ApplyPlan.Next(node with { Etcd = node.Etcd with { State = Enum.Parse<MemberState>(standing) } })
+            ApplyPlan.Next(node with { Etcd = node.Etcd with { State = Enum.Parse<EtcdMemberListState>(standing) } })
         );
         Assert.IsType<ApplyStep.CloseFailover>(ApplyPlan.Next(node with { IsLeaving = true }));
     }
@@ -269,6 +271,6 @@ public sealed class EtcdFailoverStepsTests
             Redirect = null,
             Manifests = [.. Observations.Settled.Manifests.Where(manifest => components.Contains(manifest.Component))],
             Pods = [.. Observations.Settled.Pods.Where(run => components.Contains(ManifestFile.ComponentOf(run.PodName)))],
-            Etcd = Observations.Settled.Etcd with { State = MemberState.Learner, Backends = Others },
+            Etcd = Observations.Settled.Etcd with { State = EtcdMemberListState.Learner, Backends = Others },
         };
 }

@@ -26,7 +26,7 @@ internal static class Observations
                 Pod(ComponentNames.Operator, "cpctl-operator"),
                 Pod(ComponentNames.Agent, "cpctl-agent-r2"),
             ],
-            [.. RevisionKeys.Render(new KeysStatus { KmsEndpoints = [KmsEndpoint] })]
+            [.. RevisionKeys.Render(new ClusterKeysStatus { KmsEndpoints = [KmsEndpoint] })]
         );
 
     /// <summary>The plugin statuses of a node whose KMS plugin, which the API server needs, does not answer.</summary>
@@ -45,12 +45,12 @@ internal static class Observations
             Health = Target.Pods.ToDictionary(pod => pod.PodName, _ => PodHealth.Good),
             Redirect = 6445,
             SelfPodName = "cpctl-agent-r2",
-            Etcd = new EtcdFacts
+            Etcd = new ObservedEtcdMember
             {
                 HasIdentity = true,
                 HasStarted = true,
                 HasData = true,
-                State = MemberState.Voter,
+                State = EtcdMemberListState.Voter,
                 Health = PodHealth.Good,
                 Gate = GateDecision.Allow("fine"),
             },
@@ -143,23 +143,23 @@ internal static class Observations
                     Names.Zip(good).ToDictionary(pair => pair.First, pair => pair.Second ? PodHealth.Good : PodHealth.Bad("not yet"))
             );
 
-    private static Gen<EtcdFacts> Etcds =>
+    private static Gen<ObservedEtcdMember> Etcds =>
         Gen.Select(
                 Gen.Select(Percent(90), Percent(90), Gen.Bool, Percent(20)),
                 Gen.Select(Percent(90), Gen.Bool, Gen.Bool, Percent(60)),
                 Gen.Int[0, 99],
-                Gen.Enum<MemberState>(),
+                Gen.Enum<EtcdMemberListState>(),
                 Gen.Enum<EtcdStartRefusal>()
             )
             .Select(
                 (own, members, percent, standing, refusal) =>
-                    new EtcdFacts
+                    new ObservedEtcdMember
                     {
                         HasIdentity = own.Item1,
                         HasStarted = own.Item2,
                         HasData = own.Item3,
                         IdentityIsStale = own.Item4,
-                        State = percent < 70 ? MemberState.Voter : standing,
+                        State = percent < 70 ? EtcdMemberListState.Voter : standing,
                         Refusal = percent < 80 ? EtcdStartRefusal.None : refusal,
                         Health = members.Item1 ? PodHealth.Good : PodHealth.Bad("down"),
                         IsLeader = members.Item2,
@@ -196,5 +196,5 @@ internal static class Observations
 
     public static string Text(string name, int slot) => $"{name} --secure-port={slot}";
 
-    private static TargetPod Pod(string component, string name) => new(component, name, 2, Text(name, 6445), ["image"]);
+    private static DesiredStaticPod Pod(string component, string name) => new(component, name, 2, Text(name, 6445), ["image"]);
 }

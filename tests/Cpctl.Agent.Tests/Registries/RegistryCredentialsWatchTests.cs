@@ -26,7 +26,7 @@ public sealed class RegistryCredentialsWatchTests : IDisposable
     [Fact]
     public void Apply_ChangedSecret_IsOfferedOnceAndWrittenOnlyWhenTheNodeHasTakenIt()
     {
-        var secret = RegistryCredentialsSecret.Of(CredentialsFile.Parse(Credentials)).Deserialize(ApiJson.Default.Secret)!;
+        var secret = RegistryCredentialsSecret.Of(DockerConfigCredentials.Parse(Credentials)).Deserialize(ApiJson.Default.Secret)!;
         secret.Metadata.ResourceVersion = "7";
         Apply(secret);
         Apply(secret);
@@ -34,7 +34,7 @@ public sealed class RegistryCredentialsWatchTests : IDisposable
 
         Memory.Update(state => state with { CredentialsVersion = "7" });
         Apply(secret);
-        Assert.Equal("dTpw", CredentialsFile.Read(Paths.RegistryCredentialsFile).For("registry.example.org/etcd:1")?.Auth);
+        Assert.Equal("dTpw", DockerConfigCredentials.Read(Paths.RegistryCredentialsFile).For("registry.example.org/etcd:1")?.Auth);
 
         Apply(null);
         Assert.Equal(new PendingCredentials(null, null), Memory.PendingCredentials);
@@ -55,7 +55,7 @@ public sealed class RegistryCredentialsWatchTests : IDisposable
     private void Apply(Secret? secret) =>
         new RegistryCredentialsWatch(
             new FakeKubernetes(),
-            new KubeletCredentials(Paths, TimeProvider.System),
+            new KubeletRegistryCredentials(Paths, TimeProvider.System),
             Memory,
             () => _changes++,
             TimeProvider.System,

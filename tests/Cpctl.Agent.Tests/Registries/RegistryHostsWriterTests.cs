@@ -12,7 +12,7 @@ namespace Cpctl.Agent.Tests.Registries;
 [Trait("Category", "Unit")]
 public sealed class RegistryHostsWriterTests : IDisposable
 {
-    private static readonly NodeRegistries Wanted = new([new RegistrySpec { Host = "registry.example.org" }], Pool: null);
+    private static readonly NodeImageRegistries Wanted = new([new RegistrySpec { Host = "registry.example.org" }], Pool: null);
 
     private readonly DirectoryInfo _root = TemporaryFolder.Create();
     private readonly SimulatedCri _cri;
@@ -22,7 +22,7 @@ public sealed class RegistryHostsWriterTests : IDisposable
     public RegistryHostsWriterTests()
     {
         _cri = new SimulatedCri(new SimulatedNode(Paths));
-        _keeper = new RegistryHostsWriter(new RegistryHosts(Paths, _time), _cri, _time, NullLogger.Instance);
+        _keeper = new RegistryHostsWriter(new ContainerdRegistryConfig(Paths, _time), _cri, _time, NullLogger.Instance);
     }
 
     private NodePaths Paths => new(_root.FullName);

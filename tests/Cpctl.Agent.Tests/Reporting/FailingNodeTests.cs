@@ -49,7 +49,7 @@ public sealed class FailingNodeTests
         Assert.Equal(ConditionReasons.NodeUnobserved, degraded.Reason);
         Assert.Matches("agent on cp1 .* container runtime at /run/c.sock: refused .*systemctl status containerd", degraded.Message);
         Assert.False(Assert.Single(Node().Status!.Components).Ready);
-        Assert.Equal(ConditionStatus.Unknown, AvailableRule.Decide(Inputs(Node())).Status);
+        Assert.Equal(ConditionStatus.Unknown, AvailableConditionRule.Decide(Inputs(Node())).Status);
 
         _failures.Succeeded("observing the node");
         await RunAsync(5);
@@ -170,7 +170,7 @@ public sealed class FailingNodeTests
         var worker = Node() with { Spec = new ControlPlaneNodeSpec { Role = NodeRoles.Worker } };
         var workers = Enumerable.Range(0, 1000).Select(i => worker with { Metadata = new ObjectMeta { Name = $"w{i}" } }).ToList();
 
-        var degraded = DegradedRule.Decide(Inputs(Node()) with { Workers = workers });
+        var degraded = DegradedConditionRule.Decide(Inputs(Node()) with { Workers = workers });
 
         Assert.Matches("^the agent on cp1, w0, [^;]* and 991 more [^;]*disk full[^;]*;[^;]*$", degraded.Message);
     }
@@ -185,10 +185,10 @@ public sealed class FailingNodeTests
         var worker = Node() with { Spec = new ControlPlaneNodeSpec { Role = NodeRoles.Worker } };
         var fine = ConditionResult.True(ConditionTypes.SpecValid, ConditionReasons.AsExpected, "");
 
-        var degraded = DegradedRule.Decide(Inputs(healthy) with { Workers = [worker] });
+        var degraded = DegradedConditionRule.Decide(Inputs(healthy) with { Workers = [worker] });
 
         Assert.Equal(ConditionReasons.WorkerFailing, degraded.Reason);
-        Assert.True(UpgradeableRule.Decide("v1.34.3", fine, degraded, fine).IsTrue);
+        Assert.True(UpgradeableConditionRule.Decide("v1.34.3", fine, degraded, fine).IsTrue);
     }
 
     [Fact]
@@ -264,7 +264,7 @@ public sealed class FailingNodeTests
             Status = _api.Patches[^1]["status"].Deserialize(ApiJson.Default.ControlPlaneNodeStatus),
         };
 
-    private ConditionResult Degraded(ControlPlaneNode node) => DegradedRule.Decide(Inputs(node));
+    private ConditionResult Degraded(ControlPlaneNode node) => DegradedConditionRule.Decide(Inputs(node));
 
     private StatusInputs Inputs(ControlPlaneNode node) =>
         new()

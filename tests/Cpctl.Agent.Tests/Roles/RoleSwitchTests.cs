@@ -59,7 +59,7 @@ public sealed class RoleSwitchTests : IDisposable
         Promote();
         Assert.True(File.Exists(_paths.AdminKubeconfig));
         Switch.Begin();
-        CredentialDemotion.Issue(Signers, Settings, Worker, "u1", Switch.Staging, TimeProvider.System);
+        DemotedNodeCredentials.Issue(Signers, Settings, Worker, "u1", Switch.Staging, TimeProvider.System);
         Switch.Commit(Worker, Revision.After(null, RevisionRenderer.RenderWorker(TestSpecs.Spec(), TestSpecs.Facts), highest: 1));
         if (obstacle is not null)
         {

@@ -24,7 +24,7 @@ public sealed class RotationAfterEvictionTests
                 Role = NodeRoles.ControlPlane,
                 EvictedAt = simulation.Cluster.Time.GetUtcNow().AddDays(1),
                 Generation = 0,
-                Unrotated = EvictionRotations.Of(NodeRoles.ControlPlane),
+                Unrotated = PostEvictionRotations.Of(NodeRoles.ControlPlane),
             },
             TestContext.Current.CancellationToken
         );

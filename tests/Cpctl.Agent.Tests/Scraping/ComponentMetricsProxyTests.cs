@@ -21,7 +21,7 @@ public sealed class ComponentMetricsProxyTests : IDisposable
 
     public ComponentMetricsProxyTests()
     {
-        _sut = new ComponentMetricsProxy(new ScrapeTls(_node.Paths));
+        _sut = new ComponentMetricsProxy(new MetricsPortTls(_node.Paths));
         _listener.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         _listener.Listen();
         _source = new Uri($"http://{_listener.LocalEndPoint}/metrics");
@@ -60,7 +60,7 @@ public sealed class ComponentMetricsProxyTests : IDisposable
             context.GetRequiredFeature<IHttpResponseFeature>().Headers.ContentEncoding = accepted;
             return Task.CompletedTask;
         });
-        _source = new Uri($"https://{await component.StartAsync(new ScrapeTls(_node.Paths))}/metrics");
+        _source = new Uri($"https://{await component.StartAsync(new MetricsPortTls(_node.Paths))}/metrics");
 
         Assert.Null(await CopyAsync());
 
@@ -70,7 +70,7 @@ public sealed class ComponentMetricsProxyTests : IDisposable
     [Fact]
     public async Task Copy_MoreThanTheLimit_BreaksOffWithoutAnEnd()
     {
-        using var sut = new ComponentMetricsProxy(new ScrapeTls(_node.Paths)) { MaxBytes = 3 };
+        using var sut = new ComponentMetricsProxy(new MetricsPortTls(_node.Paths)) { MaxBytes = 3 };
         Serve(new HttpReply(200, "text/plain", new byte[4]));
 
         await Assert.ThrowsAsync<IOException>(() => CopyAsync(sut));

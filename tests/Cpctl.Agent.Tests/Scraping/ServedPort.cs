@@ -24,7 +24,7 @@ internal sealed class ServedPort(CertifiedNode node, Func<IFeatureCollection, Ta
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public async Task<EndPoint> StartAsync(ScrapeTls tls)
+    public async Task<EndPoint> StartAsync(MetricsPortTls tls)
     {
         var listener = new ScrapeListener(new IPEndPoint(IPAddress.Loopback, 0), tls, Time, NullLogger.Instance);
         _server = await listener.StartAsync(this);
@@ -35,7 +35,7 @@ internal sealed class ServedPort(CertifiedNode node, Func<IFeatureCollection, Ta
     public async Task<StreamReader> SendAsync(string request)
     {
         var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        await socket.ConnectAsync(await StartAsync(new ScrapeTls(node.Paths)), Cancellation);
+        await socket.ConnectAsync(await StartAsync(new MetricsPortTls(node.Paths)), Cancellation);
         var client = new SslStream(new NetworkStream(socket, ownsSocket: true));
         var options = TrustAnchors.FromPem(node.Signers.Cluster.Bundle).ClientOptions();
         options.TargetHost = TestSpecs.Node.Name;

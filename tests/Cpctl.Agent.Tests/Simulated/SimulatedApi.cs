@@ -26,7 +26,7 @@ internal sealed class SimulatedApi : IAgentApi
             Spec = new ControlPlaneNodeSpec { TargetRevision = revision, Retry = retry },
         };
 
-    public void AskToRenew(CertificateRenewal renewal) => Node!.Spec.RenewCertificates = renewal;
+    public void AskToRenew(CertificateRenewalRequest renewal) => Node!.Spec.RenewCertificates = renewal;
 
     public Task RunAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 

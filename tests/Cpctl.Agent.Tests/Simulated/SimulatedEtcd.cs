@@ -38,17 +38,17 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
 
     public bool BootstrapMember { get; set; }
 
-    public MemberState Listed { get; set; } = MemberState.NotListed;
+    public EtcdMemberListState Listed { get; set; } = EtcdMemberListState.NotListed;
 
     public int Archived { get; private set; }
 
     public string? Owner { get; private set; }
 
     /// <summary>Whether this node's etcd runs as a voter with a quorum.</summary>
-    public bool Serves => Owner is not null && Listed == MemberState.Voter && HasQuorum;
+    public bool Serves => Owner is not null && Listed == EtcdMemberListState.Voter && HasQuorum;
 
     /// <summary>Whether a quorum reports that this member was removed, or that its data belongs to another member.</summary>
-    public bool IsGone => HasQuorum && (IsForeignData || Listed is MemberState.NotListed or MemberState.Invited);
+    public bool IsGone => HasQuorum && (IsForeignData || Listed is EtcdMemberListState.NotListed or EtcdMemberListState.Invited);
 
     public bool BootstrapServes => node.Running(ManifestFile.BootstrapEtcd) is not null;
 
@@ -57,7 +57,7 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
         Operate();
         var running = node.Pods.Where(pod => pod.Component == ComponentNames.Etcd && pod.IsRunning).ToList();
         Owner = running.Exists(pod => pod.Name == Owner) ? Owner : running.MinBy(pod => pod.RunningSince)?.Name;
-        if (Owner is not null && (!HasIdentity || IsForeignData || Listed is MemberState.NotListed or MemberState.Invited))
+        if (Owner is not null && (!HasIdentity || IsForeignData || Listed is EtcdMemberListState.NotListed or EtcdMemberListState.Invited))
         {
             Owner = null; // the launcher refuses
         }
@@ -65,17 +65,21 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
         HasData |= Owner is not null;
     }
 
-    public Task<EtcdFacts> ObserveAsync(IReadOnlyList<RuntimePod> pods, EtcdObserverInputs hints, CancellationToken cancellationToken) =>
+    public Task<ObservedEtcdMember> ObserveAsync(
+        IReadOnlyList<RuntimePod> pods,
+        EtcdObserverInputs hints,
+        CancellationToken cancellationToken
+    ) =>
         Task.FromResult(
-            new EtcdFacts
+            new ObservedEtcdMember
             {
                 HasIdentity = HasIdentity,
                 HasStarted = HasStarted,
                 HasData = HasData,
                 State =
-                    !HasQuorum ? MemberState.Unknown
-                    : HasIdentity || Listed == MemberState.NotListed ? Listed
-                    : MemberState.Invited,
+                    !HasQuorum ? EtcdMemberListState.Unknown
+                    : HasIdentity || Listed == EtcdMemberListState.NotListed ? Listed
+                    : EtcdMemberListState.Invited,
                 Refusal = HasIdentity && IsForeignData ? EtcdStartRefusal.ForeignData : EtcdStartRefusal.None,
                 Health = Owner is not null && HasQuorum ? PodHealth.Good : PodHealth.Bad("it does not answer"),
                 IsLeader = IsLeader && Serves,
@@ -89,7 +93,7 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
     public void WriteIdentity()
     {
         HasIdentity = true;
-        Listed = MemberState.Learner;
+        Listed = EtcdMemberListState.Learner;
 
         // In a first install the agent asks no component for its health until this file exists.
         MemberIdentity.First("cp1", "https://10.0.0.1:2380", 1, "token").Save(node.Paths.MembershipFile);
@@ -110,7 +114,7 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
         if (identity)
         {
             HasIdentity = HasStarted = false;
-            Listed = MemberState.NotListed;
+            Listed = EtcdMemberListState.NotListed;
         }
     }
 
@@ -125,12 +129,12 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
 
     private void Operate()
     {
-        var waits = !HasIdentity && Listed == MemberState.NotListed || Listed == MemberState.Learner && Owner is not null;
+        var waits = !HasIdentity && Listed == EtcdMemberListState.NotListed || Listed == EtcdMemberListState.Learner && Owner is not null;
         _askedFor = waits ? _askedFor + 1 : 0;
         if (_askedFor < OperatorTicks)
             return;
 
-        Listed = Listed == MemberState.Learner ? MemberState.Voter : MemberState.Invited;
+        Listed = Listed == EtcdMemberListState.Learner ? EtcdMemberListState.Voter : EtcdMemberListState.Invited;
         _askedFor = 0;
     }
 }

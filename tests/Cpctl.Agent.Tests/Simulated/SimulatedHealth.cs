@@ -4,9 +4,9 @@ using Cpctl.Agent.State;
 
 namespace Cpctl.Agent.Tests.Simulated;
 
-internal sealed class SimulatedHealth(SimulatedNode node) : IPodHealth
+internal sealed class SimulatedHealth(SimulatedNode node) : IPodHealthProbe
 {
-    public Task<PodHealth> ProbeAsync(TargetPod pod, int slot, bool prove, int? present, CancellationToken cancellationToken) =>
+    public Task<PodHealth> ProbeAsync(DesiredStaticPod pod, int slot, bool prove, int? present, CancellationToken cancellationToken) =>
         Task.FromResult(node.IsHealthy(pod.PodName) ? PodHealth.Good : PodHealth.Bad("not yet"));
 
     public Task<PodHealth> ProbeKubeletAsync(string? configuration, CancellationToken cancellationToken) =>

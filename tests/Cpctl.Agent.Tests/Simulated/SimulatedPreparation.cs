@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Agent.Tests.Simulated;
 
-internal sealed class SimulatedPreparation : INodePreparation
+internal sealed class SimulatedPreparation : INodeCredentialsPreparer
 {
     public IReadOnlyList<CertificateStatus> Certificates { get; set; } = [];
 
@@ -15,9 +15,9 @@ internal sealed class SimulatedPreparation : INodePreparation
         Errors.TryGetValue(target.Number, out var error) ? Task.FromException(error) : Task.CompletedTask;
 
     /// <summary>Requests to renew certificates, as they came.</summary>
-    public List<CertificateRenewal> Asked { get; } = [];
+    public List<CertificateRenewalRequest> Asked { get; } = [];
 
-    public Task RenewCertificatesAsync(CertificateRenewal? asked, CancellationToken cancellationToken)
+    public Task RenewCertificatesAsync(CertificateRenewalRequest? asked, CancellationToken cancellationToken)
     {
         if (asked is not null)
             Asked.Add(asked);

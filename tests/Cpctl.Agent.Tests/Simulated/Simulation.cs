@@ -154,7 +154,7 @@ internal sealed class Simulation : IDisposable
     public string? Undo(bool dryRun = false)
     {
         _loop ??= Start();
-        return new RevisionUndo(_memory!, new StagedRevisions(Paths, TestSpecs.Node)).Undo("nobody leads", dryRun);
+        return new RevisionReverter(_memory!, new StagedRevisions(Paths, TestSpecs.Node)).Undo("nobody leads", dryRun);
     }
 
     /// <summary>Kills the agent; the next turn starts a new one.</summary>
@@ -287,7 +287,7 @@ internal sealed class Simulation : IDisposable
     private AgentLoop Start()
     {
         var node = TestSpecs.Node;
-        INodePreparation preparation = HasRealFiles ? StartWithRealFiles(node) : Preparation;
+        INodeCredentialsPreparer preparation = HasRealFiles ? StartWithRealFiles(node) : Preparation;
         _journal = new Journal(Paths.AgentJournal, _time, HasRealFiles ? 1 << 20 : null);
         _memory = new AgentStateStore(Paths);
         LastView = new AgentStatusView(_time);
@@ -308,7 +308,7 @@ internal sealed class Simulation : IDisposable
             ),
             KubeletRollbackGuard = new KubeletRollbackGuard(Paths, () => _time.GetUtcNow() - DateTimeOffset.UnixEpoch),
             KubeletBinaries = new KubeletBinaries(Paths, Node.Cri, Node.Images, _time),
-            Registries = new RegistryHostsWriter(new RegistryHosts(Paths, _time), Node.Cri, _time, NullLogger.Instance),
+            Registries = new RegistryHostsWriter(new ContainerdRegistryConfig(Paths, _time), Node.Cri, _time, NullLogger.Instance),
             Checks = new RevisionPreflightChecks(Paths, _ => Task.FromResult(Room()), Network.Proof, Failures = new FailureTracker(_time)),
             Memory = _memory,
             Journal = _journal,

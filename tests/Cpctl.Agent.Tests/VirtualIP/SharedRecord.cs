@@ -14,7 +14,7 @@ internal sealed class SharedRecord
     public VirtualIPHolderRecord? Write(VirtualIPHolderRecord record)
     {
         if (IsFull)
-            throw new EtcdException(EtcdFailure.Refused, new Uri(EtcdUrls.Local), "etcdserver: mvcc: database space exceeded");
+            throw new EtcdException(EtcdFailureKind.Refused, new Uri(EtcdUrls.Local), "etcdserver: mvcc: database space exceeded");
         return record.Revision == Record.Revision ? Record = record with { Revision = Record.Revision + 1 } : null;
     }
 }

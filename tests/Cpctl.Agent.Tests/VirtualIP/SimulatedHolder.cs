@@ -14,7 +14,7 @@ internal sealed class SimulatedHolder : IVirtualAddress, IVirtualIPLease
 {
     private readonly FakeTimeProvider _time;
     private readonly SharedRecord _etcd;
-    private readonly AddressHolder _holder;
+    private readonly VirtualIPController _holder;
     private DateTimeOffset _until;
     private DateTimeOffset _next;
     private Task<TimeSpan>? _turn;
@@ -23,7 +23,7 @@ internal sealed class SimulatedHolder : IVirtualAddress, IVirtualIPLease
     public SimulatedHolder(string name, SharedRecord etcd, Func<bool> isAnyServerReady, FakeTimeProvider time)
     {
         (Name, _etcd, _time) = (name, etcd, time);
-        _holder = new AddressHolder(
+        _holder = new VirtualIPController(
             name,
             () => Spec,
             _ => this,
@@ -100,7 +100,7 @@ internal sealed class SimulatedHolder : IVirtualAddress, IVirtualIPLease
 
     public Task<string?> FindConflictAsync(CancellationToken cancellationToken) => Task.FromResult(Problem);
 
-    public void Renew(TimeSpan lifetime) => _until = _time.GetUtcNow() + lifetime + Election.KernelDelay;
+    public void Renew(TimeSpan lifetime) => _until = _time.GetUtcNow() + lifetime + VirtualIPElection.KernelDelay;
 
     public void Announce() { }
 
@@ -125,6 +125,6 @@ internal sealed class SimulatedHolder : IVirtualAddress, IVirtualIPLease
         if (_standstill is { } standstill)
             await standstill.Task;
         if (IsCutOff)
-            throw new EtcdException(EtcdFailure.Timeout, new Uri("https://127.0.0.1:2379"), "no answer within the deadline");
+            throw new EtcdException(EtcdFailureKind.Timeout, new Uri("https://127.0.0.1:2379"), "no answer within the deadline");
     }
 }

@@ -60,7 +60,7 @@ internal sealed class ApiReaders : IDisposable
                 ),
                 input =>
                 {
-                    foreach (var one in KubectlDocuments.Documents(Text(input)).SelectMany(KubectlDocuments.Objects))
+                    foreach (var one in KubectlDocumentReader.Documents(Text(input)).SelectMany(KubectlDocumentReader.Objects))
                         _ = one?.ToJsonString();
                 },
                 typeof(YamlFormatException)
@@ -295,6 +295,6 @@ internal sealed class ApiReaders : IDisposable
             new MemoryStream([0x82, .. length, .. message, 0x88, 0]),
             new WebSocketCreationOptions()
         );
-        _ = ExecStream.ReadAsync(socket, Stream.Null, CancellationToken.None).GetAwaiter().GetResult();
+        _ = PodExecStream.ReadAsync(socket, Stream.Null, CancellationToken.None).GetAwaiter().GetResult();
     }
 }

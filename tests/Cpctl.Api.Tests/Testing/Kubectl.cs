@@ -11,7 +11,7 @@ internal static class Kubectl
     {
         var program = Environment.GetEnvironmentVariable("KUBE_BIN_DIR") is { Length: > 0 } folder
             ? Path.Combine(folder, "kubectl")
-            : Cpctl.Api.Contract.Programs.FindSystemTool("kubectl");
+            : Cpctl.Api.Contract.ExternalPrograms.FindSystemTool("kubectl");
         Assert.True(File.Exists(program), "This test needs kubectl: run it with `tools/dev test`, or set KUBE_BIN_DIR.");
 
         var start = new ProcessStartInfo(program, arguments)

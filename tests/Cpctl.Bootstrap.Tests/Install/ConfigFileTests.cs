@@ -50,7 +50,7 @@ public sealed class ConfigFileTests
     public void ForeignClusterProblems_FilesFromObjects_AreRefusedWithTheWay()
     {
         var spec = new ControlPlaneSpec();
-        spec.ApiServer.ExtraFilesFrom = [new FileSource { Secret = "webhook" }];
+        spec.ApiServer.ExtraFilesFrom = [new ExtraFilesSource { Secret = "webhook" }];
 
         var problem = Assert.Single(ConfigFile.ForeignClusterProblems(spec));
 

@@ -109,7 +109,7 @@ public sealed class ExtraFileReaderTests : IDisposable
         {
             ApiServer = new ApiServerSpec
             {
-                ExtraFilesFrom = [new FileSource { Secret = secret }, new FileSource { ConfigMap = "policy" }],
+                ExtraFilesFrom = [new ExtraFilesSource { Secret = secret }, new ExtraFilesSource { ConfigMap = "policy" }],
             },
         };
 

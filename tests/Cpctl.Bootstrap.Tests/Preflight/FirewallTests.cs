@@ -164,7 +164,7 @@ public sealed class FirewallTests : IDisposable
     }
 
     private async Task<IEnumerable<string>> FixesAsync(PreflightInput subject) =>
-        (await new PreflightFixes(_host, TimeProvider.System).PreviewAsync(subject, Token)).Select(step =>
+        (await new PreflightFixer(_host, TimeProvider.System).PreviewAsync(subject, Token)).Select(step =>
             step.Replace("firewall: run ", "", StringComparison.Ordinal)
         );
 }

@@ -118,7 +118,7 @@ public sealed class NodeAddressChecksTests : IDisposable
         };
 
     private Task<PreflightReport> RunAsync(PreflightInput subject) =>
-        PreflightChecks
+        PreflightRunner
             .Standard(_host, new FakeCri { Images = { "etcd:1" } }, new FakeTimeProvider(BuildInfo.BuiltAt + TimeSpan.FromDays(30)))
             .RunAsync(subject, TestContext.Current.CancellationToken);
 }

@@ -298,7 +298,7 @@ public sealed class OrdinaryMachineTests : IDisposable
 
     private async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput? subject = null) =>
         (
-            await PreflightChecks
+            await PreflightRunner
                 .Standard(_host, _cri, new FakeTimeProvider(BuildInfo.BuiltAt))
                 .RunAsync(subject ?? Subject("{}"), TestContext.Current.CancellationToken)
         ).Findings;

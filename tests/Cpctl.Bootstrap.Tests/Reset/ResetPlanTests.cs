@@ -50,7 +50,7 @@ public sealed class ResetPlanTests
             "worker" => Worker,
             _ => null,
         };
-        var plan = ResetPlan.For(new ResetFacts(identity, who != "clean", isMember, others, healthy, unknown));
+        var plan = ResetPlan.For(new ResetObservations(identity, who != "clean", isMember, others, healthy, unknown));
         Assert.True(expected == plan.Kind.ToString(), $"{name}: {plan.Kind}, {plan.Reason}");
         Assert.NotEqual("", plan.Reason);
     }
@@ -62,7 +62,7 @@ public sealed class ResetPlanTests
             .Sample(
                 (others, healthy) =>
                 {
-                    var plan = ResetPlan.For(new ResetFacts(ControlPlane, true, true, others, Math.Min(others, healthy), null));
+                    var plan = ResetPlan.For(new ResetObservations(ControlPlane, true, true, others, Math.Min(others, healthy), null));
                     return plan.Kind != ResetKind.LeaveFirst || Math.Min(others, healthy) > others / 2;
                 }
             );

@@ -59,7 +59,7 @@ internal static class CommandReference
     /// <summary>A command's details, in blocks: prose to be filled, or lines to be kept as they are.</summary>
     public static IEnumerable<(bool Literal, string Text)> Blocks(Command command)
     {
-        if (command is not DetailedCommand { Details: var details })
+        if (command is not CommandWithLongHelp { Details: var details })
             yield break;
         var lines = new List<string>();
         bool? literal = null;

@@ -81,7 +81,7 @@ public sealed class ReleasedCommandTests
     /// <summary>Produces the output of an etcd command from a fake healthy member, because etcd's responses are not recorded.</summary>
     private static CommandRun OfEtcd(string line)
     {
-        var info = new MemberInfo(1, "cp1", ["https://cp1:2380"], ["https://cp1:2379"], IsLearner: false);
+        var info = new EtcdMemberListEntry(1, "cp1", ["https://cp1:2380"], ["https://cp1:2379"], IsLearner: false);
         var status = new MemberStatus(2, 1, "3.5.30", 4096, 4096, 1, 1, 1, 1, IsLearner: false, 1, []);
         var view = new ClusterView
         {
@@ -89,7 +89,7 @@ public sealed class ReleasedCommandTests
             IsLinearizable = true,
             Members = [new ObservedMember(info, status, true, null)],
         };
-        return new CommandRun(0, MembersReport.ToJson(view).ToJsonString(), line);
+        return new CommandRun(0, EtcdMembersText.ToJson(view).ToJsonString(), line);
     }
 
     /// <summary>The path of every field, and the path with the type where the field is not null.</summary>

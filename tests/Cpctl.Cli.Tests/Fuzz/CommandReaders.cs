@@ -85,7 +85,7 @@ internal sealed class CommandReaders : IDisposable
                 input =>
                 {
                     Write(Path.Combine(_node.Paths.KubeletDirectory, "config.json"), input);
-                    _ = CredentialsFile
+                    _ = DockerConfigCredentials
                         .Read(Path.Combine(_node.Paths.KubeletDirectory, "config.json"))
                         .For("registry.example.org/cpctl:0.1.0");
                 },

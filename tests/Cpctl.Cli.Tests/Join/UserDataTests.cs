@@ -91,6 +91,6 @@ public sealed class UserDataTests
                 .Of("kubernetes", "lb.example:6443", signers.Cluster.Bundle, signers.ClusterId)
                 .Deserialize(ApiJson.Default.ConfigMap)!
         );
-        return new TokenCreation(_api, _time) { Count = 5 }.CreateUserDataAsync(pool, Lifetime, dryRun, Cancel);
+        return new JoinTokenCreator(_api, _time) { Count = 5 }.CreateUserDataAsync(pool, Lifetime, dryRun, Cancel);
     }
 }

@@ -20,7 +20,7 @@ public sealed class DeclarationTests
         return [.. simulated.Controllers.OrderBy(controller => controller.Name, StringComparer.Ordinal)];
     });
 
-    private static ControllerReadsAndWrites[] Writers =>
+    private static ControllerAccessDeclaration[] Writers =>
         [OtherWriters.User, OtherWriters.Agent, .. Controllers.Value.Select(Declarations.Of)];
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class DeclarationTests
     [InlineData("Secret", "cpctl-system/unused", null, "")]
     public void State_AnotherWriterIsAdded_ConflictsWithTheOwners(string kind, string name, string? path, string owners)
     {
-        var added = new ControllerReadsAndWrites("added", [], [new ControllerWriteScope([kind], name, path is null ? [] : [path], "")]);
+        var added = new ControllerAccessDeclaration("added", [], [new ControllerWriteScope([kind], name, path is null ? [] : [path], "")]);
 
         Assert.Equal(owners, string.Join(' ', Conflicts([.. Writers, added]).Select(conflict => conflict.One)));
     }
@@ -107,7 +107,7 @@ public sealed class DeclarationTests
         Assert.Equal(expected, Repository.Read(Page));
     }
 
-    private static IEnumerable<(string One, string Other, string Part)> Conflicts(ControllerReadsAndWrites[] writers) =>
+    private static IEnumerable<(string One, string Other, string Part)> Conflicts(ControllerAccessDeclaration[] writers) =>
         from one in writers.Index()
         from other in writers.Skip(one.Index + 1)
         from part in one.Item.Writes

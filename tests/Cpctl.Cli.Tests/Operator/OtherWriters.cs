@@ -18,7 +18,7 @@ internal static class OtherWriters
     };
 
     /// <summary>What users write, with kubectl or with a command of cpctl.</summary>
-    public static ControllerReadsAndWrites User { get; } =
+    public static ControllerAccessDeclaration User { get; } =
         new(
             "you",
             Reads: [],
@@ -36,7 +36,7 @@ internal static class OtherWriters
                     ["spec.retry", "spec.restart", "spec.renewCertificates", "spec.replacedBy", "spec.evict"],
                     "requests"
                 ),
-                MultiWriterFields.NodeDesiredRole,
+                MultiWriterDeclarations.NodeDesiredRole,
                 new(
                     ["NodePool"],
                     ControllerWriteScope.AnyName,
@@ -79,17 +79,17 @@ internal static class OtherWriters
                         + "registries](install.md#private-registries-and-mirrors))"
                 ),
                 ControlPlaneObject,
-                MultiWriterFields.NodeLeave,
-                MultiWriterFields.NodeReboot,
-                MultiWriterFields.Backups,
-                MultiWriterFields.BackupStatus,
-                MultiWriterFields.BootstrapTokens,
-                MultiWriterFields.ProvidedAuthority,
-                MultiWriterFields.Gate,
+                MultiWriterDeclarations.NodeLeave,
+                MultiWriterDeclarations.NodeReboot,
+                MultiWriterDeclarations.Backups,
+                MultiWriterDeclarations.BackupStatus,
+                MultiWriterDeclarations.BootstrapTokens,
+                MultiWriterDeclarations.ProvidedAuthority,
+                MultiWriterDeclarations.Gate,
             ]
         );
 
-    public static ControllerReadsAndWrites Agent { get; } =
+    public static ControllerAccessDeclaration Agent { get; } =
         new(
             "agent",
             Reads: [],
@@ -108,11 +108,11 @@ internal static class OtherWriters
                 new(["etcd key"], "cpctl.dev/virtual-ip", [], "the holder of the virtual address"),
                 new(["folder"], "/var/lib/cpctl", [], "a node's signers, revisions, journal, archive: enough to recover without an API"),
                 ControlPlaneObject,
-                MultiWriterFields.Conditions,
-                MultiWriterFields.NodeObjects,
-                MultiWriterFields.NodeDuplicate,
-                MultiWriterFields.EvictedNodes,
-                MultiWriterFields.Gate,
+                MultiWriterDeclarations.Conditions,
+                MultiWriterDeclarations.NodeObjects,
+                MultiWriterDeclarations.NodeDuplicate,
+                MultiWriterDeclarations.EvictedNodes,
+                MultiWriterDeclarations.Gate,
                 .. BackupAgent.Declaration.Writes,
                 .. ContinuousBackup.Declaration.Writes,
             ]

@@ -20,13 +20,13 @@ namespace Cpctl.Cli.Tests.Operator;
 
 /// <summary>The controllers of revisions, rollouts and backups together. The test plays the agents of two nodes.</summary>
 [Trait("Category", "Unit")]
-public sealed class UpgradeBackupTests : IGateStore
+public sealed class UpgradeBackupTests : IDisruptionGateStore
 {
     private static readonly string[] Names = ["cp1", "cp2"];
 
     private readonly FakeKubernetes _api = new() { HasSilentWatches = true };
     private readonly FakeTimeProvider _time = new(new DateTimeOffset(2026, 1, 1, 12, 0, 0, TimeSpan.Zero));
-    private readonly RolloutProgress _progress = new();
+    private readonly RolloutDecisionStore _progress = new();
     private readonly UpgradeBackupCoordinator _upgrades;
     private ClusterCaches _caches = null!;
 
@@ -158,13 +158,13 @@ public sealed class UpgradeBackupTests : IGateStore
         Assert.Equal(("", target), (Backups, _caches.Nodes.List().Max(node => node.Spec.TargetRevision)));
     }
 
-    Task<EtcdValue?> IGateStore.ReadAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
+    Task<EtcdValue?> IDisruptionGateStore.ReadAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
         throw new IOException("this cluster has no etcd");
 
-    Task<bool> IGateStore.SwapAsync(byte[] record, long revision, CancellationToken cancellationToken) =>
+    Task<bool> IDisruptionGateStore.SwapAsync(byte[] record, long revision, CancellationToken cancellationToken) =>
         throw new IOException("this cluster has no etcd");
 
-    Task<ClusterView> IGateStore.ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
+    Task<ClusterView> IDisruptionGateStore.ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
         Task.FromResult(ClusterView.Unknown("this cluster has no etcd"));
 
     private static void Upgrade(ControlPlane cluster, string what)
@@ -263,7 +263,7 @@ public sealed class UpgradeBackupTests : IGateStore
             caches.Backups.WaitForSyncAsync(Cancel)
         );
         var recorder = new EventRecorder(_api, "cpctl-operator", "cp1", _time, NullLogger.Instance);
-        var ofSpec = new SpecRevisionComparison(new ClusterFacts(Guid.Empty, "10.0.0.9:6443", ""), caches.Nodes.List, _time);
+        var ofSpec = new SpecRevisionComparison(new ClusterRenderInputs(Guid.Empty, "10.0.0.9:6443", ""), caches.Nodes.List, _time);
         using var revisions = new RevisionController(
             _api,
             recorder,

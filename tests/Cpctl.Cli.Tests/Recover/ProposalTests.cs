@@ -192,7 +192,7 @@ public sealed class ProposalTests : IDisposable
         var console = new CliConsole(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
         return new(new HostEntry($"10.0.0.{number}", role), new HostProgressDisplay(console, TimeProvider.System))
         {
-            Facts = HostFacts.Parse($"hostname={name}\n{facts}", Now),
+            Facts = HostSurveyResult.Parse($"hostname={name}\n{facts}", Now),
         };
     }
 

@@ -82,7 +82,7 @@ public sealed class PlacementTests : IDisposable
     {
         var chosen = CommandRouting.Of(Enum.Parse<CommandLocation>(place), Has("node"), Has("cluster"), Has("file"), Has("on"));
 
-        Assert.Equal(Enum.Parse<Route>(route), chosen);
+        Assert.Equal(Enum.Parse<CommandRoute>(route), chosen);
 
         bool Has(string fact) => facts.Split(' ').Contains(fact, StringComparer.Ordinal);
     }

@@ -94,7 +94,7 @@ public sealed class ClusterResetTests : IDisposable
         if (state == "silent")
             host.Fail(new CpctlException(ExitCode.Unreachable, "no answer", "it is off", "Switch it on."));
         else
-            host.Facts = HostFacts.Parse(facts, DateTimeOffset.UnixEpoch);
+            host.Facts = HostSurveyResult.Parse(facts, DateTimeOffset.UnixEpoch);
         return host;
     }
 }

@@ -94,7 +94,7 @@ public sealed class RolloutWritesTests : IDisposable
     private ControlPlaneNode Node(string name) => _simulation.Api.Get(ResourceTypes.ControlPlaneNodes, null, name);
 
     private Task<int> PauseAsync(bool paused, bool dryRun = false) =>
-        new RolloutChangeHandler(_simulation.Api, _simulation.Console, _simulation.Time).PauseAsync(
+        new RolloutPauseResumeHandler(_simulation.Api, _simulation.Console, _simulation.Time).PauseAsync(
             paused,
             dryRun,
             TestContext.Current.CancellationToken
@@ -104,7 +104,7 @@ public sealed class RolloutWritesTests : IDisposable
     private async Task<int> RetryAsync(bool dryRun = false)
     {
         _simulation.Put("RollingOut", "True", "", latest: 5);
-        var retrying = new RolloutChangeHandler(_simulation.Api, _simulation.Console, _simulation.Time).RetryAsync(
+        var retrying = new RolloutPauseResumeHandler(_simulation.Api, _simulation.Console, _simulation.Time).RetryAsync(
             dryRun,
             TestContext.Current.CancellationToken
         );

@@ -68,12 +68,12 @@ public sealed class ApiEndpointMonitorTests
         Assert.Equal(probes, _asked);
     }
 
-    private Task<EndpointStatus> ProbeAsync(string endpoint, CancellationToken cancellationToken)
+    private Task<ApiReachabilityStatus> ProbeAsync(string endpoint, CancellationToken cancellationToken)
     {
         _asked++;
         _time.Advance(_probeTakes);
         return Task.FromResult(
-            new EndpointStatus
+            new ApiReachabilityStatus
             {
                 Endpoint = endpoint,
                 Problem = _problem,

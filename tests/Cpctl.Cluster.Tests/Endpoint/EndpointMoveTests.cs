@@ -127,7 +127,7 @@ public sealed class EndpointMoveTests
             capabilities: state == "dependent" ? [] : null
         );
         var node = _cluster.Node(name);
-        var report = new EndpointStatus
+        var report = new ApiReachabilityStatus
         {
             Endpoint = state == "untried" ? Old : New,
             Problem = state is "fails" or "silent" or "dependent" ? "refused" : null,

@@ -29,17 +29,17 @@ public sealed class PeerApiServerMonitorTests
 
         await peers.CheckAsync(TestContext.Current.CancellationToken);
         Assert.Equal(["10.0.0.2:6443", "[fd00::3]:6443"], probed);
-        Assert.Equal([new EndpointStatus { Endpoint = "[fd00::3]:6443", Problem = "refused" }], peers.Unreachable);
+        Assert.Equal([new ApiReachabilityStatus { Endpoint = "[fd00::3]:6443", Problem = "refused" }], peers.Unreachable);
 
         closed = "";
         await peers.CheckAsync(TestContext.Current.CancellationToken);
         Assert.Empty(peers.Unreachable);
 
-        Task<EndpointStatus> ProbeAsync(string endpoint, CancellationToken cancellationToken)
+        Task<ApiReachabilityStatus> ProbeAsync(string endpoint, CancellationToken cancellationToken)
         {
             probed.Add(endpoint);
             return Task.FromResult(
-                new EndpointStatus
+                new ApiReachabilityStatus
                 {
                     Endpoint = endpoint,
                     Problem = endpoint == closed ? "refused" : null,

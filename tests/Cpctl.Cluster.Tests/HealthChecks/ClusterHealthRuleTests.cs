@@ -105,7 +105,7 @@ public sealed class ClusterHealthRuleTests
 
         _cluster.Api.Put(
             ResourceTypes.NetworkPolicies,
-            new PartialObject
+            new MetadataOnlyObject
             {
                 Metadata = new() { Namespace = "shop", Name = "deny" },
             }

@@ -106,7 +106,7 @@ public class KubeProxyInputsReaderTests
 
         async Task<string> TemplateAsync(int generation, KeyRingStatus ring)
         {
-            var keys = new KeysStatus { Generation = generation, Lines = [ring with { Name = RotationName.ServiceAccount }] };
+            var keys = new ClusterKeysStatus { Generation = generation, Lines = [ring with { Name = RotationName.ServiceAccount }] };
             _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, _cluster.ControlPlane with { Status = new() { Keys = keys } });
             await _cluster.ReconcileRevisionsAsync();
             _cluster.PutNode("cp1", target: generation, runs: generation);

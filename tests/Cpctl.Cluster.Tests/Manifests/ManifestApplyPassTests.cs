@@ -215,7 +215,7 @@ public class ManifestApplyPassTests
 
         // A person decided.
         foreach (var path in _objects.Paths)
-            _objects[path]["metadata"]!["labels"]!.AsObject().Remove(ManifestForApply.Label);
+            _objects[path]["metadata"]!["labels"]!.AsObject().Remove(ManifestApplyPreparer.Label);
         Assert.Empty((await RunAsync()).Kept);
         Assert.Empty(Inventory.Objects);
     }

@@ -122,7 +122,7 @@ public sealed class NodeRemovalPlanTests
             Members =
             [
                 .. members.Select(m => new ObservedMember(
-                    new MemberInfo(
+                    new EtcdMemberListEntry(
                         (ulong)Math.Abs(m),
                         $"cp{Math.Abs(m)}",
                         [EtcdUrls.Peer($"10.0.0.{Math.Abs(m)}")],

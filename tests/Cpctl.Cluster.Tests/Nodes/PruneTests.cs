@@ -73,7 +73,10 @@ public sealed class PruneTests
     {
         PutCluster(role, isMemberHealthy: circumstance != "lost member");
         _api.Created = _ => _api.DeleteAsync(ResourceTypes.Pods, "kube-system", "dns-w1", Cancel);
-        var removal = new NodeRemoval(_api, _time, TextWriter.Null, TextWriter.Null) { SkipsDrain = circumstance == "--skip-drain" };
+        var removal = new NodeRemovalRequester(_api, _time, TextWriter.Null, TextWriter.Null)
+        {
+            SkipsDrain = circumstance == "--skip-drain",
+        };
 
         await removal.RemoveAsync("w1", evict: false, dryRun: false, wait: circumstance != "--no-wait", Cancel);
 
@@ -118,7 +121,7 @@ public sealed class PruneTests
         PutCluster(NodeRoles.Worker);
         await using var output = new StringWriter();
 
-        await new NodeRemoval(_api, _time, output, TextWriter.Null).RemoveAsync("w1", evict, dryRun: true, wait: true, Cancel);
+        await new NodeRemovalRequester(_api, _time, output, TextWriter.Null).RemoveAsync("w1", evict, dryRun: true, wait: true, Cancel);
 
         Assert.Equal(!evict, output.ToString().Contains("would be drained", StringComparison.Ordinal));
         Assert.Empty(_api.Writes);
@@ -132,7 +135,13 @@ public sealed class PruneTests
         PutCluster(NodeRoles.ControlPlane, isMemberHealthy);
         _api.Created = _ => _api.DeleteAsync(ResourceTypes.Pods, "kube-system", "dns-w1", Cancel);
 
-        await new NodeRemoval(_api, _time, TextWriter.Null, TextWriter.Null).ReplaceAsync("w1", "cp1", dryRun: false, wait: true, Cancel);
+        await new NodeRemovalRequester(_api, _time, TextWriter.Null, TextWriter.Null).ReplaceAsync(
+            "w1",
+            "cp1",
+            dryRun: false,
+            wait: true,
+            Cancel
+        );
 
         Assert.Equal(isMemberHealthy, IsCordoned);
     }
@@ -165,7 +174,7 @@ public sealed class PruneTests
             : null;
 
     private Task<ExitCode> RemoveAsync(TextWriter progress) =>
-        new NodeRemoval(_api, _time, TextWriter.Null, progress).RemoveAsync("w1", evict: false, dryRun: false, wait: true, Cancel);
+        new NodeRemovalRequester(_api, _time, TextWriter.Null, progress).RemoveAsync("w1", evict: false, dryRun: false, wait: true, Cancel);
 
     /// <summary>A cluster of cp1 and w1, whose operator removes w1 as soon as that is requested.</summary>
     private void PutCluster(string role, bool isMemberHealthy = true)

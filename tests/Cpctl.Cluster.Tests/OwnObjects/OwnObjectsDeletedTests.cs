@@ -60,7 +60,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
                 await work(_api.For(CpctlObjectsController.Declaration));
                 _isAdministrator = false;
             },
-            new ObjectsFromNodeDisk(_node.Paths, identity),
+            new NodeDiskObjectRestorer(_node.Paths, identity),
             () => new OperatorStatus { Leads = true },
             "0.2.0",
             TimeProvider.System,
@@ -205,7 +205,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
             new ControlPlane
             {
                 Metadata = new ObjectMeta { Name = "cluster" },
-                Status = new ControlPlaneStatus { Keys = new KeysStatus { Generation = 1 } },
+                Status = new ControlPlaneStatus { Keys = new ClusterKeysStatus { Generation = 1 } },
             }
         );
         await EnsureAsync();
@@ -387,7 +387,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     public async Task Round_TheNamespaceStaysTerminating_SaysWhatHoldsItUntilItIsGone()
     {
         FailureTracker.Current = _failures;
-        _api.Raw[StuckNamespace.Path] = """
+        _api.Raw[StuckNamespaceReporter.Path] = """
             {
               "metadata": { "deletionTimestamp": "2026-01-02T03:04:05Z" },
               "status": { "conditions": [
@@ -406,7 +406,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         );
         Assert.Contains("kubectl describe namespace cpctl-system", failure.Remedy, StringComparison.Ordinal);
 
-        _api.Raw.Remove(StuckNamespace.Path);
+        _api.Raw.Remove(StuckNamespaceReporter.Path);
         await RoundsAsync(1);
         Assert.Empty(_failures.Lasting);
     }

@@ -14,7 +14,7 @@ public sealed class StorageMigrationTests
 {
     private const string Pools = "nodepools.cpctl.dev";
 
-    private static readonly ResourceType<PartialObject> Definitions = ResourceTypes.Any(
+    private static readonly ResourceType<MetadataOnlyObject> Definitions = ResourceTypes.Any(
         "apiextensions.k8s.io",
         "v1",
         "customresourcedefinitions",
@@ -158,7 +158,7 @@ public sealed class StorageMigrationTests
     private void Put(string pool) =>
         _api.Put(
             ResourceTypes.Any(CpctlApiGroup.Group, "v1beta1", "nodepools", isNamespaced: false),
-            new PartialObject { Metadata = new ObjectMeta { Name = pool } }
+            new MetadataOnlyObject { Metadata = new ObjectMeta { Name = pool } }
         );
 
     private Task<JsonObject> ApplyAsync(string storage, string stored) =>

@@ -15,12 +15,12 @@ internal static class SpareCase
     public static readonly DateTimeOffset Now = new(2026, 1, 1, 12, 0, 0, TimeSpan.Zero);
 
     /// <param name="replicas">Zero leaves spec.controlPlane out.</param>
-    public static SparePlanInputs Of(string text, int replicas = 3)
+    public static RoleChangePlannerInputs Of(string text, int replicas = 3)
     {
         var all = text.Split(' ').Select((word, index) => new Described(word.Split(':'), index + 1)).ToList();
         var members = all.Select(Member).OfType<ObservedMember>().ToList();
         var voters = members.Where(member => member.IsVoter).ToList();
-        return new SparePlanInputs
+        return new RoleChangePlannerInputs
         {
             Cluster = new ControlPlane
             {
@@ -45,7 +45,7 @@ internal static class SpareCase
             LostFor = all.Where(one => one.IsSilent && Member(one) is not { IsHealthy: true })
                 .ToDictionary(one => one.Name, one => one.Silence, StringComparer.Ordinal),
             PromotingFor = all.Where(one => one.Has("stuck"))
-                .ToDictionary(one => one.Name, _ => SparePlan.PromotionLimit, StringComparer.Ordinal),
+                .ToDictionary(one => one.Name, _ => RoleChangePlanner.PromotionLimit, StringComparer.Ordinal),
         };
     }
 
@@ -100,7 +100,7 @@ internal static class SpareCase
 
         var (id, isDown, isLearner) = ((ulong)one.Number, one.Has("lost") || one.Has("away") || one.Has("down"), one.Has("learner"));
         return new ObservedMember(
-            new MemberInfo(id, one.Name, [EtcdUrls.Peer(one.Ip)], [EtcdUrls.Client(one.Ip)], isLearner),
+            new EtcdMemberListEntry(id, one.Name, [EtcdUrls.Peer(one.Ip)], [EtcdUrls.Client(one.Ip)], isLearner),
             isDown ? null : new MemberStatus(7, id, "3.5.30", 1, 1, 1, 1, 1, 1, isLearner, 1, []),
             ServesQuorumReads: !isDown,
             isDown ? "connection refused" : null

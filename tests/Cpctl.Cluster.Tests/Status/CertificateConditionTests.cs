@@ -33,7 +33,7 @@ public sealed class CertificateConditionTests
     )
     {
         var renewAt = from is -300 && renewedBy is not null ? Now.AddDays(1) : Now.AddDays(from + 292);
-        var verdict = DegradedRule.Decide(
+        var verdict = DegradedConditionRule.Decide(
             Inputs(
                 new CertificateStatus
                 {

@@ -88,7 +88,7 @@ public class ControlPlaneStatusTests
     {
         await _cluster.WellAsync();
         await _cluster.ReconcileStatusAsync();
-        var patch = OperatorDownStatus.Patch(_cluster.ControlPlane, "no operator leads", _cluster.Time.GetUtcNow())!;
+        var patch = OperatorDownStatusBuilder.Patch(_cluster.ControlPlane, "no operator leads", _cluster.Time.GetUtcNow())!;
         await _cluster.Kubernetes.MergePatchStatusAsync(
             ResourceTypes.ControlPlanes,
             null,

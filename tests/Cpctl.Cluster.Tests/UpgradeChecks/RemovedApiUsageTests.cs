@@ -16,7 +16,7 @@ public sealed class RemovedApiUsageTests
             apiserver_request_total{group="apps",version="v1",resource="deployments"} 7
             """;
 
-        Assert.Equal([("extensions", "v1beta1", "ingresses")], DeprecatedRequests.Of(metrics));
+        Assert.Equal([("extensions", "v1beta1", "ingresses")], DeprecatedApiMetricsParser.Of(metrics));
     }
 
     [Theory]
@@ -26,7 +26,7 @@ public sealed class RemovedApiUsageTests
     public void WritersIn_Object_RemembersWhoWroteInWhichVersion(string manager, string version, bool isNamed) =>
         Assert.Equal(
             isNamed ? [manager] : [],
-            ApiUseReader.WritersIn(
+            RemovedApiUsageFinder.WritersIn(
                 JsonNode
                     .Parse($$"""{"metadata": {"managedFields": [{"manager": "{{manager}}", "apiVersion": "{{version}}"} ] } }""")!
                     .AsObject(),
@@ -37,7 +37,7 @@ public sealed class RemovedApiUsageTests
     [Fact]
     public void WritersIn_ObjectThatServersKeep_IsNobodysUse() =>
         Assert.Empty(
-            ApiUseReader.WritersIn(
+            RemovedApiUsageFinder.WritersIn(
                 JsonNode
                     .Parse(
                         """{"metadata": {"annotations": {"apf.kubernetes.io/autoupdate-spec": "true"}, "managedFields": [{"manager": "x", "apiVersion": "a/v1"}]}}"""

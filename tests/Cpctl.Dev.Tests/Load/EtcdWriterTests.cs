@@ -16,7 +16,9 @@ public sealed class EtcdWriterTests
     {
         var asked = new List<int>();
         var writer = Writer(
-            Counting(asked, 0, _ => throw new EtcdException(EtcdFailure.Unreachable, new Uri("https://cp1:2379"), "connection refused")),
+            Counting(asked, 0, _ =>
+                throw new EtcdException(EtcdFailureKind.Unreachable, new Uri("https://cp1:2379"), "connection refused")
+            ),
             Counting(asked, 1, key => _stored.Add(key))
         );
 
@@ -51,7 +53,7 @@ public sealed class EtcdWriterTests
         var writer = Writer(Counting([], 0, key =>
             {
                 _stored.Add(key);
-                throw new EtcdException(EtcdFailure.Timeout, new Uri("https://cp1:2379"), "no answer");
+                throw new EtcdException(EtcdFailureKind.Timeout, new Uri("https://cp1:2379"), "no answer");
             }));
 
         await writer.WriteAsync("a");

@@ -9,19 +9,19 @@ public sealed class EtcdExceptionTests
     private static readonly Uri Endpoint = new("https://10.0.0.1:2379");
 
     [Theory]
-    [InlineData(StatusCode.Unavailable, "Error connecting to subchannel.", EtcdFailure.Unreachable)]
-    [InlineData(StatusCode.Internal, "Error starting gRPC call.", EtcdFailure.Unreachable)]
-    [InlineData(StatusCode.Unavailable, "etcdserver: unhealthy cluster", EtcdFailure.Refused)]
-    [InlineData(StatusCode.Unavailable, "etcdserver: no leader", EtcdFailure.Refused)]
-    [InlineData(StatusCode.Unavailable, "etcdserver: request timed out, possibly due to connection lost", EtcdFailure.Timeout)]
+    [InlineData(StatusCode.Unavailable, "Error connecting to subchannel.", EtcdFailureKind.Unreachable)]
+    [InlineData(StatusCode.Internal, "Error starting gRPC call.", EtcdFailureKind.Unreachable)]
+    [InlineData(StatusCode.Unavailable, "etcdserver: unhealthy cluster", EtcdFailureKind.Refused)]
+    [InlineData(StatusCode.Unavailable, "etcdserver: no leader", EtcdFailureKind.Refused)]
+    [InlineData(StatusCode.Unavailable, "etcdserver: request timed out, possibly due to connection lost", EtcdFailureKind.Timeout)]
     [InlineData(
         StatusCode.FailedPrecondition,
         "etcdserver: can only promote a learner member which is in sync with leader",
-        EtcdFailure.Refused
+        EtcdFailureKind.Refused
     )]
-    [InlineData(StatusCode.DeadlineExceeded, "", EtcdFailure.Timeout)]
-    [InlineData(StatusCode.Cancelled, "", EtcdFailure.Timeout)]
-    public void From_Status_Failure(StatusCode code, string detail, EtcdFailure failure)
+    [InlineData(StatusCode.DeadlineExceeded, "", EtcdFailureKind.Timeout)]
+    [InlineData(StatusCode.Cancelled, "", EtcdFailureKind.Timeout)]
+    public void From_Status_Failure(StatusCode code, string detail, EtcdFailureKind failure)
     {
         var error = EtcdException.From(Endpoint, new RpcException(new Status(code, detail)));
 

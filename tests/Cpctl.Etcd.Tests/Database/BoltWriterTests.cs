@@ -139,7 +139,7 @@ public sealed class BoltWriterTests
         var source = new MemoryBytes(file);
         var meta = BoltMeta.Read(source);
         var (found, damage) = (new Listing(), new DamageList(meta.PageSize));
-        new BoltWalk(source, meta, found, damage).Run(Cancellation);
+        new BoltWalker(source, meta, found, damage).Run(Cancellation);
         Assert.False(meta.IsAlone);
         return (found, damage);
     }

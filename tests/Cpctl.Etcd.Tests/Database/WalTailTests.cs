@@ -78,7 +78,7 @@ public sealed class WalTailTests : IDisposable
         byte[] torn = [.. Records(3, committed: 1), 0x40, 0, 0, 0, 0, 0, 0, 0, 1, 2, 3];
         Write(torn);
 
-        var tail = FullWalCopy.Make(Data, Copy, TestContext.Current.CancellationToken);
+        var tail = CommittedWalCopier.Make(Data, Copy, TestContext.Current.CancellationToken);
 
         Assert.Equal((1UL, 3UL), (tail.RecordedCommit, tail.LastIndex));
         var copied = WalTail.Read(Copy);
@@ -93,7 +93,7 @@ public sealed class WalTailTests : IDisposable
         Directory.CreateDirectory(Path.Combine(Copy + ".copying", "member", "wal"));
         File.WriteAllText(Path.Combine(Copy + ".copying", "member", "wal", RaftStartFiles.LogFile), "half");
 
-        FullWalCopy.Make(Data, Copy, TestContext.Current.CancellationToken);
+        CommittedWalCopier.Make(Data, Copy, TestContext.Current.CancellationToken);
 
         Assert.Equal(3UL, WalTail.Read(Copy).RecordedCommit);
         Assert.False(Directory.Exists(Copy + ".copying"));
@@ -106,7 +106,7 @@ public sealed class WalTailTests : IDisposable
         broken[40] ^= 0x10;
         Write(broken);
 
-        Assert.Throws<InvalidDataException>(() => FullWalCopy.Make(Data, Copy, TestContext.Current.CancellationToken));
+        Assert.Throws<InvalidDataException>(() => CommittedWalCopier.Make(Data, Copy, TestContext.Current.CancellationToken));
 
         Assert.False(Path.Exists(Copy));
     }

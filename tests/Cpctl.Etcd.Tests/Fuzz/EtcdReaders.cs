@@ -139,7 +139,7 @@ internal sealed class EtcdReaders : IDisposable
                 [FuzzSeed.Of(image.Build(withFreeList: true))],
                 input =>
                 {
-                    _ = DatabaseInspection.Run(new MemoryBytes(input), default);
+                    _ = DatabaseInspector.Run(new MemoryBytes(input), default);
                     _ = ExpectedEtcdContent.Read(new MemoryBytes(input), (_, _, _) => { }, default);
                 },
                 typeof(InvalidDataException)
@@ -150,7 +150,7 @@ internal sealed class EtcdReaders : IDisposable
             new(
                 "stored member",
                 FuzzedReader.Texts(MemberJson),
-                input => StoredMember.Parse("8e9e05c52164694d"u8, input),
+                input => StoredMemberParser.Parse("8e9e05c52164694d"u8, input),
                 typeof(InvalidDataException)
             ),
             new("stored modes", FuzzedReader.Texts("""{"target-version":"3.4.0","enabled":true}"""), input =>
@@ -174,7 +174,7 @@ internal sealed class EtcdReaders : IDisposable
                 FuzzedReader.Texts(
                     System.Text.Json.JsonSerializer.Serialize(
                         MemberIdentity.First("cp1", "https://10.0.0.1:2380", 1, "token"),
-                        LaunchJson.Default.MemberIdentity
+                        LaunchJsonContext.Default.MemberIdentity
                     )
                 ),
                 input =>

@@ -78,5 +78,6 @@ public sealed class MemberIdentityTests : IDisposable
         Assert.Equal(["https://10.0.0.2:2379", "https://[fd00::3]:2379"], identity.ClientUrlsOfInitialCluster());
     }
 
-    private static MemberInfo Member(ulong id, string name, string peerUrl) => new(id, name, [peerUrl], [], IsLearner: name.Length == 0);
+    private static EtcdMemberListEntry Member(ulong id, string name, string peerUrl) =>
+        new(id, name, [peerUrl], [], IsLearner: name.Length == 0);
 }

@@ -63,7 +63,7 @@ public sealed class MemberRequestReaderTests
 
     [Fact]
     public void Endpoints_NothingKnownYet_NodesAndTheTemporaryMember() =>
-        Assert.Equal(["https://10.0.0.1:2379", "https://10.0.0.1:12379"], KnownEndpoints.Of([Node(1, null)], new ControlPlane()));
+        Assert.Equal(["https://10.0.0.1:2379", "https://10.0.0.1:12379"], KnownEtcdEndpoints.Of([Node(1, null)], new ControlPlane()));
 
     [Fact]
     public void Endpoints_MembersKnown_NoTemporaryMemberAndNothingTwice()
@@ -76,7 +76,10 @@ public sealed class MemberRequestReaderTests
             },
         };
 
-        Assert.Equal(["https://10.0.0.1:2379", "https://10.0.0.2:2379"], KnownEndpoints.Of([Node(1, null), Node(2, null)], controlPlane));
+        Assert.Equal(
+            ["https://10.0.0.1:2379", "https://10.0.0.2:2379"],
+            KnownEtcdEndpoints.Of([Node(1, null), Node(2, null)], controlPlane)
+        );
     }
 
     [Fact]

@@ -15,7 +15,7 @@ internal sealed class MembershipModel
     private const ulong Committed = 50_000;
 
     private readonly FakeTimeProvider _time = new(Views.Start);
-    private readonly MemberHistory _history;
+    private readonly MemberStateTracker _history;
     private readonly List<Member> _members = [];
     private readonly bool[] _exists = new bool[Nodes + 1];
     private readonly bool[] _up = new bool[Nodes + 1];
@@ -29,7 +29,7 @@ internal sealed class MembershipModel
 
     internal MembershipModel()
     {
-        _history = new MemberHistory(_time);
+        _history = new MemberStateTracker(_time);
         _members.Add(
             new Member(_nextId, Views.BootstrapId, Views.PeerUrl(Views.BootstrapId), Learner: false, Up: true, Applied: Committed)
         );
@@ -185,7 +185,7 @@ internal sealed class MembershipModel
     private ObservedMember Observe(Member m)
     {
         var started = m.Applied > 0;
-        var info = new MemberInfo(
+        var info = new EtcdMemberListEntry(
             m.Id,
             started ? Views.NameOf(m.Node) : "",
             [m.Url],

@@ -71,7 +71,7 @@ public sealed class ShrinkToOneStepTests
 
     private static ObservedMember Member(ulong id, bool answers = true, bool learner = false) =>
         new(
-            new MemberInfo(id, $"cp{id}", [$"https://cp{id}:2380"], [$"https://cp{id}:2379"], learner),
+            new EtcdMemberListEntry(id, $"cp{id}", [$"https://cp{id}:2380"], [$"https://cp{id}:2379"], learner),
             answers ? new MemberStatus(7, id, "3.5.30", 1, 1, 0, 3, 5, 5, learner, 10, []) : null,
             ServesQuorumReads: answers && !learner,
             answers ? null : "down"

@@ -29,7 +29,7 @@ public sealed class SuccessorTests
     public void KnownEndpoints_OfAClusterThatWasTakenOver_IncludeItsSuccessor() =>
         Assert.Contains(
             "https://10.0.0.9:2379",
-            KnownEndpoints.Of([], Told(new Successor(3, "https://10.0.0.9:2379", "10.0.0.9:6443").ToText()))
+            KnownEtcdEndpoints.Of([], Told(new Successor(3, "https://10.0.0.9:2379", "10.0.0.9:6443").ToText()))
         );
 
     private static ControlPlane Told(string text) =>

@@ -68,7 +68,7 @@ internal static class Views
     private static Dictionary<ulong, DateTimeOffset> AllIds(DateTimeOffset since) =>
         new(Enumerable.Range(1, 9).Select(i => KeyValuePair.Create((ulong)i, since)));
 
-    private static MemberInfo Info(ulong id, bool learner, bool started) =>
+    private static EtcdMemberListEntry Info(ulong id, bool learner, bool started) =>
         new(id, started ? NameOf(id) : "", [PeerUrl(id)], started ? [$"https://10.0.0.{id}:2379"] : [], learner);
 
     private static MemberStatus Status(ulong id, ulong leader, ulong applied, ulong committed, bool learner) =>

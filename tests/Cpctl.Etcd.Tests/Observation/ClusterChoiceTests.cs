@@ -50,7 +50,7 @@ public sealed class ClusterChoiceTests
     {
         EndpointClusterEpoch[] answers = isNewThere ? [At("e1", New, 2), Silent("e2")] : [Silent("e2")];
         var member = new ObservedMember(
-            new MemberInfo(1, "cp2", ["https://e2:2380"], ["https://e2:2379"], IsLearner: false),
+            new EtcdMemberListEntry(1, "cp2", ["https://e2:2380"], ["https://e2:2379"], IsLearner: false),
             null,
             ServesQuorumReads: true,
             null

@@ -29,7 +29,7 @@ public sealed class ClusterEpochProbeTests
         await cluster.ServingAsync(recovered);
         await cluster
             .Client("cp2")
-            .PutAsync(RegistryKeys.ControlPlane, Encoding.UTF8.GetBytes("""{"status":{"etcd":{"epoch":2}}}"""), Cancellation);
+            .PutAsync(WellKnownEtcdKeys.ControlPlane, Encoding.UTF8.GetBytes("""{"status":{"etcd":{"epoch":2}}}"""), Cancellation);
 
         var (later, seen) = await probe.ObserveAsync(cluster.Observer, cluster.Endpoints, own, epoch: 1, Cancellation);
 

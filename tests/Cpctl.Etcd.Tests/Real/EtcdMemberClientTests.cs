@@ -60,15 +60,15 @@ public sealed class EtcdMemberClientTests
         Assert.True(learner is { IsLearner: true, HasStarted: false, ClientUrl: null });
 
         var second = await Assert.ThrowsAsync<EtcdException>(() => member.AddLearnerAsync("https://127.0.0.1:10", Cancellation));
-        Assert.Equal((EtcdFailure.Refused, "etcdserver: too many learner members in cluster"), (second.Failure, second.Reason));
+        Assert.Equal((EtcdFailureKind.Refused, "etcdserver: too many learner members in cluster"), (second.Failure, second.Reason));
 
         var update = await Assert.ThrowsAsync<EtcdException>(() =>
             member.UpdatePeerAsync(learner.Id, "https://127.0.0.1:11", Cancellation)
         );
-        Assert.Equal(EtcdFailure.Refused, update.Failure);
+        Assert.Equal(EtcdFailureKind.Refused, update.Failure);
 
         var missing = await Assert.ThrowsAsync<EtcdException>(() => member.RemoveAsync(12345, Cancellation));
-        Assert.Equal((EtcdFailure.Refused, "etcdserver: member not found"), (missing.Failure, missing.Reason));
+        Assert.Equal((EtcdFailureKind.Refused, "etcdserver: member not found"), (missing.Failure, missing.Reason));
 
         await member.RemoveAsync(learner.Id, Cancellation);
         Assert.Single((await member.MembersAsync(Cancellation)).Members);
@@ -89,7 +89,7 @@ public sealed class EtcdMemberClientTests
 
         var error = await Assert.ThrowsAsync<EtcdException>(() => cluster.Pool.At(impostor.ClientUrl).StatusAsync(Cancellation));
 
-        Assert.Equal(EtcdFailure.Unreachable, error.Failure);
+        Assert.Equal(EtcdFailureKind.Unreachable, error.Failure);
         Assert.Contains("RemoteCertificateNameMismatch", error.Message, StringComparison.Ordinal);
     }
 
@@ -102,7 +102,7 @@ public sealed class EtcdMemberClientTests
 
         var error = await Assert.ThrowsAsync<EtcdException>(() => pool.At(cluster.Node("cp1").ClientUrl).StatusAsync(Cancellation));
 
-        Assert.Equal(EtcdFailure.Unreachable, error.Failure);
+        Assert.Equal(EtcdFailureKind.Unreachable, error.Failure);
     }
 
     [Fact]
@@ -113,7 +113,7 @@ public sealed class EtcdMemberClientTests
 
         var error = await Assert.ThrowsAsync<EtcdException>(() => cluster.Client("cp1").StatusAsync(Cancellation));
 
-        Assert.Equal(EtcdFailure.Unreachable, error.Failure);
+        Assert.Equal(EtcdFailureKind.Unreachable, error.Failure);
         Assert.Contains("refused", error.Message, StringComparison.OrdinalIgnoreCase);
         Assert.True(watch.Elapsed < TimeSpan.FromSeconds(2));
     }
@@ -150,7 +150,7 @@ public sealed class EtcdMemberClientTests
         for (var call = 0; call < 3; call++)
         {
             var error = await Assert.ThrowsAsync<EtcdException>(() => pool.At($"https://{full.LocalEndpoint}").StatusAsync(Cancellation));
-            Assert.Equal((EtcdFailure.Unreachable, "Connection timed out"), (error.Failure, error.Reason));
+            Assert.Equal((EtcdFailureKind.Unreachable, "Connection timed out"), (error.Failure, error.Reason));
         }
     }
 
@@ -169,7 +169,7 @@ public sealed class EtcdMemberClientTests
             pool.At($"https://127.0.0.1:{((IPEndPoint)silent.LocalEndpoint).Port}").StatusAsync(Cancellation)
         );
 
-        Assert.Equal(EtcdFailure.Timeout, error.Failure);
+        Assert.Equal(EtcdFailureKind.Timeout, error.Failure);
     }
 
     /// <summary>A real member hashes too fast to be frozen within the call: this one ends the handshakes and says no more.</summary>
@@ -196,7 +196,7 @@ public sealed class EtcdMemberClientTests
         await frozen.WriteAsync(emptySettings, Cancellation);
 
         var error = await Assert.ThrowsAsync<EtcdException>(() => hash);
-        Assert.Equal(EtcdFailure.Unreachable, error.Failure);
+        Assert.Equal(EtcdFailureKind.Unreachable, error.Failure);
         Assert.Contains("ping", error.Reason, StringComparison.OrdinalIgnoreCase);
     }
 

@@ -8,7 +8,7 @@ namespace Cpctl.Etcd.Tests.Real;
 internal sealed class PlanDriver(TestCluster cluster, MembershipLimits? limits = null)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(3);
-    private readonly MemberHistory _history = new(TimeProvider.System);
+    private readonly MemberStateTracker _history = new(TimeProvider.System);
     private readonly Dictionary<string, JoinOrLeaveRequest> _requests = [];
     private readonly long _start = TimeProvider.System.GetTimestamp();
 

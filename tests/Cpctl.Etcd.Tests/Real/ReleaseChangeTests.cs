@@ -52,7 +52,7 @@ public sealed class ReleaseChangeTests
         // database, replayed from its log up to where it stopped.
         var last = cluster.Node("cp3");
         await last.Process.TerminateAsync();
-        Assert.False(ClusterVersion.CanBeReadBy(WrittenFor(cluster, "cp3"), older.Version));
+        Assert.False(EtcdClusterVersion.CanBeReadBy(WrittenFor(cluster, "cp3"), older.Version));
         last.Release = older;
         Assert.NotEqual(0, await last.Launch().ExitCodeAsync(Soon));
         Assert.Contains("invalid downgrade", last.Process.Log, StringComparison.Ordinal);
@@ -71,6 +71,6 @@ public sealed class ReleaseChangeTests
     }
 
     private static ReleaseVersion WrittenFor(TestCluster cluster, string name) =>
-        ClusterVersion.TryRead(cluster.Node(name).DataDirectory)
+        EtcdClusterVersion.TryRead(cluster.Node(name).DataDirectory)
         ?? throw new InvalidOperationException($"the database of {name} does not say");
 }

@@ -289,7 +289,7 @@ public sealed class RestoredClusterTests
         using var file = new FileByteSource(Path.Combine(directory, "member/snap/db"));
         var meta = BoltMeta.Read(file);
         var entries = new BucketEntries(bucket);
-        new BoltWalk(file, meta, entries, new DamageList(meta.PageSize)).Run(Cancellation);
+        new BoltWalker(file, meta, entries, new DamageList(meta.PageSize)).Run(Cancellation);
         return entries.Found;
     }
 

@@ -38,7 +38,9 @@ public sealed class SetByHandTests
     {
         await using var cluster = await TestCluster.OfVotersAsync("testing", 1);
 
-        Assert.Null(await new DowngradeWatch(cluster.Pool, TimeProvider.System).ObserveAsync(await cluster.ObserveAsync(), Cancellation));
+        Assert.Null(
+            await new EtcdDowngradeDetector(cluster.Pool, TimeProvider.System).ObserveAsync(await cluster.ObserveAsync(), Cancellation)
+        );
     }
 
     [Fact]
@@ -46,6 +48,8 @@ public sealed class SetByHandTests
     {
         await using var cluster = await TestCluster.OfVotersAsync("bookworm", 1);
 
-        Assert.Null(await new DowngradeWatch(cluster.Pool, TimeProvider.System).ObserveAsync(await cluster.ObserveAsync(), Cancellation));
+        Assert.Null(
+            await new EtcdDowngradeDetector(cluster.Pool, TimeProvider.System).ObserveAsync(await cluster.ObserveAsync(), Cancellation)
+        );
     }
 }

@@ -147,7 +147,7 @@ public sealed class StepsOnRealMembersTests
             MembershipPlan.Next(
                 view,
                 new MembershipRequests([], BootstrapMayGo: true),
-                new MemberHistory(TimeProvider.System).Observe(view)
+                new MemberStateTracker(TimeProvider.System).Observe(view)
             )
         );
         Assert.False(QuorumRules.MayRestart(view, view.FindByPeerUrl(cluster.Node("cp1").PeerUrl)!.Id).IsAllowed);

@@ -117,7 +117,7 @@ internal sealed class TestCluster : IAsyncDisposable
     /// <summary>Makes a voter of a node, without the membership loop.</summary>
     internal async Task JoinAsync(string name, EtcdMemberClient source)
     {
-        MemberInfo? learner = null;
+        EtcdMemberListEntry? learner = null;
         await PersistAsync($"{name} is added", async () => learner = await source.AddLearnerAsync(Node(name).PeerUrl, Cancellation));
         await StartJoinedAsync(name, source);
         await PersistAsync($"{name} is promoted", () => source.PromoteAsync(learner!.Id, Cancellation));

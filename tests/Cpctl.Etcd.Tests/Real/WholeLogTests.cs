@@ -34,7 +34,7 @@ public sealed class WholeLogTests
             .MaxBy(directory => (WalTail.Read(directory).LastTerm, WalTail.Read(directory).LastIndex))!;
         var copy = cluster.Scratch("copy");
         var before = WalTail.Read(best);
-        Assert.Equal(before, FullWalCopy.Make(best, copy, Cancellation) with { End = before.End });
+        Assert.Equal(before, CommittedWalCopier.Make(best, copy, Cancellation) with { End = before.End });
         Assert.Equal(before.LastIndex, WalTail.Read(copy).RecordedCommit);
         Assert.Equal(before, WalTail.Read(best));
         TestContext.Current.TestOutputHelper?.WriteLine(
@@ -67,7 +67,7 @@ public sealed class WholeLogTests
 
         var (plain, whole) = (cluster.Scratch("plain"), cluster.Scratch("whole"));
         CopyDirectory(behind, plain);
-        FullWalCopy.Make(behind, whole, Cancellation);
+        CommittedWalCopier.Make(behind, whole, Cancellation);
 
         Assert.Null(await (await RestoreAsync(cluster, plain, "forced")).GetAsync(last, Cancellation));
         Assert.NotNull(await (await RestoreAsync(cluster, whole, "restored")).GetAsync(last, Cancellation));
@@ -79,7 +79,7 @@ public sealed class WholeLogTests
         await using var cluster = await TestCluster.StartAsync("testing", "cp1");
         var copy = cluster.Scratch("copy");
 
-        Assert.Throws<IOException>(() => FullWalCopy.Make(cluster.Node("cp1").DataDirectory, copy, Cancellation));
+        Assert.Throws<IOException>(() => CommittedWalCopier.Make(cluster.Node("cp1").DataDirectory, copy, Cancellation));
 
         Assert.False(Path.Exists(copy));
     }

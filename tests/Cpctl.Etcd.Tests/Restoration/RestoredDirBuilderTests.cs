@@ -120,7 +120,7 @@ public sealed class RestoredDirBuilderTests : IDisposable
         Assert.Equal("authentication is enabled, a downgrade to 3.4.0 is enabled", content.LeftOut);
         Assert.Equal(
             ["authentication is enabled", "a downgrade to 3.4.0 is enabled"],
-            DatabaseInspection.Run(new MemoryBytes(source.Build()), Cancellation).Modes
+            DatabaseInspector.Run(new MemoryBytes(source.Build()), Cancellation).Modes
         );
         var report = Inspect();
         Assert.Empty(report.Modes);
@@ -199,7 +199,7 @@ public sealed class RestoredDirBuilderTests : IDisposable
     private DatabaseReport Inspect()
     {
         using var file = new FileByteSource(Path.Combine(Target, "member/snap/db"));
-        var report = DatabaseInspection.Run(file, Cancellation);
+        var report = DatabaseInspector.Run(file, Cancellation);
         Assert.Empty(report.Damage);
         return report;
     }
@@ -209,7 +209,7 @@ public sealed class RestoredDirBuilderTests : IDisposable
         using var file = new FileByteSource(Path.Combine(Target, "member/snap/db"));
         var meta = BoltMeta.Read(file);
         var values = new StoredValues();
-        new BoltWalk(file, meta, values, new DamageList(meta.PageSize)).Run(Cancellation);
+        new BoltWalker(file, meta, values, new DamageList(meta.PageSize)).Run(Cancellation);
         Assert.Equal(keys, values.Found.Select(pair => pair.Key));
         return [.. values.Found.Select(pair => pair.Value)];
     }

@@ -124,7 +124,7 @@ public sealed class ContainerdConfigTests
 
     private static object? At(string toml, string path) =>
         path.Split('/')
-            .Aggregate((object?)TomlSerializer.Deserialize<TomlTable>(toml, ContainerdToml.Default), (table, key) =>
+            .Aggregate((object?)TomlSerializer.Deserialize<TomlTable>(toml, ContainerdTomlContext.Default), (table, key) =>
                 table is TomlTable inner && inner.TryGetValue(key, out var value) ? value : null
             );
 }

@@ -270,7 +270,8 @@ public sealed class NodePoolControllerTests
     private void PutSpec(string name, Func<ControlPlaneNodeSpec, ControlPlaneNodeSpec> change) =>
         _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, _cluster.Node(name) with { Spec = change(_cluster.Node(name).Spec) });
 
-    private IReadOnlyList<RegistrySpec> Registries(string name) => new NodeRegistries([], _cluster.Node(name).Spec.PoolRegistries).Merge();
+    private IReadOnlyList<RegistrySpec> Registries(string name) =>
+        new NodeImageRegistries([], _cluster.Node(name).Spec.PoolRegistries).Merge();
 
     private void PutPool(KubeletSpec? kubelet, string? label = null, string? registry = null) =>
         _cluster.Kubernetes.Put(

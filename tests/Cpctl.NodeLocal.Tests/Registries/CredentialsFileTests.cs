@@ -37,7 +37,7 @@ public sealed class CredentialsFileTests
     [InlineData("registry.example.org.evil.example/etcd:1", null)]
     public void For_Image_TakesTheLongestNameThatFits(string image, string? expected)
     {
-        var found = CredentialsFile.Parse(Several).For(image);
+        var found = DockerConfigCredentials.Parse(Several).For(image);
         Assert.Equal(expected, found?.Username ?? found?.Auth ?? found?.IdentityToken ?? found?.RegistryToken);
     }
 
@@ -49,7 +49,7 @@ public sealed class CredentialsFileTests
     public void HelperFor_Image_PrefersTheRegistrysOwnHelper(string image, string? helper, string? server)
     {
         const string Text = """{"credsStore": "pass", "credHelpers": {"gcr.io": "gcloud", "plain.example.org": ""}}""";
-        var found = CredentialsFile.Parse(Text, withHelpers: true).HelperFor(image);
+        var found = DockerConfigCredentials.Parse(Text, withHelpers: true).HelperFor(image);
         Assert.Equal((helper, server), (found?.Helper, found?.Server));
     }
 
@@ -62,7 +62,7 @@ public sealed class CredentialsFileTests
     {
         using var directory = new TempDirectory();
         File.WriteAllText(directory.At("config.json"), text);
-        var error = Assert.Throws<CpctlException>(() => CredentialsFile.Read(directory.At("config.json")));
+        var error = Assert.Throws<CpctlException>(() => DockerConfigCredentials.Read(directory.At("config.json")));
         Assert.Equal(ExitCode.BadInput, error.Code);
         Assert.Contains("\"auths\"", error.Remedy, StringComparison.Ordinal);
     }

@@ -62,7 +62,7 @@ internal sealed class PkiReaders : IDisposable
                 Name = "signers",
                 Annotations = new Dictionary<string, string>(StringComparer.Ordinal)
                 {
-                    [WellKnownNames.SignedBoxesAnnotation] = SignedSignersDigest.Sign(Signers, boxes).ToText(),
+                    [WellKnownNames.SignedBoxesAnnotation] = SignersSecretSignature.Sign(Signers, boxes).ToText(),
                 },
             },
             Data = boxes,
@@ -123,8 +123,8 @@ internal sealed class PkiReaders : IDisposable
             ),
             new("token of a service account", Secrets(TokenSecret()), input =>
             {
-                if (Parsed(input) is { } secret && LegacySaToken.Of(secret) is { } token)
-                    _ = token.IsSignedBy(TokenPublicKey.FromPem(Signers.ServiceAccounts.Active.ToPem()));
+                if (Parsed(input) is { } secret && LegacyServiceAccountToken.Of(secret) is { } token)
+                    _ = token.IsSignedBy(ServiceAccountPublicKey.FromPem(Signers.ServiceAccounts.Active.ToPem()));
             }) { Kept = ["""{"metadata":{"name":"t","namespace":"a"},"type":"kubernetes.io/service-account-token","data":{"token":"ZTMwLmV5SnBjM01pT2lKcmRXSmxjbTVsZEdWekwzTmxjblpwWTJWaFkyUF9kVzUwSW4wLkFBQUE="}}"""] },
             new("request to join", [FuzzSeed.Of(RequestInfo())], input => Decide(
                     new CertificateSigningRequestSpec
@@ -150,7 +150,7 @@ internal sealed class PkiReaders : IDisposable
             new(
                 "key of a token",
                 FuzzedReader.Texts(Signers.ServiceAccounts.Active.ToPem()),
-                input => TokenPublicKey.FromPem(Text(input)),
+                input => ServiceAccountPublicKey.FromPem(Text(input)),
                 typeof(CryptographicException)
             ),
             new(
@@ -210,7 +210,7 @@ internal sealed class PkiReaders : IDisposable
         return new Secret
         {
             Metadata = new ObjectMeta { Name = "t", Namespace = "a" },
-            Type = LegacySaToken.SecretType,
+            Type = LegacyServiceAccountToken.SecretType,
             Data = new Dictionary<string, byte[]>(StringComparer.Ordinal) { ["token"] = Encoding.UTF8.GetBytes(token) },
         };
     }
@@ -227,7 +227,7 @@ internal sealed class PkiReaders : IDisposable
     {
         foreach (var certificate in AuthorityBundle.Read(Text(input)))
         {
-            _ = CertificateFacts.Of(certificate, TimeSpan.FromDays(30));
+            _ = CertificateSummary.Of(certificate, TimeSpan.FromDays(30));
             _ = CertificateDefects.Of(certificate, "a", Now).ToList();
             _ = LeafNames.Of(certificate);
         }
@@ -272,7 +272,7 @@ internal sealed class PkiReaders : IDisposable
     /// <summary>Returns the DER body of a join's certificate request, without its signature.</summary>
     private byte[] RequestInfo()
     {
-        var pem = JoinRequest.Create(
+        var pem = NodeCsrBuilder.Create(
             "cp4",
             "10.0.0.14",
             NodeRole.ControlPlane,

@@ -21,7 +21,7 @@ public sealed class BootstrapTokensTests
         var token = await tokens.CreateAsync(role, null, "for the lab", TestContext.Current.CancellationToken);
 
         var listed = Assert.Single(await tokens.ListAsync(TestContext.Current.CancellationToken));
-        Assert.Equal(new BootstrapTokenInfo(token.Id, role, _time.GetUtcNow().AddHours(hours), singleUse, null, "for the lab"), listed);
+        Assert.Equal(new BootstrapTokenMetadata(token.Id, role, _time.GetUtcNow().AddHours(hours), singleUse, null, "for the lab"), listed);
         Assert.DoesNotContain(token.Secret, listed.ToString());
         Assert.DoesNotContain(token.Secret, token.ToString());
     }

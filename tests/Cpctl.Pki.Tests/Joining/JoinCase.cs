@@ -20,7 +20,7 @@ internal sealed class JoinCase : IDisposable
         TokenSecret = BootstrapTokenSecret.Create(Token, role, Now.AddHours(1), null);
         Username = $"system:bootstrap:{Token.Id}";
         Groups = [BootstrapTokenSecret.Group(role), "system:bootstrappers", "system:authenticated"];
-        Pem = JoinRequest.Create("cp2", "10.0.0.12", role, Key, role == NodeRole.ControlPlane ? Sealing.PublicKey : null);
+        Pem = NodeCsrBuilder.Create("cp2", "10.0.0.12", role, Key, role == NodeRole.ControlPlane ? Sealing.PublicKey : null);
     }
 
     internal NodeRole Role { get; }
@@ -60,7 +60,7 @@ internal sealed class JoinCase : IDisposable
     {
         get
         {
-            var request = JoinRequest.ToObject("cpctl-join", "cp2", Signer, LeafKeyUsage.Client, Pem);
+            var request = NodeCsrBuilder.ToObject("cpctl-join", "cp2", Signer, LeafKeyUsage.Client, Pem);
             request.Spec.Username = Username;
             request.Spec.Groups = Groups;
             request.Spec.Usages = Usages;

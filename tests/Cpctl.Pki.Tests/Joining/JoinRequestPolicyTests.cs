@@ -139,7 +139,7 @@ public sealed class JoinRequestPolicyTests
             "Malformed"
         ),
         ["the API server's name"] = (
-            c => c.Pem = JoinRequest.Create("kubernetes", "10.0.0.12", NodeRole.ControlPlane, c.Key, c.Sealing.PublicKey),
+            c => c.Pem = NodeCsrBuilder.Create("kubernetes", "10.0.0.12", NodeRole.ControlPlane, c.Key, c.Sealing.PublicKey),
             "NameReserved"
         ),
     };
@@ -153,35 +153,38 @@ public sealed class JoinRequestPolicyTests
             "TokenForOtherRole"
         ),
         ["name of a control-plane node"] = (c => c.ControlPlaneNode = new ControlPlaneNode(), "NameTaken"),
-        ["the endpoint's name"] = (c => c.Pem = JoinRequest.Create("lb", "10.0.0.12", NodeRole.Worker, c.Key, null), "NameReserved"),
-        ["the endpoint's address"] = (c => c.Pem = JoinRequest.Create("cp2", "10.0.0.10", NodeRole.Worker, c.Key, null), "AddressTaken"),
-        ["the service address"] = (c => c.Pem = JoinRequest.Create("cp2", "10.96.0.1", NodeRole.Worker, c.Key, null), "AddressTaken"),
+        ["the endpoint's name"] = (c => c.Pem = NodeCsrBuilder.Create("lb", "10.0.0.12", NodeRole.Worker, c.Key, null), "NameReserved"),
+        ["the endpoint's address"] = (c => c.Pem = NodeCsrBuilder.Create("cp2", "10.0.0.10", NodeRole.Worker, c.Key, null), "AddressTaken"),
+        ["the service address"] = (c => c.Pem = NodeCsrBuilder.Create("cp2", "10.96.0.1", NodeRole.Worker, c.Key, null), "AddressTaken"),
         ["a sealing key"] = (
             c => c.Pem = Pem(c, "CN=cpctl:agent:cp2, O=cpctl:workers", ["cp2"], ["10.0.0.12"], [c.Sealing.PublicKey.Urn]),
             "Malformed"
         ),
-        ["a number as name"] = (c => c.Pem = JoinRequest.Create("666", "10.0.0.12", NodeRole.Worker, c.Key, null), "NameReserved"),
+        ["a number as name"] = (c => c.Pem = NodeCsrBuilder.Create("666", "10.0.0.12", NodeRole.Worker, c.Key, null), "NameReserved"),
         ["a hexadecimal number as name"] = (
-            c => c.Pem = JoinRequest.Create("0x1f", "10.0.0.12", NodeRole.Worker, c.Key, null),
+            c => c.Pem = NodeCsrBuilder.Create("0x1f", "10.0.0.12", NodeRole.Worker, c.Key, null),
             "NameReserved"
         ),
-        ["an address as name"] = (c => c.Pem = JoinRequest.Create("1.2.3.4", "10.0.0.12", NodeRole.Worker, c.Key, null), "NameReserved"),
+        ["an address as name"] = (c => c.Pem = NodeCsrBuilder.Create("1.2.3.4", "10.0.0.12", NodeRole.Worker, c.Key, null), "NameReserved"),
         ["a name in the cluster's domain"] = (c => Name(c, "w1.cluster.local"), null),
         ["a Service's name"] = (c => Name(c, "hook.shop.svc"), "NameReserved"),
         ["a Service's full name"] = (c => Name(c, "hook.shop.svc.cluster.local"), "NameReserved"),
         ["a name that the API server's wildcard covers"] = (c => Name(c, "eu.api.example"), "NameReserved"),
-        ["a mapped address"] = (c => c.Pem = JoinRequest.Create("cp2", "::ffff:10.0.0.10", NodeRole.Worker, c.Key, null), "Malformed"),
-        ["an address in NAT64"] = (c => c.Pem = JoinRequest.Create("cp2", "64:ff9b::10.0.0.10", NodeRole.Worker, c.Key, null), "Malformed"),
-        ["an address of services"] = (c => c.Pem = JoinRequest.Create("cp2", "10.97.3.4", NodeRole.Worker, c.Key, null), "AddressTaken"),
+        ["a mapped address"] = (c => c.Pem = NodeCsrBuilder.Create("cp2", "::ffff:10.0.0.10", NodeRole.Worker, c.Key, null), "Malformed"),
+        ["an address in NAT64"] = (
+            c => c.Pem = NodeCsrBuilder.Create("cp2", "64:ff9b::10.0.0.10", NodeRole.Worker, c.Key, null),
+            "Malformed"
+        ),
+        ["an address of services"] = (c => c.Pem = NodeCsrBuilder.Create("cp2", "10.97.3.4", NodeRole.Worker, c.Key, null), "AddressTaken"),
         ["an address of the second family"] = (
             c =>
             {
                 c.Spec.Networking.PodSubnet = "10.244.0.0/16,fd00:1::/56";
-                c.Pem = JoinRequest.Create("cp2", "fd00::12", NodeRole.Worker, c.Key, null);
+                c.Pem = NodeCsrBuilder.Create("cp2", "fd00::12", NodeRole.Worker, c.Key, null);
             },
             "OtherAddressFamily"
         ),
-        ["an address of pods"] = (c => c.Pem = JoinRequest.Create("cp2", "10.244.3.4", NodeRole.Worker, c.Key, null), "AddressTaken"),
+        ["an address of pods"] = (c => c.Pem = NodeCsrBuilder.Create("cp2", "10.244.3.4", NodeRole.Worker, c.Key, null), "AddressTaken"),
         ["the name of a worker that is not Ready"] = (
             c =>
             {
@@ -309,7 +312,7 @@ public sealed class JoinRequestPolicyTests
             {
                 c.Username = "cpctl:agent:cp2";
                 c.Groups = ["cpctl:workers"];
-                c.Pem = JoinRequest.Create("cp2", "10.0.0.12", NodeRole.ControlPlane, c.Key, c.Sealing.PublicKey);
+                c.Pem = NodeCsrBuilder.Create("cp2", "10.0.0.12", NodeRole.ControlPlane, c.Key, c.Sealing.PublicKey);
             },
             "NotEntitled"
         ),
@@ -382,7 +385,7 @@ public sealed class JoinRequestPolicyTests
         return PemEncoding.WriteString("CERTIFICATE REQUEST", der);
     }
 
-    private static void Name(JoinCase c, string name) => c.Pem = JoinRequest.Create(name, "10.0.0.12", NodeRole.Worker, c.Key, null);
+    private static void Name(JoinCase c, string name) => c.Pem = NodeCsrBuilder.Create(name, "10.0.0.12", NodeRole.Worker, c.Key, null);
 
     private static void Adopt(JoinCase join, string node)
     {

@@ -33,7 +33,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         var chain = new X509Certificate2Collection();
         chain.ImportFromPem(Encoding.ASCII.GetString(request.Status!.Certificate!));
         Assert.True(LeafInspector.IsSignedBy(chain[0], _node.Signers.Cluster.Active.Certificate));
-        Assert.Equal(LeafKeyUsage.Client, LeafKeyUsages.Of(chain[0]));
+        Assert.Equal(LeafKeyUsage.Client, LeafKeyUsageConverter.Of(chain[0]));
         Assert.Empty(LeafNames.Of(chain[0]));
         var opened = await new SignersSecretStore(_api).TryOpenAsync("cp2", join.Sealing, Token);
         Assert.Equal(_node.Signers.ToJson(), opened!.ToJson());
@@ -119,7 +119,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         using var join = new JoinCase();
         await ReconcileAsync(await ArrangeAsync(join));
         var other = PrivateKey.Create(KeyAlgorithm.EcdsaP256);
-        join.Pem = JoinRequest.Create("cp3", "10.0.0.13", NodeRole.ControlPlane, other, join.Sealing.PublicKey);
+        join.Pem = NodeCsrBuilder.Create("cp3", "10.0.0.13", NodeRole.ControlPlane, other, join.Sealing.PublicKey);
         var second = join.Request;
         await _api.CreateAsync(ResourceTypes.CertificateSigningRequests, second, Token);
 
@@ -224,8 +224,8 @@ public sealed class NodeIdentityControllerTests : IDisposable
         };
         var identity = new NodeIdentity("cp2", own ? "10.0.0.12" : "10.0.0.11", NodeRole.Worker, Guid.Empty, "");
         var leaf = LeafCatalog.ForWorker(identity, _node.Paths).Single(leaf => leaf.Name == name);
-        join.Pem = JoinRequest.ForLeaf(leaf, join.Key);
-        join.Usages = JoinRequest.Usages(leaf.Use);
+        join.Pem = NodeCsrBuilder.ForLeaf(leaf, join.Key);
+        join.Usages = NodeCsrBuilder.Usages(leaf.Use);
         var key = await ArrangeAsync(join);
         await _api.TryCreateAsync(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "cp2" } }, Token);
         if (known)
@@ -243,7 +243,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         var token = await new BootstrapTokens(_api, _node.Time) { Pool = "gpu" }.CreateAsync(NodeRole.Worker, null, null, Token);
         RequestAs($"system:bootstrap:{token.Id}", WellKnownNames.WorkerBootstrappers);
         _api.Created = key => ReconcileAsync(key);
-        var join = new NodeJoin(_api, _node.Paths, _node.Time);
+        var join = new NodeJoinClient(_api, _node.Paths, _node.Time);
 
         var outcome = await join.RequestIdentityAsync(
             "w1",
@@ -287,7 +287,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         _api.Created = key => ReconcileAsync(key);
 
         var error = await Assert.ThrowsAsync<CpctlException>(() =>
-            new NodeJoin(_api, _node.Paths, _node.Time).RequestIdentityAsync(
+            new NodeJoinClient(_api, _node.Paths, _node.Time).RequestIdentityAsync(
                 "w1",
                 "10.0.0.21",
                 NodeRole.Worker,
@@ -420,8 +420,8 @@ public sealed class NodeIdentityControllerTests : IDisposable
     /// <returns>The reason of the refusal; null if the worker is admitted.</returns>
     private async Task<string?> AskAsync(NodeIdentityController controller, BootstrapToken token, string name, string ip, PrivateKey key)
     {
-        var pem = JoinRequest.Create(name, ip, NodeRole.Worker, key, null);
-        var request = JoinRequest.ToObject($"join-{_api.Writes.Count}", name, WellKnownNames.NodeSigner, LeafKeyUsage.Client, pem);
+        var pem = NodeCsrBuilder.Create(name, ip, NodeRole.Worker, key, null);
+        var request = NodeCsrBuilder.ToObject($"join-{_api.Writes.Count}", name, WellKnownNames.NodeSigner, LeafKeyUsage.Client, pem);
         RequestAs($"system:bootstrap:{token.Id}", WellKnownNames.WorkerBootstrappers);
         await _api.CreateAsync(ResourceTypes.CertificateSigningRequests, request, Token);
         await controller.ReconcileAsync(ObjectKey.Of(request), Token);

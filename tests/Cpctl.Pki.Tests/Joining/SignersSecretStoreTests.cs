@@ -127,7 +127,7 @@ public sealed class SignersSecretStoreTests : IDisposable
         var others = Foreign();
         var box = SealedBox.Seal(others.ToJson(), _first.PublicKey, others.ClusterId, "cp1");
         await PatchAsync("cp1", box);
-        await AnnotateAsync(SignedSignersDigest.Sign(others, new Dictionary<string, byte[]> { ["cp1"] = box }).ToText());
+        await AnnotateAsync(SignersSecretSignature.Sign(others, new Dictionary<string, byte[]> { ["cp1"] = box }).ToText());
 
         await Assert.ThrowsAsync<CryptographicException>(() => _sut.TryOpenAsync("cp1", _first, _node.Signers, Token));
         await Assert.ThrowsAsync<CryptographicException>(() =>

@@ -132,7 +132,7 @@ public sealed class LeafCatalogTests
     [InlineData("192.168.3.128/25", "192.168.3.129")]
     [InlineData("fd00:1::/108", "fd00:1::1")]
     public void FirstAddress_OfSubnet_IsBasePlusOne(string subnet, string expected) =>
-        Assert.Equal(expected, EndpointSans.FirstAddress(subnet));
+        Assert.Equal(expected, EndpointCertificateNames.FirstAddress(subnet));
 
     [Fact]
     public void ApiServerNames_DualStack_HasBothAddressesOfNodeAndService()
@@ -150,7 +150,7 @@ public sealed class LeafCatalogTests
     [InlineData("[fd00::1]:6443", "fd00::1")]
     [InlineData("lb.example", "lb.example")]
     public void Host_OfEndpoint_IsWithoutPortAndBrackets(string endpoint, string expected) =>
-        Assert.Equal(expected, EndpointSans.Host(endpoint));
+        Assert.Equal(expected, EndpointCertificateNames.Host(endpoint));
 
     [Fact]
     public void AdminKubeconfig_Written_HoldsItsPairAndTheEndpoint()

@@ -129,7 +129,7 @@ public sealed class TrustStateReaderTests
             LastGoodRevision = current,
         };
 
-    private static KeysStatus Keys(string active, string? next = null, string? retired = null) =>
+    private static ClusterKeysStatus Keys(string active, string? next = null, string? retired = null) =>
         new()
         {
             Generation = 1,

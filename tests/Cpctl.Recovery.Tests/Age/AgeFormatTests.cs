@@ -69,8 +69,10 @@ public sealed class AgeFormatTests
             .Sample(length => Assert.Throws<AgeException>(() => AgePayload.Open(new MemoryBytes(file[..length]), [Key])), iter: 400);
         foreach (var chunks in new[] { 1, 2 })
         {
-            var start = file.Length - AgeChunks.TagSize - (140_000 % AgeChunks.PlainSize) - (2 * AgeChunks.SealedSize);
-            Assert.Throws<AgeException>(() => AgePayload.Open(new MemoryBytes(file[..(start + (chunks * AgeChunks.SealedSize))]), [Key]));
+            var start = file.Length - AgeChunkCipher.TagSize - (140_000 % AgeChunkCipher.PlainSize) - (2 * AgeChunkCipher.SealedSize);
+            Assert.Throws<AgeException>(() =>
+                AgePayload.Open(new MemoryBytes(file[..(start + (chunks * AgeChunkCipher.SealedSize))]), [Key])
+            );
         }
     }
 

@@ -87,7 +87,7 @@ public sealed class BundleReplicationTests : IDisposable
 
     [Theory]
     [InlineData("")]
-    [InlineData(BundleRecord.Suffix)]
+    [InlineData(BundleMetadata.Suffix)]
     public async Task Run_TheOnlyCopyIsDamaged_StoresNothingAndSaysSoUntilAnotherNodeHasIt(string suffix)
     {
         var file = await MakeAsync(1, "cp1");
@@ -148,7 +148,7 @@ public sealed class BundleReplicationTests : IDisposable
 
         await SettleAsync();
 
-        Assert.Equal([newer, newer + BundleRecord.Suffix], Stored);
+        Assert.Equal([newer, newer + BundleMetadata.Suffix], Stored);
         Assert.Equal((2, phase), (_transfers.Count, Status(1).Phase));
     }
 
@@ -172,7 +172,7 @@ public sealed class BundleReplicationTests : IDisposable
     {
         var file = await MakeAsync(1, "cp1");
         TemporaryNode.Write(Path.Combine(Own, file), "bundle of hour X");
-        File.Copy(Path.Combine(FolderOf("cp1"), file + BundleRecord.Suffix), Path.Combine(Own, file + BundleRecord.Suffix));
+        File.Copy(Path.Combine(FolderOf("cp1"), file + BundleMetadata.Suffix), Path.Combine(Own, file + BundleMetadata.Suffix));
 
         await SettleAsync();
 
@@ -234,7 +234,7 @@ public sealed class BundleReplicationTests : IDisposable
         if (node == _hanging)
             _time.Advance(TimeSpan.FromMinutes(1));
         cancellationToken.ThrowIfCancellationRequested();
-        if (!name.EndsWith(BundleRecord.Suffix, StringComparison.Ordinal))
+        if (!name.EndsWith(BundleMetadata.Suffix, StringComparison.Ordinal))
             _transfers.Add($"{node} {name}");
         await using var content = File.OpenRead(Path.Combine(FolderOf(node), name));
         await read(content);
@@ -249,11 +249,11 @@ public sealed class BundleReplicationTests : IDisposable
             CreatedAt = Midnight.AddHours(hour),
             CpctlVersion = "0.1.0",
             Cluster = new BundleClusterIdentity(Signers.ClusterId, "10.0.0.9:6443", "aa", "cp1", 3, 1),
-            Snapshot = new BundleSnapshot("cp1", "3.5.30", 616 + hour, "47be3884", 624, ["cp1"]),
+            Snapshot = new BundleSnapshotMetadata("cp1", "3.5.30", 616 + hour, "47be3884", 624, ["cp1"]),
             Files = [],
         };
         var made = TemporaryNode.Write(_node.Paths.At("made"), $"bundle of hour {hour}");
-        var name = BundleRecord.NameOf(manifest.CreatedAt, "cp1", encrypted: true);
+        var name = BundleMetadata.NameOf(manifest.CreatedAt, "cp1", encrypted: true);
         using var store = new BundleStore(new DirectoryDestination(FolderOf(holders[^1])));
         var record = await store.AddAsync(made, name, manifest, encrypted: true, Signers, _time, Cancellation);
         var status = new EtcdBackupStatus

@@ -40,7 +40,7 @@ internal sealed class SampleBundle : IDisposable
             Cluster = new BundleClusterIdentity(signers.ClusterId, "10.0.0.9:6443", "6e3bd23ae5f1eae0", "cp1", 3),
 
             // As etcdutl 3.5.30 printed it of this file.
-            Snapshot = new BundleSnapshot("cp1", "3.5.30", 8, "f9d0a17d", 13, ["cp1"]),
+            Snapshot = new BundleSnapshotMetadata("cp1", "3.5.30", 8, "f9d0a17d", 13, ["cp1"]),
             Files = await Task.WhenAll(parts.Select(part => part.DescribeAsync(Cancellation))),
         };
         using var output = new MemoryStream();

@@ -90,7 +90,7 @@ public sealed class RandomHistoryTests
                         < 22 => WriteAsync(RealEtcd.Delete(random.Next(3) == 0 ? "/registry/a/" : Key())),
                         < 24 => WriteAsync(Secret($"{Secrets}{random.Next(3)}")),
                         < 27 => LeaseAsync(Key()),
-                        < 29 => LeaseAsync($"{RegistryKeys.Events}{step}"),
+                        < 29 => LeaseAsync($"{WellKnownEtcdKeys.Events}{step}"),
                         < 30 => RevokeAsync(),
                         < 34 => _writer.RoundAsync(Cancellation),
                         < 35 => CompactAsync(),

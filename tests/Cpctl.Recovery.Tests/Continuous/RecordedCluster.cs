@@ -76,7 +76,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
 
     /// <summary>Makes a bundle as an agent does.</summary>
     /// <param name="others">Further directories.</param>
-    public async Task<IReadOnlyList<(BundleRecord? Record, string? Failure)>> BundleAsync(bool compress = false, params string[] others)
+    public async Task<IReadOnlyList<(BundleMetadata? Record, string? Failure)>> BundleAsync(bool compress = false, params string[] others)
     {
         using var pool = new EtcdClientPool(_certificates.Client);
         var deliveries = others.Prepend(Place).Select(place => new BundleDelivery(new BackupDestination { Directory = place })).ToList();
@@ -85,7 +85,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
             one => one.OpenAsync(new FakeKubernetes(), _ => true, TimeProvider.System, Cancellation),
             Cancellation
         );
-        await new NodeBackup(_node.Paths, NodeIdentity.TryLoad(_node.Paths)!, pool, TimeProvider.System, "0.2.0").MakeAsync(
+        await new NodeBackupRunner(_node.Paths, NodeIdentity.TryLoad(_node.Paths)!, pool, TimeProvider.System, "0.2.0").MakeAsync(
             deliveries,
             new BackupSpec { Recipients = [_identity.Recipient.ToString()], Compress = compress },
             [Etcd.Url],

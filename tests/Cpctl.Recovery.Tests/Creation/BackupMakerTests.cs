@@ -263,7 +263,7 @@ public sealed class BackupMakerTests : IDisposable
     {
         Directory.CreateDirectory(_paths.At("tmp"));
         var source = new ObservedMember(
-            new MemberInfo(1, "cp1", ["https://10.0.0.1:2380"], ["https://10.0.0.1:2379"], false),
+            new EtcdMemberListEntry(1, "cp1", ["https://10.0.0.1:2380"], ["https://10.0.0.1:2379"], false),
             new MemberStatus(1, 1, "3.5.30", _databaseSize, 900, 1, 2, 9, 9, false, 8, []),
             true,
             null

@@ -116,7 +116,7 @@ public sealed class BundleStoreTests : IDisposable
             )
         );
 
-    private async Task<BundleRecord> AddAsync(BundleStore store)
+    private async Task<BundleMetadata> AddAsync(BundleStore store)
     {
         var file = Path.Combine(_root, "made");
         await File.WriteAllTextAsync(file, "a bundle", Cancellation);
@@ -126,7 +126,7 @@ public sealed class BundleStoreTests : IDisposable
             CreatedAt = new DateTimeOffset(2026, 11, 23, 7, 0, 0, TimeSpan.Zero),
             CpctlVersion = "0.1.0",
             Cluster = new BundleClusterIdentity(Signers.ClusterId, "10.0.0.9:6443", "1", "cp2", 3),
-            Snapshot = new BundleSnapshot("cp2", "3.5.30", 616, "47be3884", 624, ["cp2"]),
+            Snapshot = new BundleSnapshotMetadata("cp2", "3.5.30", 616, "47be3884", 624, ["cp2"]),
             Files = [],
         };
         return await store.AddAsync(file, Name, manifest, encrypted: true, Signers, TimeProvider.System, Cancellation);

@@ -100,7 +100,7 @@ public sealed class DrillPodTests
         spec.Etcd.Version = "3.5.30";
         spec.Etcd.QuotaBackendBytes = 123456789;
         var file = RevisionRenderer
-            .Render(spec, new ClusterFacts(Guid.Empty, "10.0.0.1:6443", "cpctl"))
+            .Render(spec, new ClusterRenderInputs(Guid.Empty, "10.0.0.1:6443", "cpctl"))
             .Files.Single(file => file.Component == component && file.IsManifest);
         return NodePlaceholders
             .Fill(file, new NodeIdentity("drill", "127.0.0.1", NodeRole.ControlPlane, Guid.Empty, "10.0.0.1:6443"), 22381, 1)

@@ -57,7 +57,7 @@ internal sealed class RecoveryReaders : IDisposable
     {
         var bundle = await _sample.BuildAsync();
         var manifest = Manifest(bundle);
-        var record = new BundleRecord
+        var record = new BundleMetadata
         {
             File = "cpctl-a.tar",
             SizeBytes = 5,
@@ -91,17 +91,17 @@ internal sealed class RecoveryReaders : IDisposable
             new(
                 "kind of a backup",
                 [FuzzSeed.Of([0x1F, 0x8B, 8, 0]), .. FuzzedReader.Texts("<!DOCTYPE html><html>", "<?xml version=\"1.0\"?>")],
-                input => FileFormat.Of(input)
+                input => ForeignFileFormat.Of(input)
             ),
             new("bundle", [FuzzSeed.Of(bundle)], ReadBundle, typeof(BundleException)) { IsSlow = true },
             new("manifest of a bundle", [FuzzSeed.Of(manifest)], input => ReadBundle(Archive(input)), typeof(BundleException))
             {
                 IsSlow = true,
             },
-            new("record of a bundle", [FuzzSeed.Of(SignedJson.Sign(record.ToJson(), BundleRecord.SignedAs, _sample.Signers))], input =>
+            new("record of a bundle", [FuzzSeed.Of(SignedJson.Sign(record.ToJson(), BundleMetadata.SignedAs, _sample.Signers))], input =>
             {
-                _ = BundleRecord.TryParse(input) is { } read && read.IsOfTheSameEtcd(record);
-                _ = SignedJson.TryParse(input, BundleRecord.SignedAs);
+                _ = BundleMetadata.TryParse(input) is { } read && read.IsOfTheSameEtcd(record);
+                _ = SignedJson.TryParse(input, BundleMetadata.SignedAs);
             }),
             new(
                 "record of a restore in place",
@@ -212,7 +212,7 @@ internal sealed class RecoveryReaders : IDisposable
     /// <summary>Passes a stored ControlPlane through every kind of restore.</summary>
     private static void Restore(byte[] present, byte[] backup)
     {
-        var key = Encoding.UTF8.GetBytes(RegistryKeys.ControlPlane);
+        var key = Encoding.UTF8.GetBytes(WellKnownEtcdKeys.ControlPlane);
         _ = new RecoveryEtcdKeyEditor(Member, 5).Edit(key, backup);
         _ = InPlaceControlPlaneMerger.Merge(present, backup, Member, 5);
         _ = InPlaceControlPlaneMerger.Merge(backup, present, Member, 5);

@@ -34,7 +34,11 @@ public sealed class FileKeyExportTests : IDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    private BackupOpenServices Access => StoredChain.Access with { Services = StoredChain.Access.Services with { Paths = _node.Paths } };
+    private BackupOpenDependencies Access =>
+        StoredChain.Access with
+        {
+            Services = StoredChain.Access.Services with { Paths = _node.Paths },
+        };
 
     public void Dispose() => _node.Dispose();
 
@@ -55,7 +59,7 @@ public sealed class FileKeyExportTests : IDisposable
         var error = await Assert.ThrowsAsync<CpctlException>(() => InspectedBackup.ReadAsync(Access, second, [identity], Cancellation));
         Assert.Equal("it is encrypted for 2 other key(s)", error.Why);
         Assert.Equal(AgeHeader.FileKeySize, Assert.Single(KeysIn(identity).Keys).Value.Length);
-        var secret = IdentityFiles.Read([key])[0].Scalar.ToArray();
+        var secret = AgeKeyReader.Read([key])[0].Scalar.ToArray();
         foreach (var form in new[] { "AGE-SECRET-KEY", AgeBase64.Encode(secret), Convert.ToHexString(secret) })
             Assert.DoesNotContain(form, string.Concat(_received), StringComparison.OrdinalIgnoreCase);
     }
@@ -136,7 +140,7 @@ public sealed class FileKeyExportTests : IDisposable
         if (fault == "damaged")
             content[^1] ^= 1;
         else if (fault == "of another key")
-            content = Sealed.Of(Sealed.Open(content, IdentityFiles.Read([chain.KeyFile])[0]), AgeIdentity.Create());
+            content = Sealed.Of(Sealed.Open(content, AgeKeyReader.Read([chain.KeyFile])[0]), AgeIdentity.Create());
         else if (fault == "a copy with a forged record")
             record["revision"] = 9;
         else
@@ -256,7 +260,7 @@ public sealed class FileKeyExportTests : IDisposable
         async Task<List<ObjectChange>> LogAsync(string key)
         {
             var changes = new List<ObjectChange>();
-            var log = new ChangeLog(Access, _ => { });
+            var log = new BackupChangeLog(Access, _ => { });
             await log.ListAsync(new(chain.Place, null, [key]), null, new([], [], []), changes.Add, Cancellation);
             return changes;
         }

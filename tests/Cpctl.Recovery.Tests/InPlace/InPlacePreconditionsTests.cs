@@ -24,7 +24,7 @@ public sealed class InPlacePreconditionsTests
             "an encryption key that has been rotated",
             Situation() with
             {
-                Content = new InPlaceBackupFacts([], 3, "key-1"),
+                Content = new InPlaceBackupContent([], 3, "key-1"),
             }
         );
 
@@ -95,7 +95,7 @@ public sealed class InPlacePreconditionsTests
     public void Objection_NoRoom_Failed() =>
         Assert.Equal(ExitCode.Failed, InPlacePreconditions.Objection(Situation() with { Free = 9 })?.Code);
 
-    private static CpctlException Refused(string what, InPlaceFacts situation)
+    private static CpctlException Refused(string what, InPlaceObservations situation)
     {
         var objection = InPlacePreconditions.Objection(situation);
         Assert.Equal(ExitCode.Refused, objection?.Code);
@@ -114,7 +114,7 @@ public sealed class InPlacePreconditionsTests
             Encryption = encryption ?? Signers.Encryption,
         };
 
-    private static InPlaceFacts Situation() =>
+    private static InPlaceObservations Situation() =>
         new()
         {
             ClusterId = Signers.ClusterId,
@@ -131,11 +131,11 @@ public sealed class InPlacePreconditionsTests
                 CpctlVersion = "0.1.0",
                 Files = [],
                 Cluster = new BundleClusterIdentity(Signers.ClusterId, "10.0.0.1:6443", "0a", "cp1", 3),
-                Snapshot = new BundleSnapshot("cp1", "3.5.30", 100, "ab", 13, ["cp1"]),
+                Snapshot = new BundleSnapshotMetadata("cp1", "3.5.30", 100, "ab", 13, ["cp1"]),
             },
             BackupSigners = Signers,
             BackupVersion = "v1.20.2",
-            Content = new InPlaceBackupFacts([], 0, null),
+            Content = new InPlaceBackupContent([], 0, null),
             Needed = 10,
             Free = 10,
             StateFree = InPlacePreconditions.StateNeeded,

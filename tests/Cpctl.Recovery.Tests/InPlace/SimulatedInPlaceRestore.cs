@@ -89,7 +89,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
     public async Task AbortAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         if (IsBegun)
-            await new InPlaceAbort(_recovery).RunAsync(progress, cancellationToken);
+            await new InPlaceRestoreAbort(_recovery).RunAsync(progress, cancellationToken);
     }
 
     public void LoseBuilt() => Directory.Delete(_recovery.Files.Building, recursive: true);

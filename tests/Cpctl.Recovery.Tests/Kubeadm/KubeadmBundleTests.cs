@@ -127,22 +127,22 @@ public sealed class KubeadmBundleTests : IDisposable
         File.Delete(Path.Combine(_node.Paths.KubernetesDirectory, deleted));
         _node.SetFlags("kube-apiserver", flag.Split(' ', StringSplitOptions.RemoveEmptyEntries));
 
-        var refused = Assert.Throws<CpctlException>(() => KubeadmBackup.Read(_node.Read(), StoredKubeadmNode.Time));
+        var refused = Assert.Throws<CpctlException>(() => KubeadmBackupCollector.Read(_node.Read(), StoredKubeadmNode.Time));
 
         Assert.Equal(ExitCode.Refused, refused.Code);
         Assert.Contains(why, refused.Why, StringComparison.Ordinal);
     }
 
-    private async Task<(string File, KubeadmBackup Backup)> MakeAsync()
+    private async Task<(string File, KubeadmBackupCollector Backup)> MakeAsync()
     {
         var source = new ObservedMember(
-            new MemberInfo(1, "k1", ["https://10.0.0.1:2380"], ["https://10.0.0.1:2379"], false),
+            new EtcdMemberListEntry(1, "k1", ["https://10.0.0.1:2380"], ["https://10.0.0.1:2379"], false),
             new MemberStatus(1, 1, "3.5.30", 1000, 900, 1, 2, 9, 9, false, 8, []),
             true,
             null
         );
         var view = new ClusterView { ClusterId = 1, Members = [source] };
-        var (file, backup) = (_node.Bundle + ".new", KubeadmBackup.Read(_node.Read(), StoredKubeadmNode.Time));
+        var (file, backup) = (_node.Bundle + ".new", KubeadmBackupCollector.Read(_node.Read(), StoredKubeadmNode.Time));
         var snapshot = await File.ReadAllBytesAsync(_node.Snapshot, Cancellation);
         await new BackupMaker(_node.Paths, StoredKubeadmNode.Time, "0.2.0").MakeAsync(
             new BackupRequest(file, [], view, source, (output, token) => output.WriteAsync(snapshot, token).AsTask()) { Kubeadm = backup },

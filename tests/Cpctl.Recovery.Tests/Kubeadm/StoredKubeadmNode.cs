@@ -40,7 +40,7 @@ internal sealed class StoredKubeadmNode : IDisposable
     /// <summary>Changes the pod's spec in a component's manifest.</summary>
     public void Edit(string component, Action<JsonNode> change)
     {
-        var pod = KubectlDocuments.FirstDocument(File.ReadAllText(Paths.Manifest(component)))!;
+        var pod = KubectlDocumentReader.FirstDocument(File.ReadAllText(Paths.Manifest(component)))!;
         change(pod["spec"]!);
         File.WriteAllText(Paths.Manifest(component), pod.ToJsonString());
     }

@@ -32,13 +32,13 @@ public sealed class ApiServiceTests
         Assert.Contains("encrypted", Assert.Single(hidden.Unreadable), StringComparison.Ordinal);
     }
 
-    private static async Task<BackupObjects> ReadAsync(RecordedCluster cluster, long revision)
+    private static async Task<SelectedBackupObjects> ReadAsync(RecordedCluster cluster, long revision)
     {
         using var bundle = await cluster.OpenAsync(revision);
         using var server = new ObjectServer();
         using var client = server.Connect();
         var pointInTime = new ServedBackup(client, "the backup", null, bundle.Snapshot);
-        return await BackupObjects.ReadAsync(
+        return await SelectedBackupObjects.ReadAsync(
             pointInTime,
             Sample.Selection(kinds: "apiservice"),
             null,

@@ -216,14 +216,14 @@ public sealed class ObjectRestoreTests : IDisposable
     {
         using var past = _past.Connect();
         using var live = _live.Connect();
-        var objects = await BackupObjects.ReadAsync(
+        var objects = await SelectedBackupObjects.ReadAsync(
             new ServedBackup(past, "the backup", null),
             selection ?? Sample.Selection("shop"),
             into,
             Cancellation
         );
         return ObjectRestorePlan.Of(
-            await new ObjectWriter(live, objects.Kinds, TimeProvider.System).ObserveAsync(objects.Candidates, Cancellation),
+            await new RestoredObjectWriter(live, objects.Kinds, TimeProvider.System).ObserveAsync(objects.Candidates, Cancellation),
             overwrites
         );
     }
@@ -233,7 +233,7 @@ public sealed class ObjectRestoreTests : IDisposable
         using var live = _live.Connect();
         return ObjectRestorePlanText.Result(
             plan,
-            await new ObjectWriter(live, Sample.Kinds, time ?? TimeProvider.System).RunAsync(plan, Cancellation)
+            await new RestoredObjectWriter(live, Sample.Kinds, time ?? TimeProvider.System).RunAsync(plan, Cancellation)
         );
     }
 }

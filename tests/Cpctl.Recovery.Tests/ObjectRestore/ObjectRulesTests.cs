@@ -227,7 +227,7 @@ public sealed class ObjectRulesTests
     {
         var live = Sample.Object("Secret shop/a", metadata: "ownerReferences: [{kind: Widget, name: other, uid: x, controller: true}]");
 
-        var patch = OwnershipRestore.Patch(Sample.Object("Secret shop/a", metadata: Controlled), live, ["new"]);
+        var patch = OwnershipPatch.Patch(Sample.Object("Secret shop/a", metadata: Controlled), live, ["new"]);
 
         Assert.Equal("""{"metadata":{"managedFields":[{}]}}""", patch.ToJsonString());
     }

@@ -41,9 +41,9 @@ public sealed class AddedFilesTests
         var path = await chain.AddBundleAsync(chain.History with { Epoch = 2, EtcdClusterId = "aa" }, StoredChain.Start.AddMinutes(10));
         var content = Sealed.Of(await File.ReadAllBytesAsync(path, cancellation), AgeIdentity.Create());
         var json = await File.ReadAllBytesAsync(path + ".json", cancellation);
-        var changed = BundleRecord.TryParse(json)! with { SizeBytes = content.Length };
+        var changed = BundleMetadata.TryParse(json)! with { SizeBytes = content.Length };
         await File.WriteAllBytesAsync(path, content, cancellation);
-        await File.WriteAllBytesAsync(path + ".json", SignedJson.Sign(changed.ToJson(), BundleRecord.SignedAs, Stranger), cancellation);
+        await File.WriteAllBytesAsync(path + ".json", SignedJson.Sign(changed.ToJson(), BundleMetadata.SignedAs, Stranger), cancellation);
 
         using var latest = await StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile);
         using var earlier = await StoredChain.OpenAsync(chain.Place, "12", chain.KeyFile);
@@ -73,7 +73,7 @@ public sealed class AddedFilesTests
         var lines = new List<string>();
 
         using var bundle = await StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile);
-        await new ChangeLog(StoredChain.Access, lines.Add).ListAsync(
+        await new BackupChangeLog(StoredChain.Access, lines.Add).ListAsync(
             new(chain.Place, null, [chain.KeyFile]),
             null,
             new([], [], []),

@@ -170,7 +170,7 @@ public sealed class PointInTimeReaderTests
         using var chain = await StoredChain.CreateAsync(segments: 2);
         var lines = new List<string>();
 
-        await new ChangeLog(StoredChain.Access, lines.Add).ListAsync(
+        await new BackupChangeLog(StoredChain.Access, lines.Add).ListAsync(
             new BackupSource(chain.Place, until, [chain.KeyFile]),
             since,
             new ChangeFilter(ns == "" ? [] : [ns], kind == "" ? [] : [kind], []),
@@ -188,7 +188,7 @@ public sealed class PointInTimeReaderTests
         File.Delete(chain.FileOf(chain.Segments[1]));
         var notes = new List<string>();
 
-        await new ChangeLog(StoredChain.Access, notes.Add).ListAsync(
+        await new BackupChangeLog(StoredChain.Access, notes.Add).ListAsync(
             new(chain.Place, null, [chain.KeyFile]),
             null,
             new([], [], []),

@@ -38,7 +38,7 @@ internal sealed class StoredChain : IDisposable
 
     public EtcdLineage History => new(Signers.ClusterId, "6e3bd23ae5f1eae0", 1);
 
-    public static BackupOpenServices Access { get; } =
+    public static BackupOpenDependencies Access { get; } =
         new(
             new(TimeProvider.System, new FakeHost(), new NodePaths("/nonexistent")),
             () => throw new InvalidOperationException("no cluster"),
@@ -74,7 +74,7 @@ internal sealed class StoredChain : IDisposable
         );
         await File.WriteAllBytesAsync(_sample.At("bundle"), _isEncrypted ? Sealed.Of(bundle, _identity) : bundle, Cancellation);
         using var store = new BundleStore(new DirectoryDestination(Place));
-        var name = BundleRecord.NameOf(manifest!.CreatedAt, "cp1", _isEncrypted);
+        var name = BundleMetadata.NameOf(manifest!.CreatedAt, "cp1", _isEncrypted);
         var clock = new Microsoft.Extensions.Time.Testing.FakeTimeProvider(verified);
         await store.AddAsync(_sample.At("bundle"), name, manifest, _isEncrypted, Signers, clock, Cancellation);
         return Path.Combine(Place, name);

@@ -50,6 +50,6 @@ public sealed class EtcdDataSummaryTests
             .Bytes(3, new ProtoWriter().Number(1, 7).Written)
             .Bytes(4, new ProtoWriter().Number(1, renewed).Number(2, 500).Written);
         var unknown = new ProtoWriter().Bytes(1, []).Bytes(2, new ProtoWriter().Bytes(1, []).Bytes(2, spec.Written).Written);
-        return RealEtcd.Put(RegistryKeys.Leases + name, [.. "k8s\0"u8, .. unknown.Written]);
+        return RealEtcd.Put(WellKnownEtcdKeys.Leases + name, [.. "k8s\0"u8, .. unknown.Written]);
     }
 }

@@ -49,7 +49,7 @@ public sealed class RecoverChecksTests : IDisposable
             _node.Replayed();
             try
             {
-                await new RecoverAbort(_node.Recovery).RunAsync(new KillingProgress(killedAt), Cancellation);
+                await new QuorumRecoveryAbort(_node.Recovery).RunAsync(new KillingProgress(killedAt), Cancellation);
                 break;
             }
             catch (OperationCanceledException)
@@ -58,7 +58,7 @@ public sealed class RecoverChecksTests : IDisposable
                 Assert.True(!isBack || AbortMarker.Objection(files, "the recovery", "--abort") is { Code: ExitCode.Refused });
             }
 
-            await new RecoverAbort(_node.Recovery).RunAsync(Silent, Cancellation);
+            await new QuorumRecoveryAbort(_node.Recovery).RunAsync(Silent, Cancellation);
             Assert.Null(SavedRecoverySettings.TryLoad(_node.Paths));
             Assert.Null(AbortMarker.Objection(files, "the recovery", "--abort"));
             Assert.Equal(StoppedManifests.Order.Count, Directory.GetFiles(_node.Paths.ManifestsDirectory).Length);

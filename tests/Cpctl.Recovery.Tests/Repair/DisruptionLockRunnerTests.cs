@@ -40,14 +40,14 @@ public sealed class DisruptionLockRunnerTests
 
     private static ObservedMember Member(ulong id, ulong leader) =>
         new(
-            new MemberInfo(id, $"cp{id}", [], [], false),
+            new EtcdMemberListEntry(id, $"cp{id}", [], [], false),
             new MemberStatus(7, id, "3.5.30", 1, 1, leader, 3, 5000, 5000, false, 10, []),
             ServesQuorumReads: true,
             Problem: null
         );
 
     /// <summary>The gate's key in memory, for a single writer.</summary>
-    private sealed class MemoryStore(ClusterView view) : IGateStore
+    private sealed class MemoryStore(ClusterView view) : IDisruptionGateStore
     {
         private EtcdValue? _value;
 

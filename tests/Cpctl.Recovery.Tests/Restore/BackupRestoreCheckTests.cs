@@ -21,7 +21,7 @@ public sealed class BackupRestoreCheckTests
         var (named, dialog) = (Path.Combine(node.Paths.Root, "named.tar"), new Warnings());
         File.Copy(release.Bundle, named);
         using var backup = await OpenedBackup.OpenAsync(StoredChain.Access, new(named, null, []), Cancellation);
-        var other = Path.Combine(node.Paths.Root, BundleRecord.NameOf(backup.Bundle.Time.AddHours(hours), "cp2", encrypted: true));
+        var other = Path.Combine(node.Paths.Root, BundleMetadata.NameOf(backup.Bundle.Time.AddHours(hours), "cp2", encrypted: true));
         TemporaryNode.Write(other);
 
         await BackupRestoreCheck.WarnOfNewerAsync(StoredChain.Access, named, backup, dialog, Cancellation);

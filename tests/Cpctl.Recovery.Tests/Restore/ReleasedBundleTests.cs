@@ -36,7 +36,7 @@ public sealed class ReleasedBundleTests
         var compared = SecurityObjectHashes.Read(backup.Bundle.Snapshot, Cancellation);
         Assert.Contains(
             "\n  join tokens: ",
-            TakenOverSettings.RevivedAccess(compared, present: null, patch: null),
+            TakeOverSettingsMerger.RevivedAccess(compared, present: null, patch: null),
             StringComparison.Ordinal
         );
 

@@ -44,7 +44,9 @@ public sealed class StoredSecretsTests
         if (isEncrypted)
             value = Stored.Encrypt(Key, value, Place);
 
-        var read = RevisionSecret.Read(StoredSecrets.Open("revision-7", Encoding.UTF8.GetBytes(Place), value, new ValueDecryptor([Key])));
+        var read = RevisionSecret.Read(
+            StoredSecrets.Open("revision-7", Encoding.UTF8.GetBytes(Place), value, new EtcdValueDecryptor([Key]))
+        );
 
         Assert.Equal(Last.Content.Files, read.Content.Files);
     }
@@ -56,7 +58,7 @@ public sealed class StoredSecretsTests
         var file = """{"auths":{"registry.example.org":{"username":"cluster","password":"secret"}}}"""u8.ToArray();
         var keys = new EncryptionKeys { Active = Key };
         var facts = ControlPlaneInSnapshot.Of([
-            new(RegistryKeys.ControlPlane, """{"metadata":{"name":"cluster"},"spec":{"version":"v1.36.2"}}"""u8.ToArray()),
+            new(WellKnownEtcdKeys.ControlPlane, """{"metadata":{"name":"cluster"},"spec":{"version":"v1.36.2"}}"""u8.ToArray()),
             new(place, Stored.Encrypt(Key, Stored.SecretWith(".dockerconfigjson", file), place)),
         ]);
 
@@ -72,7 +74,7 @@ public sealed class StoredSecretsTests
             "no key",
             Assert
                 .Throws<InvalidDataException>(() =>
-                    StoredSecrets.Open("revision-7", Encoding.UTF8.GetBytes(Place), value, new ValueDecryptor([]))
+                    StoredSecrets.Open("revision-7", Encoding.UTF8.GetBytes(Place), value, new EtcdValueDecryptor([]))
                 )
                 .Message,
             StringComparison.Ordinal

@@ -212,7 +212,7 @@ public sealed class RetentionPlanTests
         new(
             name,
             Size,
-            new BundleRecord
+            new BundleMetadata
             {
                 File = name,
                 SizeBytes = Size,

@@ -58,7 +58,7 @@ public sealed class RetentionWindowPlanTests
             from file in bundles.Split(' ')
             let revision = long.Parse(file.TrimEnd('?'))
             select new BaseBackup(
-                new BundleRecord
+                new BundleMetadata
                 {
                     File = file,
                     SizeBytes = 1,

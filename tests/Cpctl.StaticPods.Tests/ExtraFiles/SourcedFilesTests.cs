@@ -11,8 +11,8 @@ namespace Cpctl.StaticPods.Tests.ExtraFiles;
 public sealed class SourcedFilesTests
 {
     private const string Password = "hunter2";
-    private static readonly FileSource Webhook = new() { Secret = "webhook" };
-    private static readonly FileSource Policy = new() { ConfigMap = "policy" };
+    private static readonly ExtraFilesSource Webhook = new() { Secret = "webhook" };
+    private static readonly ExtraFilesSource Policy = new() { ConfigMap = "policy" };
 
     [Fact]
     public void Of_ObjectsOfAComponent_AreFilesOfThatComponent()
@@ -103,7 +103,7 @@ public sealed class SourcedFilesTests
         };
 
     /// <summary>The Secret with these keys, beside a ConfigMap. Text is of one byte a character, so that it can be no UTF-8.</summary>
-    private static Dictionary<FileSource, IReadOnlyDictionary<string, byte[]>?> Objects(params (string Key, string Text)[] keys) =>
+    private static Dictionary<ExtraFilesSource, IReadOnlyDictionary<string, byte[]>?> Objects(params (string Key, string Text)[] keys) =>
         new()
         {
             [Webhook] = keys.ToDictionary(key => key.Key, key => Encoding.Latin1.GetBytes(key.Text), StringComparer.Ordinal),

@@ -25,7 +25,7 @@ internal static class ComponentExtraCases
                 "mountPath: /etc/cpctl/files"
             ),
             ["etcd.extraFilesFrom"] = new(
-                s => s.Etcd.ExtraFilesFrom = [new FileSource { Secret = "a" }],
+                s => s.Etcd.ExtraFilesFrom = [new ExtraFilesSource { Secret = "a" }],
                 [ComponentNames.Etcd],
                 "mountPath: /etc/cpctl/files"
             ),
@@ -58,7 +58,7 @@ internal static class ComponentExtraCases
                 "mountPath: /etc/cpctl/files"
             ),
             ["apiServer.extraFilesFrom"] = new(
-                s => s.ApiServer.ExtraFilesFrom = [new FileSource { Secret = "a" }],
+                s => s.ApiServer.ExtraFilesFrom = [new ExtraFilesSource { Secret = "a" }],
                 [ComponentNames.ApiServer],
                 "mountPath: /etc/cpctl/files"
             ),
@@ -86,7 +86,7 @@ internal static class ComponentExtraCases
                 "mountPath: /etc/cpctl/files"
             ),
             ["controllerManager.extraFilesFrom"] = new(
-                s => s.ControllerManager.ExtraFilesFrom = [new FileSource { Secret = "a" }],
+                s => s.ControllerManager.ExtraFilesFrom = [new ExtraFilesSource { Secret = "a" }],
                 [ComponentNames.ControllerManager],
                 "mountPath: /etc/cpctl/files"
             ),
@@ -114,7 +114,7 @@ internal static class ComponentExtraCases
                 "mountPath: /etc/cpctl/files"
             ),
             ["scheduler.extraFilesFrom"] = new(
-                s => s.Scheduler.ExtraFilesFrom = [new FileSource { Secret = "a" }],
+                s => s.Scheduler.ExtraFilesFrom = [new ExtraFilesSource { Secret = "a" }],
                 [ComponentNames.Scheduler],
                 "mountPath: /etc/cpctl/files"
             ),

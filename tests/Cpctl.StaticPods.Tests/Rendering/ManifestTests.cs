@@ -87,7 +87,7 @@ public class ManifestTests
             ["/var/lib/cpctl/bin/ld.so", "--library-path", "/var/lib/cpctl/bin/lib", "/var/lib/cpctl/bin/cpctl", "etcd-launch"],
             command[..5]
         );
-        var options = Cpctl.Etcd.Launch.LaunchOptions.Parse(command[5..]);
+        var options = Cpctl.Etcd.Launch.EtcdLaunchOptions.Parse(command[5..]);
         Assert.Equal("/var/lib/etcd", options.DataDirectory);
         Assert.Equal([2379, 2380, 2381], options.WaitPorts);
         Assert.Equal("etcd", options.Command[0]);

@@ -66,7 +66,7 @@ public sealed class RevisionKeysTests
         }
     }
 
-    private static string[] Changed(KeysStatus before, KeysStatus after) =>
+    private static string[] Changed(ClusterKeysStatus before, ClusterKeysStatus after) =>
         [
             .. Revision
                 .After(RevisionWith(before), RevisionWith(after).Content)
@@ -74,10 +74,10 @@ public sealed class RevisionKeysTests
                 .Order(StringComparer.Ordinal),
         ];
 
-    private static Revision RevisionWith(KeysStatus? keys) =>
+    private static Revision RevisionWith(ClusterKeysStatus? keys) =>
         Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts with { Keys = keys }));
 
-    private static KeysStatus Keys(string name, long generation, string active, string? next = null, string? retired = null) =>
+    private static ClusterKeysStatus Keys(string name, long generation, string active, string? next = null, string? retired = null) =>
         new()
         {
             Generation = generation,

@@ -60,7 +60,7 @@ public sealed class NodeCapacityTests
     [InlineData("maxPods: 20", "A=\"--max-pods=30 --kube-reserved=cpu=1 --eviction-hard=memory.available<1Mi\"", 3000, 999, 30)]
     public void Allocatable_KubeletSettings_LeaveThisForPods(string configuration, string environment, long cpu, long mebibytes, long pods)
     {
-        var left = KubeletReservation.Allocatable(new(4000, 1000 * Mi, 110), configuration, environment);
+        var left = KubeletAllocatable.Allocatable(new(4000, 1000 * Mi, 110), configuration, environment);
 
         Assert.Equal(new ResourceAmounts(cpu, mebibytes, pods), left with { Memory = left.Memory / Mi });
     }

@@ -12,7 +12,7 @@ public sealed class ChangedSourceTests
     private readonly FakeCluster _cluster = new(
         TestSpecs.Spec() with
         {
-            ApiServer = new ApiServerSpec { ExtraFilesFrom = [new FileSource { Secret = "webhook" }] },
+            ApiServer = new ApiServerSpec { ExtraFilesFrom = [new ExtraFilesSource { Secret = "webhook" }] },
         }
     );
 

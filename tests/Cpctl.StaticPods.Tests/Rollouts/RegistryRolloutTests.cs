@@ -71,7 +71,7 @@ public sealed class RegistryRolloutTests
     {
         var (node, words) = (Waves.Observed(Waves.Worker($"w{index + 1}")), text.Split('-'));
         node.Spec.PoolRegistries = words.Contains("pool") ? """[{"host":"docker.io"}]""" : null;
-        var wanted = RegistryRollout.IdOf(new NodeRegistries(Wanted, node.Spec.PoolRegistries).Text);
+        var wanted = RegistryRollout.IdOf(new NodeImageRegistries(Wanted, node.Spec.PoolRegistries).Text);
         node.Status!.RegistriesId = words[0] == "new" ? wanted : RegistryRollout.IdOf("[]");
         if (words.Contains("failed"))
             (node.Status.FailedRegistriesId, node.Status.RegistryProblem) = (wanted, "no pull");

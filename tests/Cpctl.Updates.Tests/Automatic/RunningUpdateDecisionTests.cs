@@ -113,10 +113,10 @@ public sealed class RunningUpdateDecisionTests
         begun = begun with { Target = begun.Target! with { Verified = 0, CompletedAt = what == "kubelet" ? Now : null } };
         var outcome = what switch
         {
-            "first node" => new NodeUpdateProgress { Failure = new("it ended") },
-            "last node" => new NodeUpdateProgress { Failure = new("it ended"), HasReachedAll = true },
-            "last node's image" => new NodeUpdateProgress { Failure = new("no image", MayBeMissing: true), HasReachedAll = true },
-            _ => new NodeUpdateProgress
+            "first node" => new ControlPlaneUpdateProgress { Failure = new("it ended") },
+            "last node" => new ControlPlaneUpdateProgress { Failure = new("it ended"), HasReachedAll = true },
+            "last node's image" => new ControlPlaneUpdateProgress { Failure = new("no image", MayBeMissing: true), HasReachedAll = true },
+            _ => new ControlPlaneUpdateProgress
             {
                 Changed = 3,
                 IsEverywhere = true,
@@ -234,6 +234,6 @@ public sealed class RunningUpdateDecisionTests
     private static UpdatesStatus Begun(Func<UpdateTarget, UpdateTarget>? change = null) =>
         Situations.Begun(Situations.Next) is var status && change is null ? status : status with { Target = change!(status.Target!) };
 
-    private static UpdateDecisionInput Of(UpdatesStatus status, NodeUpdateProgress? outcome = null) =>
+    private static UpdateDecisionInput Of(UpdatesStatus status, ControlPlaneUpdateProgress? outcome = null) =>
         Situations.Of(Situations.ControlPlane(), status, outcome);
 }

@@ -50,7 +50,7 @@ internal static class Situations
     public static UpdateDecisionInput Of(
         ControlPlane controlPlane,
         UpdatesStatus? status = null,
-        NodeUpdateProgress? outcome = null,
+        ControlPlaneUpdateProgress? outcome = null,
         params Release[] releases
     )
     {
@@ -62,7 +62,7 @@ internal static class Situations
             ControlPlane = controlPlane,
             Status = status,
             Index = index,
-            Release = ReleaseChoice.Of(index, controlPlane, status.Failed, Now),
+            Release = ReleaseSelector.Of(index, controlPlane, status.Failed, Now),
             Outcome = outcome ?? new(),
             Nodes = 3,
             Now = Now,

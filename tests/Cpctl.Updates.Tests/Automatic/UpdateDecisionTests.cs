@@ -127,7 +127,7 @@ public sealed class UpdateDecisionTests
         controlPlane.Spec.Version = "v1.31.0";
 
         var next = UpdateDecision.Next(
-            Situations.Of(controlPlane, status, new NodeUpdateProgress { Failure = new("revision 3 failed on cp1") })
+            Situations.Of(controlPlane, status, new ControlPlaneUpdateProgress { Failure = new("revision 3 failed on cp1") })
         );
 
         Assert.Equal((status.Target, 0), (next.Target, next.Failed.Count));
@@ -238,7 +238,7 @@ public sealed class UpdateDecisionTests
     [Theory]
     [MemberData(nameof(Choices))]
     public void Choice_OfReleases_IsTheNewestPatchThatIsOldEnough(string? name, Release[] releases) =>
-        Assert.Equal(name, ReleaseChoice.Of(TestPublisher.Index(Now, 1, releases), Situations.ControlPlane(), [], Now)?.Name);
+        Assert.Equal(name, ReleaseSelector.Of(TestPublisher.Index(Now, 1, releases), Situations.ControlPlane(), [], Now)?.Name);
 
     [Theory]
     [InlineData("v1.31.0 v1.31.4 v1.32.0", "", "v1.31.4")]
@@ -249,7 +249,7 @@ public sealed class UpdateDecisionTests
     {
         var index = TestPublisher.Index(Now, 1, [.. offered.Split(' ').Select(version => TestPublisher.Release(version, Now))]);
 
-        Assert.Equal(chosen, ReleaseChoice.Of(index, Situations.ControlPlane(Situations.Minors), [new() { Name = failed }], Now)?.Name);
+        Assert.Equal(chosen, ReleaseSelector.Of(index, Situations.ControlPlane(Situations.Minors), [new() { Name = failed }], Now)?.Name);
     }
 
     [Theory]
@@ -314,6 +314,6 @@ public sealed class UpdateDecisionTests
             }
         );
 
-        Assert.Equal(["CVE-2", "CVE-3"], ReleaseChoice.MissingSecurityFixes(index, Situations.ControlPlane()));
+        Assert.Equal(["CVE-2", "CVE-3"], ReleaseSelector.MissingSecurityFixes(index, Situations.ControlPlane()));
     }
 }

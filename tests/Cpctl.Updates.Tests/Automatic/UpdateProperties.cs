@@ -22,7 +22,7 @@ public sealed class UpdateProperties
         var (status, releases, isHeld) = (new UpdatesStatus(), new List<Release>(), false);
         foreach (var (what, which) in history)
         {
-            var outcome = new NodeUpdateProgress
+            var outcome = new ControlPlaneUpdateProgress
             {
                 Changed = what == 0 ? 3 : 0,
                 IsInstalled = what == 0,

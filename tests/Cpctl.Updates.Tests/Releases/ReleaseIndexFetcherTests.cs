@@ -37,7 +37,9 @@ public sealed class ReleaseIndexFetcherTests : IDisposable
         if (needsSecret)
         {
             await RefusesAsync("401 Unauthorized", source);
-            var secret = RegistryCredentialsSecret.Of(CredentialsFile.Parse(registry.Credentials)).Deserialize(ApiJson.Default.Secret)!;
+            var secret = RegistryCredentialsSecret
+                .Of(DockerConfigCredentials.Parse(registry.Credentials))
+                .Deserialize(ApiJson.Default.Secret)!;
             await _api.CreateAsync(ResourceTypes.Secrets, secret, Cancel);
         }
 

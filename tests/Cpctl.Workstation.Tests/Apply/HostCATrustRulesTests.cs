@@ -52,7 +52,7 @@ public sealed class HostCATrustRulesTests : IDisposable
     {
         var files = Files(shows.StartsWith("another CA", StringComparison.Ordinal) ? Other : Ours, "w1");
         if (shows == "a worker's identity")
-            CredentialDemotion.Issue(Ours, Settings, Identity("w1") with { Role = NodeRole.Worker }, "uid", files, TimeProvider.System);
+            DemotedNodeCredentials.Issue(Ours, Settings, Identity("w1") with { Role = NodeRole.Worker }, "uid", files, TimeProvider.System);
         var facts = shows switch
         {
             "nothing" => "agent-certificate=?\nagent-key=",
@@ -216,7 +216,7 @@ public sealed class HostCATrustRulesTests : IDisposable
             agent-key={{Encoded(files, "agent.key")}}
             {{facts}}
             """;
-        return new(new HostEntry(name, inFile), new SilentProgress()) { Facts = HostFacts.Parse(printed, DateTimeOffset.UnixEpoch) };
+        return new(new HostEntry(name, inFile), new SilentProgress()) { Facts = HostSurveyResult.Parse(printed, DateTimeOffset.UnixEpoch) };
     }
 
     private NodePaths Files(SignerSet signers, string node)

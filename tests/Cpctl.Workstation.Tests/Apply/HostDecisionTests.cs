@@ -45,7 +45,7 @@ public sealed class HostDecisionTests
             VirtualEndpoint = used,
         };
 
-        Assert.Equal(leaves, SpecConvergence.LeavesVirtualAddress(found, new() { VirtualIP = new() { Address = written } }));
+        Assert.Equal(leaves, ClusterSpecApplier.LeavesVirtualAddress(found, new() { VirtualIP = new() { Address = written } }));
     }
 
     [Theory]
@@ -54,7 +54,7 @@ public sealed class HostDecisionTests
     [InlineData("v1.20.1", "v1.20.2", true, "v1.20.2")]
     [InlineData("v1.20.1", null, true, "v1.20.1")]
     public void Version_IsTheFiles_UnlessAnUpdateWentBeyondIt(string written, string? running, bool updates, string expected) =>
-        Assert.Equal(expected, SpecConvergence.VersionOf(new() { Version = written, Updates = updates ? new() : null }, running));
+        Assert.Equal(expected, ClusterSpecApplier.VersionOf(new() { Version = written, Updates = updates ? new() : null }, running));
 
     [Theory]
     [InlineData("r/a:1", "sha256:1", false)]
@@ -175,7 +175,7 @@ public sealed class HostDecisionTests
     [InlineData("Correct it. Nothing was changed.", false, "Correct it. Nothing was changed.")]
     [InlineData("Correct it. Nothing was changed.", true, "Correct it.")]
     public void Remedy_OfANodesCommand_FitsTheFileAndTheRun(string remedy, bool hasChanged, string expected) =>
-        Assert.Equal(expected, FileRemedies.Of(remedy, hasChanged));
+        Assert.Equal(expected, ClusterFileRemedyText.Of(remedy, hasChanged));
 
     [Fact]
     public void Members_ADeadAndALiveWorkerArePruned_TheDeadOneGoesFirst()
@@ -284,7 +284,7 @@ public sealed class HostDecisionTests
     [InlineData(null, "10.0.0.9", NodeRole.ControlPlane, "no longer has the node's address 10.0.0.1: .*the node follows")]
     public void Node_AddressDiffersFromTheFileOrTheHost_IsWarnedOf(string? nodeIp, string addresses, NodeRole role, string pattern)
     {
-        var facts = HostFacts.Parse($"addresses={addresses}", DateTimeOffset.UnixEpoch) with { Node = Node(1).Facts!.Node };
+        var facts = HostSurveyResult.Parse($"addresses={addresses}", DateTimeOffset.UnixEpoch) with { Node = Node(1).Facts!.Node };
         var host = new RemoteHost(new HostEntry("host1", role, NodeIP: nodeIp), new SilentProgress()) { Facts = facts };
 
         Assert.Matches(pattern, HostCompatibility.AddressWarning(host) ?? "");
@@ -306,7 +306,7 @@ public sealed class HostDecisionTests
     {
         var host = Host(number);
         var printed = $"time=0\nsystemd=yes\nmachine=m{number}\nhostname=cp{number}\naddress=10.0.0.{number}\n{facts}";
-        host.Facts = HostFacts.Parse(printed, DateTimeOffset.UnixEpoch);
+        host.Facts = HostSurveyResult.Parse(printed, DateTimeOffset.UnixEpoch);
         return host;
     }
 

@@ -52,7 +52,7 @@ public sealed class HostNeedsTests
     {
         var facts = Host(string.Concat(Complete.Split(' ').Except(missing.Split(' ')).Select(fact => $"{fact}=yes\n"))).Facts!;
 
-        var packages = RuntimeNeeds.Packages(facts, downloads: true).Select(one => one.Name + (one.IsRequired ? "!" : ""));
+        var packages = HostRuntimePlanner.Packages(facts, downloads: true).Select(one => one.Name + (one.IsRequired ? "!" : ""));
 
         Assert.Equal(expected, string.Join(' ', packages));
     }
@@ -121,7 +121,7 @@ public sealed class HostNeedsTests
     private static RemoteHost Host(string facts, string address = "10.0.0.7") =>
         new(new HostEntry(address, NodeRole.ControlPlane), new SilentProgress())
         {
-            Facts = HostFacts.Parse(
+            Facts = HostSurveyResult.Parse(
                 $"runtime=containerd\nhostname=Node1.dc1.example\naddress=192.0.2.7\naddresses=192.0.2.7 10.0.0.7 fd00::7 \n{facts}",
                 DateTimeOffset.UnixEpoch
             ),

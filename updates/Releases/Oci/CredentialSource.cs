@@ -16,7 +16,7 @@ namespace Cpctl.Updates.Releases.Oci;
 /// returned and not thrown, because the registry may be public and need no credentials.
 /// </summary>
 /// <param name="file">The credentials file; null for none.</param>
-internal sealed class CredentialSource(CredentialsFile? file, TimeProvider time)
+internal sealed class CredentialSource(DockerConfigCredentials? file, TimeProvider time)
 {
     private const int LongestQuote = 300;
 
@@ -63,7 +63,7 @@ internal sealed class CredentialSource(CredentialsFile? file, TimeProvider time)
     {
         if (program.Contains('/', StringComparison.Ordinal))
             throw new InvalidDataException("a helper is named without a path");
-        using var process = Programs.Start(
+        using var process = ExternalPrograms.Start(
             new ProcessStartInfo(program, ["get"])
             {
                 UseShellExecute = false,

@@ -8,7 +8,7 @@ namespace Cpctl.Updates.Releases.Oci;
 /// <summary>
 /// Stores the index and its signature as two layers of one OCI artifact, so that moving the tag replaces both atomically.
 /// </summary>
-internal sealed class RegistryIndexLocation(RegistryClient registry, OciArtifactAddress address) : IIndexTarget
+internal sealed class RegistryIndexLocation(RegistryClient registry, OciArtifactAddress address) : IWritableIndexLocation
 {
     private const string ArtifactType = "application/vnd.cpctl.release-index.v1";
     private const string SignatureName = SignedIndex.FileName + SignedIndex.SignatureSuffix;

@@ -5,7 +5,7 @@ namespace Cpctl.Updates.Releases.Publishing;
 /// <summary>
 /// An index and its signature as two local files. Each is replaced atomically; a reader between the two writes sees a signature mismatch.
 /// </summary>
-internal sealed class FileIndexLocation(string path) : IIndexTarget
+internal sealed class FileIndexLocation(string path) : IWritableIndexLocation
 {
     public string SignaturePath => path + SignedIndex.SignatureSuffix;
 

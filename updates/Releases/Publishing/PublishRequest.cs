@@ -25,11 +25,11 @@ public sealed record PublishRequest(string Source, string Target, IReadOnlyList<
 /// <param name="Index">The resulting index.</param>
 /// <param name="Images">The images that were pinned, verified or copied.</param>
 /// <param name="WasThere">The target had this index and signature already.</param>
-public sealed record ReleaseCommandResult(ReleaseIndex Index, IReadOnlyList<ImageReport> Images, bool WasThere = false);
+public sealed record ReleaseCommandResult(ReleaseIndex Index, IReadOnlyList<ReleaseImageReport> Images, bool WasThere = false);
 
 /// <summary>The result of looking up one image.</summary>
 /// <param name="Name">COMPONENT:TAG.</param>
 /// <param name="Digest">Null for an optional image that is absent.</param>
 /// <param name="Bytes">The size of all its architectures together.</param>
 /// <param name="IsPinned">The index names its digest, so the signature protects it.</param>
-public sealed record ImageReport(string Name, string? Digest, long Bytes, bool IsPinned);
+public sealed record ReleaseImageReport(string Name, string? Digest, long Bytes, bool IsPinned);

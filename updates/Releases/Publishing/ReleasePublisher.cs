@@ -24,7 +24,7 @@ public sealed class ReleasePublisher : IDisposable
     /// <param name="credentialsFile">In the format of Docker's config.json; null for none.</param>
     public ReleasePublisher(string? caFile, string? credentialsFile, TimeProvider time)
     {
-        var credentials = credentialsFile is null ? null : CredentialsFile.Read(credentialsFile, withHelpers: true);
+        var credentials = credentialsFile is null ? null : DockerConfigCredentials.Read(credentialsFile, withHelpers: true);
         _remote = new ReleaseHttpClient(caFile is null ? null : Trust(caFile), credentials, ProxyRules.OfProcess, time);
         _time = time;
     }
@@ -56,7 +56,7 @@ public sealed class ReleasePublisher : IDisposable
         }
 
         var index = Apply(edit);
-        IReadOnlyList<ImageReport> images = [];
+        IReadOnlyList<ReleaseImageReport> images = [];
         if (imageRepository is not null && edit.Release is { } given)
         {
             // Take cpctl's version from the edited index: re-adding a release without that version keeps the earlier value.
@@ -130,7 +130,7 @@ public sealed class ReleasePublisher : IDisposable
     {
         var place = PlaceOf(source, isDirectory: Directory.Exists(source));
         var (_, index) = await OpenAsync(source, place, publicKeys, cancellationToken);
-        if (place is not ArchiveReader archive)
+        if (place is not ReleaseArchiveReader archive)
             return new(index, []);
         var releases = PublishRules.Choose(index, archive.Releases);
         var images = await ResolvedReleaseImage.FindAsync(releases.SelectMany(ReleaseImage.Of), archive, cancellationToken);
@@ -161,11 +161,11 @@ public sealed class ReleasePublisher : IDisposable
             );
         }
 
-        var mirror = copiesImages && target is IIndexTarget ? _remote.Registry(request.ImagesTo!, push: true) : null;
+        var mirror = copiesImages && target is IWritableIndexLocation ? _remote.Registry(request.ImagesTo!, push: true) : null;
         var (signed, index) = await OpenAsync(request.Source, source, request.PublicKeys, cancellationToken);
         var wasThere = await IsThereAsync();
 
-        var archive = request.ImagesFrom is null ? source as ArchiveReader : null;
+        var archive = request.ImagesFrom is null ? source as ReleaseArchiveReader : null;
         var releases = PublishRules.Choose(index, request.Releases.Count == 0 && archive is not null ? archive.Releases : request.Releases);
         var images = copiesImages
             ? await ResolvedReleaseImage.FindAsync(
@@ -174,11 +174,15 @@ public sealed class ReleasePublisher : IDisposable
                 cancellationToken
             )
             : [];
-        var report = new ReleaseCommandResult(index, [.. images.Select(image => image.Report)], wasThere && target is IIndexTarget);
+        var report = new ReleaseCommandResult(
+            index,
+            [.. images.Select(image => image.Report)],
+            wasThere && target is IWritableIndexLocation
+        );
         if (request.IsDryRun)
             return report;
 
-        if (target is IIndexTarget place)
+        if (target is IWritableIndexLocation place)
         {
             if (mirror is not null)
                 await CopyAsync(mirror);
@@ -189,7 +193,7 @@ public sealed class ReleasePublisher : IDisposable
         else
         {
             var repository = request.ImagesTo ?? request.ImagesFrom ?? archive!.Repository;
-            await ArchiveWriter.WriteAsync(
+            await ReleaseArchiveWriter.WriteAsync(
                 request.Target,
                 signed,
                 releases.Select(release => release.Name),
@@ -216,7 +220,7 @@ public sealed class ReleasePublisher : IDisposable
 
     private IIndexLocation PlaceOf(string address, bool isDirectory, bool push = false) =>
         PublishRules.IsRemote(address) ? _remote.IndexAt(address, push)
-        : PublishRules.IsArchive(address) ? new ArchiveReader(address)
+        : PublishRules.IsArchive(address) ? new ReleaseArchiveReader(address)
         : new FileIndexLocation(isDirectory ? Path.Combine(address, SignedIndex.FileName) : address);
 
     private async Task<(SignedIndex Signed, ReleaseIndex Index)> OpenAsync(

@@ -16,7 +16,7 @@ internal sealed record ResolvedReleaseImage(ReleaseImage Image, IImageSource Sou
     /// <summary>The maximum number of manifests, which are all kept in memory. An image has one or two per architecture.</summary>
     private const int MostManifests = 64;
 
-    public ImageReport Report =>
+    public ReleaseImageReport Report =>
         new(
             $"{Image.Component}:{Image.Tag}",
             Manifests is [.., var own] ? own.Self.Digest : null,

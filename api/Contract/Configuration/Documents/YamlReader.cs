@@ -21,7 +21,7 @@ internal sealed class YamlReader
     /// <summary>Reads every non-empty document. Comments before the first "---" and a trailing "---" do not count as documents.</summary>
     /// <param name="text">YAML or JSON.</param>
     /// <exception cref="YamlFormatException">The text is not YAML.</exception>
-    public static IReadOnlyList<YamlDocumentNode> ReadAll(string text)
+    public static IReadOnlyList<ParsedYamlDocument> ReadAll(string text)
     {
         var (stream, scanner) = (new YamlStream(), new Scanner(new StringReader(text)));
         try
@@ -57,7 +57,7 @@ internal sealed class YamlReader
 
     private static Position PositionOf(Mark mark) => new((int)Math.Max(1, mark.Line), (int)Math.Max(1, mark.Column));
 
-    private YamlDocumentNode Read(YamlNode root) => new(Convert(root, FieldPath.Root, 0), _positions, _texts, PositionOf(root.Start));
+    private ParsedYamlDocument Read(YamlNode root) => new(Convert(root, FieldPath.Root, 0), _positions, _texts, PositionOf(root.Start));
 
     private JsonNode? Convert(YamlNode node, FieldPath path, int depth)
     {

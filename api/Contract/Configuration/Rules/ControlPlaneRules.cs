@@ -35,7 +35,7 @@ public static class ControlPlaneRules
         BackupRules.Check,
         AutoUpdateRules.Check,
         ArchiveRetentionRules.Check,
-        SparePoolRules.Check,
+        ControlPlaneSizeRules.Check,
         ManifestRules.Check,
     ];
 

@@ -53,7 +53,7 @@ internal static class ExtraEnvAndVolumeRules
             ),
         ];
 
-    private static IEnumerable<ConfigProblem> Check(FieldPath field, FileSource source, IReadOnlyList<FileSource> before)
+    private static IEnumerable<ConfigProblem> Check(FieldPath field, ExtraFilesSource source, IReadOnlyList<ExtraFilesSource> before)
     {
         if ((source.Secret is null) == (source.ConfigMap is null))
         {

@@ -59,7 +59,7 @@ public sealed class InstallRollbackTests : IDisposable
         new(
             _node.Paths,
             _slots,
-            new StaticPodStop(_cri, "cp1", new Polling(TimeProvider.System)),
+            new StaticPodStopper(_cri, "cp1", new Polling(TimeProvider.System)),
             new Archive(_node.Paths, TimeProvider.System)
         );
 }

@@ -142,7 +142,7 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
                             }),
                         ],
                         Certificates = [.. Enumerable.Range(0, isWorker ? 4 : 16).Select(number => Certificate(node, number))],
-                        Endpoints = [new EndpointStatus { Endpoint = Endpoint, Problem = endpointProblem }],
+                        Endpoints = [new ApiReachabilityStatus { Endpoint = Endpoint, Problem = endpointProblem }],
                         Kubelet = new KubeletStatus { Version = Version },
                         Address = AddressOf(node),
                         AgentVersion = "0.1.0",

@@ -91,12 +91,12 @@ internal sealed class JoiningWorkers(SimulatedOperator simulated, int count)
             0 =>
             [
                 Request(
-                    JoinRequest.ToObject(
+                    NodeCsrBuilder.ToObject(
                         "join",
                         name,
                         WellKnownNames.NodeSigner,
                         LeafKeyUsage.Client,
-                        JoinRequest.Create(name, address, NodeRole.Worker, _key, null)
+                        NodeCsrBuilder.Create(name, address, NodeRole.Worker, _key, null)
                     ),
                     $"system:bootstrap:{_token.Id}",
                     WellKnownNames.WorkerBootstrappers
@@ -107,7 +107,13 @@ internal sealed class JoiningWorkers(SimulatedOperator simulated, int count)
                 .Where(leaf => leaf.Name is "kubelet" or "kubelet-client")
                 .Select(leaf =>
                     Request(
-                        JoinRequest.ToObject(leaf.Name, name, WellKnownNames.KubeletSigner, leaf.Use, JoinRequest.ForLeaf(leaf, _key)),
+                        NodeCsrBuilder.ToObject(
+                            leaf.Name,
+                            name,
+                            WellKnownNames.KubeletSigner,
+                            leaf.Use,
+                            NodeCsrBuilder.ForLeaf(leaf, _key)
+                        ),
                         $"cpctl:agent:{name}",
                         LeafCatalog.WorkersGroup,
                         $"cpctl:node:uid-of-{name}"

@@ -34,7 +34,7 @@ internal sealed class SimulatedOperator : IDisposable
     private readonly List<Task> _running = [];
     private readonly KubernetesClient _client;
     private readonly DeclaredClient _declared;
-    private readonly AsyncLocal<ControllerReadsAndWrites?> _caller = new();
+    private readonly AsyncLocal<ControllerAccessDeclaration?> _caller = new();
     private readonly NodeIdentity _identity;
     private CancellationTokenSource _stop = new();
     private Dictionary<string, int> _reconciles = [];

@@ -23,7 +23,7 @@ public sealed class ChangedObjectsTests
 
     public ChangedObjectsTests()
     {
-        _sut = new ReencryptionHooks(new EncryptedObjectsAccess(_etcd, work => work(_case.Kubernetes)), _case.Time, NullLogger.Instance);
+        _sut = new ReencryptionHooks(new ReencryptionClients(_etcd, work => work(_case.Kubernetes)), _case.Time, NullLogger.Instance);
         _case.Time.Advance(TimeSpan.FromSeconds(65));
         _etcd.Prefixes["/registry/secrets/cpctl-system/signers"] = New;
         _etcd.Prefixes[Definition] = Plain;
@@ -108,7 +108,7 @@ public sealed class ChangedObjectsTests
     private void Store(string group, string version, string plural, string? ns, string name) =>
         _case.Kubernetes.Put(
             ResourceTypes.Any(group, version, plural, ns is not null),
-            new PartialObject
+            new MetadataOnlyObject
             {
                 Metadata = new ObjectMeta { Namespace = ns, Name = name },
             }

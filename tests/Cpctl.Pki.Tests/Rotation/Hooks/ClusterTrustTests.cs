@@ -61,7 +61,7 @@ public sealed class ClusterTrustTests : IDisposable
                 new ControlPlaneNodeStatus
                 {
                     LastHeartbeat = _time.GetUtcNow(),
-                    Keys = new KeysStatus
+                    Keys = new ClusterKeysStatus
                     {
                         Lines =
                         [

@@ -19,7 +19,7 @@ public sealed class ReencryptionHooksTests
 
     public ReencryptionHooksTests()
     {
-        _sut = new ReencryptionHooks(new EncryptedObjectsAccess(_etcd, work => work(_case.Kubernetes)), _case.Time, NullLogger.Instance);
+        _sut = new ReencryptionHooks(new ReencryptionClients(_etcd, work => work(_case.Kubernetes)), _case.Time, NullLogger.Instance);
         _case.Time.Advance(TimeSpan.FromSeconds(65));
         _case.Kubernetes.AfterPatch = path => _etcd.Prefixes[$"{Secrets}{path.Split('/')[^3]}/{path.Split('/')[^1]}"] = New;
         _etcd.Prefixes[Secrets + "cpctl-system/signers"] = New;

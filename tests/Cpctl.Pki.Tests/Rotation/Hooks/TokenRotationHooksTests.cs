@@ -57,8 +57,10 @@ public sealed class TokenRotationHooksTests
         await ReplaceAsync();
 
         Assert.Empty(await RemainingAsync());
-        var token = LegacySaToken.Of((await _case.Kubernetes.TryGetAsync(ResourceTypes.Secrets, "default", "a-token", HookCase.Token))!)!;
-        using var key = TokenPublicKey.FromPem(_case.Signers.ServiceAccounts.Active.PublicKeyPem());
+        var token = LegacyServiceAccountToken.Of(
+            (await _case.Kubernetes.TryGetAsync(ResourceTypes.Secrets, "default", "a-token", HookCase.Token))!
+        )!;
+        using var key = ServiceAccountPublicKey.FromPem(_case.Signers.ServiceAccounts.Active.PublicKeyPem());
         Assert.True(token.IsSignedBy(key));
         Assert.Equal(other, await TextAsync("b-token"));
     }
@@ -101,16 +103,18 @@ public sealed class TokenRotationHooksTests
             new Secret
             {
                 Metadata = new ObjectMeta { Namespace = "default", Name = name },
-                Type = LegacySaToken.SecretType,
+                Type = LegacyServiceAccountToken.SecretType,
                 Data = new Dictionary<string, byte[]>(StringComparer.Ordinal)
                 {
-                    [LegacySaToken.DataKey] = Encoding.UTF8.GetBytes(LegacySaTokenTests.Token(claims, key)),
+                    [LegacyServiceAccountToken.DataKey] = Encoding.UTF8.GetBytes(LegacyServiceAccountTokenTests.Token(claims, key)),
                 },
             }
         );
 
     private async Task<string> TextAsync(string name) =>
         Encoding.UTF8.GetString(
-            (await _case.Kubernetes.TryGetAsync(ResourceTypes.Secrets, "default", name, HookCase.Token))!.Data![LegacySaToken.DataKey]
+            (await _case.Kubernetes.TryGetAsync(ResourceTypes.Secrets, "default", name, HookCase.Token))!.Data![
+                LegacyServiceAccountToken.DataKey
+            ]
         );
 }

@@ -85,7 +85,7 @@ public sealed class SwapEtcdDataPhaseTests : IDisposable
     [Fact]
     public async Task Abort_BeforeTheSwap_TheNodeHasWhatItHad()
     {
-        await new InPlaceAbort(_recovery).RunAsync(Silent, Cancellation);
+        await new InPlaceRestoreAbort(_recovery).RunAsync(Silent, Cancellation);
 
         Assert.Null(InPlaceRecord.TryLoad(_node.Paths));
         Assert.True(Present.HasLog);
@@ -99,7 +99,7 @@ public sealed class SwapEtcdDataPhaseTests : IDisposable
 
         Assert.Equal(
             ExitCode.Refused,
-            (await Assert.ThrowsAsync<CpctlException>(() => new InPlaceAbort(_recovery).RunAsync(Silent, Cancellation))).Code
+            (await Assert.ThrowsAsync<CpctlException>(() => new InPlaceRestoreAbort(_recovery).RunAsync(Silent, Cancellation))).Code
         );
     }
 

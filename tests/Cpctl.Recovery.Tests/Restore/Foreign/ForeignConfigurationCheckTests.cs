@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.Tests.Restore.Foreign;
 [Trait("Category", "Unit")]
 public sealed class ForeignConfigurationCheckTests
 {
-    private static readonly ForeignClusterFacts Facts = new(
+    private static readonly ForeignSnapshotContent Facts = new(
         "10.96.0.1",
         [new("cp1", true, "v1.20.2"), new("w1", false, "v1.20.5")],
         new KubeadmSettings("v1.20.2", null, "10.244.0.0/16", "10.96.0.0/12", "cluster.local"),
@@ -106,7 +106,7 @@ public sealed class ForeignConfigurationCheckTests
             Problems(Facts with { Encrypted = [new("k8s:enc:kms:v2:vault:", 2, IsKeyKnown: false, 2)] }, Spec)
         );
 
-    private static IReadOnlyList<string> Problems(ForeignClusterFacts facts, ControlPlaneSpec spec) =>
+    private static IReadOnlyList<string> Problems(ForeignSnapshotContent facts, ControlPlaneSpec spec) =>
         ForeignConfigurationCheck.Problems(facts, ReleaseVersion.Parse("3.5.0"), spec, "c.yaml", null);
 
     private static void Contains(string? expected, IReadOnlyList<string> problems)

@@ -11,7 +11,7 @@ public sealed class ForeignEtcdKeyEditorTests
 {
     private static readonly EncryptionKey Key = new("key1", EncryptionProvider.Aesgcm, new byte[32]);
 
-    private static readonly ForeignClusterFacts Facts = new(
+    private static readonly ForeignSnapshotContent Facts = new(
         "10.96.0.1",
         [new("cp1", true, null), new("w1", false, null)],
         null,
@@ -49,7 +49,7 @@ public sealed class ForeignEtcdKeyEditorTests
     [Fact]
     public void Edit_AnotherPrefix_TheSameRulesHoldBelowIt()
     {
-        var objects = new ForeignEtcdKeyEditor(Facts, new EtcdPrefixMapper("/other"), new ValueDecryptor([Key]));
+        var objects = new ForeignEtcdKeyEditor(Facts, new EtcdPrefixMapper("/other"), new EtcdValueDecryptor([Key]));
 
         Assert.Equal(RestoreKeyAction.Drop, objects.Edit("/other/minions/cp1"u8, "{}"u8));
         Assert.Equal(RestoreKeyAction.Keep, objects.Edit("/registry/minions/cp1"u8, "{}"u8));
@@ -69,7 +69,7 @@ public sealed class ForeignEtcdKeyEditorTests
     }
 
     private static RestoreKeyAction Edit(string key, byte[] value) =>
-        new ForeignEtcdKeyEditor(Facts, new EtcdPrefixMapper("/registry"), new ValueDecryptor([Key])).Edit(
+        new ForeignEtcdKeyEditor(Facts, new EtcdPrefixMapper("/registry"), new EtcdValueDecryptor([Key])).Edit(
             Encoding.UTF8.GetBytes(key),
             value
         );

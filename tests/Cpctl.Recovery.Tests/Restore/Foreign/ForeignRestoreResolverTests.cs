@@ -81,7 +81,7 @@ public sealed class ForeignRestoreResolverTests : IDisposable
     [Fact]
     public void RestoredOn_NameOfAWorker_TakesThatWorkerOut()
     {
-        var facts = new ForeignClusterFacts(
+        var facts = new ForeignSnapshotContent(
             null,
             [new("cp1", true, null), new("w1", false, null), new("w2", false, null)],
             null,

@@ -91,12 +91,12 @@ public sealed class RestoredAccessWarningTests
               paused: cpctl.dev/rollout-paused
               CronJobs that may repeat their last run: shop/invoice
             """,
-            TakenOverSettings.RevivedAccess(backup, present: null, """{"updates":{"publicKeys":["new"]}}""")
+            TakeOverSettingsMerger.RevivedAccess(backup, present: null, """{"updates":{"publicKeys":["new"]}}""")
         );
     }
 
     private static string[] Plans(SecurityObjectHashes backup, SecurityObjectHashes present) =>
-        [InPlacePlanText.RevivedAccess(backup, present), TakenOverSettings.RevivedAccess(backup, present, patch: null)];
+        [InPlacePlanText.RevivedAccess(backup, present), TakeOverSettingsMerger.RevivedAccess(backup, present, patch: null)];
 
     private static SecurityObjectHashes Objects(params (string Key, string? Value)[] values)
     {

@@ -71,7 +71,7 @@ public sealed class TakeOverRuleTests
                     Version = version,
                     Etcd = new EtcdSpec { Version = etcd },
                 },
-                Status = new ControlPlaneStatus { Keys = generation is { } known ? new KeysStatus { Generation = known } : null },
+                Status = new ControlPlaneStatus { Keys = generation is { } known ? new ClusterKeysStatus { Generation = known } : null },
             },
             [
                 new ControlPlaneNode

@@ -245,7 +245,7 @@ public sealed class RegistryClientTests : IDisposable
 
     private ReleaseHttpClient Remote(string? credentials)
     {
-        var file = credentials is null ? null : CredentialsFile.Parse(credentials, withHelpers: true);
+        var file = credentials is null ? null : DockerConfigCredentials.Parse(credentials, withHelpers: true);
 
         // The impatient clock skips the waits between tries, but would end a helper's time at once.
         var time = Has(credentials ?? "", "credHelpers") ? TimeProvider.System : new ImpatientTime(default);

@@ -29,7 +29,7 @@ internal sealed class EtcdFill(EtcdMemberClient member, EtcdCredentials credenti
     {
         for (var size = 0L; (size = (await member.StatusAsync(cancellationToken)).DbSize) < bytes; _objects += Portion)
         {
-            var prefix = size < ServedBytes ? RegistryKeys.ConfigMaps + Namespace : $"/{Namespace}/more";
+            var prefix = size < ServedBytes ? WellKnownEtcdKeys.ConfigMaps + Namespace : $"/{Namespace}/more";
             await PutAsync(
                 Enumerable.Range(_objects, Portion).Select(number => ($"{prefix}/fill-{number}", Object(number))),
                 cancellationToken

@@ -1,0 +1,65 @@
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.KubeClient;
+
+namespace Cpctl.Agent.Certificates;
+
+/// <summary>Reads the certificate that a server presents, which may differ from the one in its file.</summary>
+internal sealed class ServedCertificateReader(string address, Func<string, int?> portOf, TimeProvider time)
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
+
+    /// <summary>The port on which the named certificate is served; null if it is not a serving certificate.</summary>
+    public static int? PortOf(string name) =>
+        name switch
+        {
+            "apiserver" => ComponentPorts.ApiServer,
+            "kubelet" => ComponentPorts.Kubelet,
+            "etcd/server" => ComponentPorts.EtcdClients,
+            "etcd/peer" => ComponentPorts.EtcdPeers,
+            "agent" => ComponentPorts.NodeMetrics,
+            _ => null,
+        };
+
+    /// <inheritdoc cref="ServedFingerprint"/>
+    public async Task<string?> FingerprintAsync(string name, CancellationToken cancellationToken)
+    {
+        if (portOf(name) is not { } port)
+            return null;
+
+        using var limit = new TimeoutToken(Limit, time, cancellationToken);
+        string? fingerprint = null;
+        try
+        {
+            using var client = new TcpClient();
+            await client.ConnectAsync(address, port, limit.Token);
+            await using var tls = new SslStream(client.GetStream());
+            await tls.AuthenticateAsClientAsync(
+                new SslClientAuthenticationOptions
+                {
+                    TargetHost = address,
+
+                    // The certificate is only compared with the file and no data is sent, so it need not be trusted.
+                    RemoteCertificateValidationCallback = (_, served, _, _) =>
+                    {
+                        fingerprint = served is null ? null : Convert.ToHexStringLower(SHA256.HashData(served.GetRawCertData()));
+                        return true;
+                    },
+                },
+                limit.Token
+            );
+        }
+        catch (Exception e)
+            when (e is SocketException or IOException or AuthenticationException or OperationCanceledException
+                && !cancellationToken.IsCancellationRequested
+            )
+        {
+            // Ignore the failed handshake: etcd aborts it for lack of a client certificate, but has already sent the server certificate.
+        }
+
+        return fingerprint;
+    }
+}

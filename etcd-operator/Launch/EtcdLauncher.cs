@@ -1,0 +1,130 @@
+using System.ComponentModel;
+using Cpctl.Etcd.Versions;
+
+namespace Cpctl.Etcd.Launch;
+
+/// <summary>
+/// <c>cpctl etcd-launch</c>: waits for the previous etcd to stop, checks that the data directory is this member's, then execs etcd. It
+/// never deletes or moves anything; the agent handles a refusal. It needs only libc (no TLS, no ICU), because it runs in etcd's container.
+/// </summary>
+public static class EtcdLauncher
+{
+    /// <param name="arguments">What follows "etcd-launch".</param>
+    /// <param name="log">Standard error; becomes the container's log.</param>
+    /// <param name="time">The clock that limits the waits before etcd starts.</param>
+    /// <returns>
+    /// Returns only when etcd was not exec'd: a <see cref="LaunchExitCode"/>, or the exit code of a <see cref="LearnerCatchUpRun"/>.
+    /// </returns>
+    public static async Task<int> RunAsync(IReadOnlyList<string> arguments, TextWriter log, TimeProvider time)
+    {
+        EtcdLaunchOptions options;
+        try
+        {
+            options = EtcdLaunchOptions.Parse(arguments);
+        }
+        catch (FormatException e)
+        {
+            return Fail(log, LaunchExitCode.Usage, $"{e.Message}\nusage: {EtcdLaunchOptions.Usage}");
+        }
+
+        var data = new DataDirectory(options.DataDirectory);
+        if (await new PreviousEtcdWaiter(time, log).WaitAsync(options.WaitPorts, data.Database, options.WaitTimeout) is { } held)
+            return Fail(log, LaunchExitCode.Busy, $"after {options.WaitTimeout.TotalSeconds:0} s {held}");
+
+        if (!data.HasLog && !File.Exists(options.IdentityFile))
+            await WaitForIdentityAsync(options, log, time);
+
+        // Read membership.json only after the waits above, because the agent may have written it meanwhile.
+        MemberIdentity identity;
+        try
+        {
+            identity = MemberIdentity.Load(options.IdentityFile);
+        }
+        catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException)
+        {
+            return Fail(log, LaunchExitCode.NoIdentity, $"cannot read {options.IdentityFile}: {e.Message}");
+        }
+
+        if (data.Check(identity) is { } refusal)
+            return Fail(log, refusal.Exit, refusal.Message);
+
+        data.Stamp(identity);
+        log.WriteLine(
+            $"cpctl etcd-launch: starting {identity.Name}, cluster {identity.ClusterId ?? "(new)"}, "
+                + $"member {identity.MemberId ?? "(new)"}, epoch {identity.Epoch}"
+        );
+        return await StartAsync(
+            options,
+            identity,
+            joins: identity.InitialClusterState == MemberIdentity.StateExisting && !data.HasLog,
+            log,
+            time
+        );
+    }
+
+    private static async Task<int> StartAsync(
+        EtcdLaunchOptions options,
+        MemberIdentity identity,
+        bool joins,
+        TextWriter log,
+        TimeProvider time
+    )
+    {
+        try
+        {
+            if (joins)
+            {
+                var data = new DataDirectory(options.DataDirectory);
+                if (await LearnerCatchUpRun.RunAsync(CommandFor(options, identity), data.ReceivedBytes, log, time) is { } exitCode)
+                    return exitCode;
+
+                // Skip the initial corruption check, as etcd does for a new member: the data has just come from the peers.
+                identity = identity with { SkipsContentCheck = true };
+            }
+
+            await log.FlushAsync();
+            throw LaunchLibC.Execute(CommandFor(options, identity));
+        }
+        catch (Win32Exception e)
+        {
+            return Fail(
+                log,
+                LaunchExitCode.ExecFailed,
+                $"cannot execute {options.Command[0]}: {new Win32Exception(e.NativeErrorCode).Message}"
+            );
+        }
+    }
+
+    /// <summary>
+    /// Builds etcd's command line: the arguments from the pod's manifest, followed by the flags that identify this member. etcd ignores the
+    /// initial-cluster settings once it has data.
+    /// </summary>
+    internal static IReadOnlyList<string> CommandFor(EtcdLaunchOptions options, MemberIdentity identity) =>
+        [
+            .. identity.SkipsContentCheck ? EtcdFlags.WithoutContentCheck(options.Command) : options.Command,
+            $"--data-dir={options.DataDirectory}",
+            $"--name={identity.Name}",
+            $"--initial-advertise-peer-urls={identity.PeerUrl}",
+            $"--initial-cluster={identity.InitialCluster}",
+            $"--initial-cluster-state={identity.InitialClusterState}",
+            $"--initial-cluster-token={identity.InitialClusterToken}",
+        ];
+
+    /// <summary>
+    /// Waits a limited time for membership.json, in which the agent names the etcd member to start as. The file may come late, because a
+    /// cluster's first node starts its etcd container before that member has been added to the cluster.
+    /// </summary>
+    private static async Task WaitForIdentityAsync(EtcdLaunchOptions options, TextWriter log, TimeProvider time)
+    {
+        log.WriteLine($"cpctl etcd-launch: waiting up to {options.WaitTimeout.TotalSeconds:0} s for {options.IdentityFile}");
+        var start = time.GetTimestamp();
+        while (!File.Exists(options.IdentityFile) && time.GetElapsedTime(start) < options.WaitTimeout)
+            await Task.Delay(PreviousEtcdWaiter.Poll, time);
+    }
+
+    private static int Fail(TextWriter log, LaunchExitCode exit, string message)
+    {
+        log.WriteLine($"cpctl etcd-launch: {message} (exit {(int)exit}, {exit})");
+        return (int)exit;
+    }
+}

@@ -1,7 +1,0 @@
-using Tomlyn.Model;
-using Tomlyn.Serialization;
-
-namespace Cpctl.Machines.Configuration;
-
-[TomlSerializable(typeof(TomlTable))]
-internal sealed partial class ContainerdToml : TomlSerializerContext;

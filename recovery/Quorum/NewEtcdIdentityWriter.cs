@@ -1,0 +1,29 @@
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Launch;
+
+namespace Cpctl.Recovery.Quorum;
+
+/// <summary>
+/// Records on disk that the node's etcd member belongs to the recovered or restored cluster. membership.json is written last; from then on
+/// cpctl starts etcd only with the new data.
+/// </summary>
+internal sealed class NewEtcdIdentityWriter(RecoveryContext recovery)
+{
+    /// <param name="phase">The phase name under which the journal records that the old member's identity files were archived.</param>
+    /// <param name="epoch">The epoch of the new etcd.</param>
+    public void Write(string phase, long epoch)
+    {
+        var member = recovery.Member;
+        var identity = MemberIdentity.First(member.Name, member.PeerUrl, epoch, member.Token) with
+        {
+            ClusterId = MemberId.ToText(member.ClusterId),
+            MemberId = MemberId.ToText(member.MemberId),
+            HasStarted = true,
+        };
+        if (MemberIdentity.TryLoad(recovery.Paths.MembershipFile) is { } old && old.ClusterId != identity.ClusterId)
+            recovery.Record(phase, "archived-identity", recovery.Archive.Move(recovery.Paths.MembershipFile));
+
+        new DataDirectory(recovery.Paths.EtcdDataDirectory).Stamp(identity);
+        identity.Save(recovery.Paths.MembershipFile);
+    }
+}

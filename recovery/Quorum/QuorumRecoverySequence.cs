@@ -1,0 +1,67 @@
+using Cpctl.Api.Contract.Text;
+using Cpctl.Bootstrap.Members;
+using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Cri;
+using Cpctl.NodeLocal.Host;
+using Cpctl.NodeLocal.Phases;
+using Cpctl.Recovery.Quorum.Phases;
+using Cpctl.Recovery.Restore;
+
+namespace Cpctl.Recovery.Quorum;
+
+/// <summary>
+/// The phases that take a node whose etcd has lost its quorum to a serving single-node control plane. Rerunning resumes after an
+/// interruption at any point.
+/// </summary>
+internal sealed class QuorumRecoverySequence(NodeServices services, ICri cri, QuorumObserver reader)
+{
+    /// <returns>The message for the user.</returns>
+    public async Task<string> RunAsync(
+        SavedRecoverySettings record,
+        NodeIdentity node,
+        IPhaseProgress progress,
+        CancellationToken cancellationToken
+    )
+    {
+        using var journal = new Journal(services.Paths.RecoveryJournal, services.Time);
+        var recovery = new RecoveryContext(record.Token, node, journal, services.Paths, services.Host, cri, services.Time);
+        await new PhaseRunner(journal, progress).RunAsync(
+            [
+                new PreflightPhase(recovery, record, CheckAsync),
+                new StopPhase(recovery),
+                new CopyEtcdDataPhase(recovery),
+                new ReplayWalPhase(recovery),
+                new ReplaceDataPhase(recovery, record.KnownEpoch, CheckAsync) { PausesBackups = record.PausesBackups },
+                new StartPhase(recovery),
+                new RelaxAdmissionPhase(services.Paths, services.Time, isNewMachine: false),
+                new DonePhase(recovery),
+            ],
+            cancellationToken
+        );
+        await KubeProxyRestart.RunAsync(cri, cancellationToken);
+        return Result(node, record, journal) + (record.PausesBackups ? "Backups are paused until `cpctl backup resume`.\n" : "");
+
+        Task CheckAsync(CancellationToken cancellationToken) => reader.CheckAsync(record, cancellationToken);
+    }
+
+    private string Result(NodeIdentity node, SavedRecoverySettings record, Journal journal)
+    {
+        var ours = journal.Entries.Where(entry => entry.Time >= record.BegunAt).ToList();
+        var log = ours.LastOrDefault(entry => entry is { Phase: RecoverPhaseNames.Copy, Step: not null })?.Detail;
+        var data = ours.LastOrDefault(entry => entry is { Phase: RecoverPhaseNames.Data, Step: "built" })?.Detail;
+        var before = ours.LastOrDefault(entry => entry is { Phase: RecoverPhaseNames.Data, Step: "archived" })?.Detail;
+        return TerminalLine.Of(
+            $"""
+
+            The API server serves again, on {node.Name} alone.
+              log    {log}
+              etcd   {data}
+              before {before ?? services.Paths.ArchiveDirectory}
+
+            Old nodes archive their data and join again by themselves when they boot. For nodes that never come back, run `kubectl delete node NAME` and
+            join new ones with the command that `cpctl token create` prints. To survive the loss of a node, a control plane needs three: add two.
+
+            """
+        );
+    }
+}

@@ -1,0 +1,49 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Recovery.Restore.Present;
+
+namespace Cpctl.Recovery.Restore.TakeOver;
+
+/// <summary>
+/// Copies the settings that grant trust or access from the running cluster to the restored one. The user's patch overrides them. Pure.
+/// </summary>
+internal static class TakeOverSettingsMerger
+{
+    /// <summary>Returns the restored ControlPlane with the running cluster's access settings; null if it has them already.</summary>
+    public static byte[]? Merge(ReadOnlySpan<byte> restored, ReadOnlySpan<byte> present, string? patch)
+    {
+        var stored = StrictJson.Parse(restored)!.AsObject();
+        var spec = Spec(stored["spec"]!.AsObject(), StrictJson.Parse(present)!["spec"]!.AsObject(), patch);
+        RestoreEtcdKeyEditor.PauseBackups(spec);
+        if (JsonNode.DeepEquals(spec, stored["spec"]))
+            return null;
+        stored["spec"] = spec;
+        if (stored["metadata"]?["generation"] is JsonValue generation)
+            stored["metadata"]!["generation"] = generation.GetValue<long>() + 1;
+        return Encoding.UTF8.GetBytes(stored.ToJsonString() + "\n");
+    }
+
+    /// <summary>Formats the list of revoked access and finished work that a restore on a new machine brings back.</summary>
+    /// <param name="present">The cluster that is taken over; null if there is none.</param>
+    public static string RevivedAccess(SecurityObjectHashes backup, SecurityObjectHashes? present, string? patch)
+    {
+        var restored = Patched(backup.ControlPlane?["spec"] as JsonObject ?? [], patch);
+        return present?.ControlPlane?["spec"] is JsonObject now
+            ? RestoredAccessWarning.Of(backup, present, Spec(restored, now, patch), TakeOverEtcdKeys.Has)
+            : RestoredAccessWarning.Of(backup, restored);
+    }
+
+    private static JsonObject Spec(JsonObject restored, JsonObject present, string? patch)
+    {
+        var spec = SettingsKeptOnRestore.Apply(restored, Patched(present, patch), SettingsKeptOnRestore.Revocable);
+
+        // If the running cluster has no spec.updates, keep the field but set hold: removing it would undo past automatic upgrades.
+        if (present["updates"] is null && restored["updates"] is JsonObject updates)
+            spec["updates"] = SpecPatch.Merge(updates, new JsonObject { ["hold"] = true });
+        return spec;
+    }
+
+    private static JsonObject Patched(JsonObject spec, string? patch) => SpecPatch.Merge(spec, StrictJson.Parse(patch ?? "{}")!.AsObject());
+}

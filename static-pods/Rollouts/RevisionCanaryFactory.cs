@@ -1,0 +1,66 @@
+using System.Globalization;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.StaticPods.Rollouts;
+
+/// <summary>Builds the <see cref="CanaryTracker"/> for the latest revision. Pure.</summary>
+internal static class RevisionCanaryFactory
+{
+    private const string Name = "revision";
+
+    /// <param name="find">Returns a revision by its number; null if it is missing.</param>
+    public static CanaryTracker Of(
+        RolloutPlanInputs state,
+        ControlPlane cluster,
+        IReadOnlyList<ControlPlaneNode> all,
+        Func<long, Revision?> find,
+        DateTimeOffset now
+    )
+    {
+        var latest = Math.Max(state.Latest, state.HighestReferenced);
+        var id = latest.ToString(CultureInfo.InvariantCulture);
+        var staying = state.Nodes.Where(node => !node.IsLeaving).ToList();
+        var stored = (cluster.Status?.RevisionCanaries ?? []).Where(IsOfLatest).Select(canary => canary with { Id = id }).ToList();
+        var isProved = staying.Exists(node => node.LastGood == latest);
+        return new(Name, id, stored, [.. all.Where(node => staying.Exists(one => one.Name == node.Metadata.Name))], all, cluster, now)
+        {
+            Members = [.. staying.Where(node => !node.IsNew).Select(Member)],
+            IsWatched = _ => !isProved,
+        };
+
+        bool IsOfLatest(CanaryNodeRecord canary) =>
+            long.TryParse(canary.Id, CultureInfo.InvariantCulture, out var tried)
+            && !IsEverywhere(tried)
+            && (tried == latest || find(tried) is not { } before || find(latest) is not { } after || IsSameChange(before, after, staying));
+
+        // A failure no longer matters once all remaining nodes run the revision, and it must not block the next revision.
+        bool IsEverywhere(long revision) =>
+            staying.Exists(node => !node.IsNew) && staying.TrueForAll(node => node.IsNew || node.LastGood >= revision);
+
+        BatchRolloutNode Member(RolloutNode node)
+        {
+            var given = node.Target == latest || stored.Exists(canary => canary.Node == node.Name && !canary.HasLeft) ? id : null;
+            var failure = node.Failed == node.Target ? node.FailureReason ?? "no reason was given" : null;
+            return new(node.Name, IsControlPlane: true, given, node.IsCommitted ? given : null, node.Ready, node.Reachable, failure);
+        }
+    }
+
+    /// <summary>
+    /// Whether two revisions differ only in rotated keys, or in the kubelet files of added or removed nodes. Such a revision results from a
+    /// key rotation or from replacing a pool's node, so it still contains any change that failed in the earlier revision.
+    /// </summary>
+    private static bool IsSameChange(Revision before, Revision after, IEnumerable<RolloutNode> staying)
+    {
+        var shared = FilesOf(before, node: "");
+        return shared.SequenceEqual(FilesOf(after, node: ""))
+            && staying
+                .Where(node => !node.IsNew)
+                .Select(node => (Before: FilesOf(before, node.Name), After: FilesOf(after, node.Name)))
+                .All(own => own.Before.SequenceEqual(shared) || own.Before.SequenceEqual(own.After));
+    }
+
+    private static List<RevisionFile> FilesOf(Revision revision, string node) =>
+        [.. RevisionKeys.Without(NodeKubeletFiles.Of(revision.Content.Files, node))];
+}

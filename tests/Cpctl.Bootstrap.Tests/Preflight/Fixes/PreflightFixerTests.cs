@@ -1,0 +1,87 @@
+using Cpctl.Bootstrap.Preflight;
+using Cpctl.Bootstrap.Preflight.Fixes;
+using Cpctl.NodeLocal.Host;
+using Cpctl.NodeLocal.Tests;
+using Cpctl.NodeLocal.Tests.Host;
+
+namespace Cpctl.Bootstrap.Tests.Preflight.Fixes;
+
+[Trait("Category", "Unit")]
+public sealed class PreflightFixerTests : IDisposable
+{
+    private const string Fstab = "UUID=5d /    ext4 defaults 0 1\nUUID=5e none swap sw 0 0\n";
+
+    private readonly TemporaryNode _node = new();
+    private readonly FakeHost _host = new();
+
+    public void Dispose() => _node.Dispose();
+
+    [Fact]
+    public async Task Run_WrongMachine_IsRightNowAndAfterABoot()
+    {
+        var forward = TemporaryNode.Write(_node.Paths.At("proc/sys/net/ipv4/ip_forward"), "0\n");
+        Directory.CreateDirectory(_node.Paths.At("proc/sys/net/bridge"));
+        TemporaryNode.Write(_node.Paths.At("etc/fstab"), Fstab);
+        TemporaryNode.Write(_node.Paths.At("etc/cni/net.d/10-calico.conflist"), "{}");
+
+        var preview = await Fixes.PreviewAsync(Subject(), Token);
+        Assert.Equal("0\n", await File.ReadAllTextAsync(forward, Token));
+        Assert.Equal(preview, await Fixes.RunAsync(Subject(), Token));
+
+        Assert.Equal("1", await File.ReadAllTextAsync(forward, Token));
+        Assert.Contains(
+            "net.ipv4.ip_forward = 1\n",
+            await File.ReadAllTextAsync(_node.Paths.At("etc/sysctl.d/cpctl.conf"), Token),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            Fstab.Replace("UUID=5e", "# cpctl preflight --fix: UUID=5e", StringComparison.Ordinal),
+            await File.ReadAllTextAsync(_node.Paths.At("etc/fstab"), Token)
+        );
+        Assert.Equal(Fstab, await File.ReadAllTextAsync(_node.Paths.At("etc/fstab.before-cpctl"), Token));
+        Assert.Empty(Directory.EnumerateFiles(_node.Paths.At("etc/cni/net.d")));
+        Assert.Single(Directory.EnumerateFiles(_node.Paths.ArchiveDirectory));
+        Assert.Empty(await Fixes.RunAsync(Subject(), Token));
+    }
+
+    [Fact]
+    public async Task Run_ProgramMissing_SaysSoAndDoesTheRest()
+    {
+        Directory.CreateDirectory(_node.Paths.At("proc/sys/net"));
+        var done = await Fixes.RunAsync(Subject(), Token);
+        Assert.Equal("kernel-modules: could not load the kernel module br_netfilter: modprobe is not installed", done[0]);
+        Assert.Equal("br_netfilter\n", await File.ReadAllTextAsync(_node.Paths.At("etc/modules-load.d/cpctl.conf"), Token));
+    }
+
+    [Fact]
+    public async Task Run_NetworkManager_IsToldOnceAndKeepsWhatItWasTold()
+    {
+        _host.Processes.Add(new RunningProcess(7, ["/usr/sbin/NetworkManager"]));
+        Assert.Equal(2, (await Fixes.RunAsync(Subject(), Token)).Count);
+        var written = await File.ReadAllTextAsync(_node.Paths.At("etc/NetworkManager/conf.d/cpctl.conf"), Token);
+        Assert.StartsWith("[keyfile]\nunmanaged-devices+=interface-name:", written, StringComparison.Ordinal);
+        Assert.Empty(await Fixes.PreviewAsync(Subject(), Token));
+    }
+
+    [Theory]
+    [InlineData(true, "swap")]
+    [InlineData(false, "nothing")]
+    public async Task Preview_SwapThatIsWanted_IsLeftAlone(bool failsOnSwap, string ignored)
+    {
+        _host.HasSwap = true;
+        TemporaryNode.Write(_node.Paths.At("etc/fstab"), Fstab);
+        Assert.Empty(await Fixes.PreviewAsync(Subject() with { KubeletFailsOnSwap = failsOnSwap, Ignored = [ignored] }, Token));
+    }
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    private PreflightFixer Fixes => new(_host, TimeProvider.System);
+
+    private PreflightInput Subject() =>
+        new()
+        {
+            Paths = _node.Paths,
+            NodeName = "cp1",
+            NodeIp = "10.0.0.1",
+        };
+}

@@ -1,0 +1,54 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Tests.Testing;
+using Cpctl.NodeLocal.Registries;
+
+namespace Cpctl.NodeLocal.Tests.Registries;
+
+[Trait("Category", "Unit")]
+public sealed class KubeletRegistryCredentialsTests : IDisposable
+{
+    private static readonly DockerConfigCredentials Given = DockerConfigCredentials.Parse(
+        """{"auths": {"a.example.org": {"auth": "bmV3"}}, "credsStore": "pass"}"""
+    );
+
+    private readonly TempDirectory _root = new();
+
+    private NodePaths Paths => new(_root.Path);
+
+    public void Dispose() => _root.Dispose();
+
+    [Theory]
+    [InlineData(null, """{"auths": {"a.example.org": {"auth": "bmV3"}}}""")]
+    [InlineData(
+        """{"auths": {"a.example.org": {"auth": "b2xk"}, "b.example.org": {"auth": "b3RoZXI="}}, "HttpHeaders": {}}""",
+        """{"auths": {"a.example.org": {"auth": "bmV3"}, "b.example.org": {"auth": "b3RoZXI="}}, "HttpHeaders": {}}"""
+    )]
+    public void Add_Credentials_ReplaceThoseOfTheirRegistryAlone(string? before, string after)
+    {
+        if (before is not null)
+            Write(before);
+        Assert.True(Add());
+        Assert.False(Add());
+        Assert.True(JsonNode.DeepEquals(JsonNode.Parse(after), JsonNode.Parse(File.ReadAllText(Paths.RegistryCredentialsFile))));
+        Assert.Equal(FileModes.Secret, File.GetUnixFileMode(Paths.RegistryCredentialsFile));
+    }
+
+    [Theory]
+    [InlineData("no json")]
+    [InlineData("[]")]
+    public void Add_FileThatNobodyCanRead_IsArchived(string before)
+    {
+        Write(before);
+        Assert.True(Add());
+        Assert.Equal(before, File.ReadAllText(Assert.Single(Directory.GetFiles(Paths.ArchiveDirectory))));
+        Assert.NotNull(DockerConfigCredentials.Read(Paths.RegistryCredentialsFile).For("a.example.org/etcd:1"));
+    }
+
+    private bool Add() => new KubeletRegistryCredentials(Paths, TimeProvider.System).Add(Given);
+
+    private void Write(string text)
+    {
+        Directory.CreateDirectory(Paths.KubeletDirectory);
+        File.WriteAllText(Paths.RegistryCredentialsFile, text);
+    }
+}

@@ -1,0 +1,210 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.KubeClient.Resilience;
+using Cpctl.NodeLocal.Host;
+using Cpctl.StaticPods.Rollouts;
+using Cpctl.Workstation.Files;
+using Cpctl.Workstation.Hosts;
+using Cpctl.Workstation.OnNode;
+
+namespace Cpctl.Workstation.Apply;
+
+/// <summary>Applies the cluster file's images, kubelet, objects and endpoint to a running cluster, and waits for the rollout.</summary>
+/// <param name="limit">How long to follow the rollout; null not to wait for it.</param>
+internal sealed class ClusterSpecApplier(
+    ClusterFile file,
+    ApplyAndRecoverSteps run,
+    KubectlHost apiHost,
+    bool isDryRun,
+    TimeSpan? limit,
+    TimeProvider time
+)
+{
+    /// <summary>
+    /// How long the rollout status is treated as stale after a new kubelet was copied to the hosts (staged). Its rollout is requested by an
+    /// annotation, which does not change metadata.generation, so observedGeneration can't show that the operator has seen it.
+    /// </summary>
+    private static readonly TimeSpan NoticedWithin = TimeSpan.FromSeconds(20);
+
+    /// <summary>The timestamp at which this run requested the rollout of a kubelet that it uploaded; null if it has not.</summary>
+    private long? _stagedAt;
+
+    private bool _hasWaited;
+
+    private bool IsStatusStale => _stagedAt is { } at && time.GetElapsedTime(at) < NoticedWithin;
+
+    /// <summary>The version that the cluster is to run: the file's, unless an automatic update has gone beyond it. Pure.</summary>
+    public static string VersionOf(ControlPlaneSpec spec, string? running) =>
+        running is not null && (spec.Version.Length == 0 || (spec.Updates is not null && EffectiveSpec.IsLater(running, spec.Version)))
+            ? running
+            : spec.Version;
+
+    /// <summary>
+    /// Whether the API endpoint must first move to the node's own address, so that the operator can drop a virtual IP that the file no
+    /// longer has. This is automatic only with one node: with more, clients may depend on the virtual IP. Pure.
+    /// </summary>
+    public static bool LeavesVirtualAddress(ClusterResponse found, ControlPlaneSpec spec) =>
+        found is { Members.Count: 1, VirtualEndpoint: { } address } && !spec.VirtualAddresses.Contains(address, StringComparer.Ordinal);
+
+    /// <param name="found">The cluster's answer to a dry run of applying the file's objects.</param>
+    /// <returns>The cluster's state afterwards.</returns>
+    public async Task<ClusterResponse> ApplyAsync(ClusterResponse found, CancellationToken cancellationToken)
+    {
+        var endpoint = found.Endpoint;
+        var wanted = endpoint is null ? null : HostCompatibility.Endpoint(run.Fleet.Hosts, file.Spec);
+        if (wanted is not null && wanted != endpoint && LeavesVirtualAddress(found, file.Spec))
+        {
+            endpoint = new NodeNaming("", found.Members[0].Ip).Endpoint(ComponentPorts.ApiServer);
+            await MoveAsync(endpoint, cancellationToken);
+            found = await apiHost.AskAsync(run.Request(isDryRun ? null : file.Objects, isDryRun: true), cancellationToken);
+            if (isDryRun)
+                run.Notes.Add("The file's settings can be checked only when the endpoint has left the virtual address.");
+        }
+
+        if (RequireAccepted(found).Refusals.Count > 0)
+            run.Notes.Add($"No setting or pool is applied while the cluster refuses changes: {string.Join(' ', found.Refusals)}");
+
+        // Open firewalls first, because a rollout or a promotion may need further ports.
+        await Fleet.EachAsync(run.Fleet.Working, host => run.Setup.OpenFirewallAsync(host, cancellationToken), cancellationToken);
+
+        // Set the proxy before a rollout pulls images. That restarts the container runtime, so change one node at a time.
+        foreach (var node in run.Fleet.Working.Where(host => host.IsNode).ToList())
+            await Fleet.EachAsync([node], host => run.Setup.SetProxyAsync(host, cancellationToken), cancellationToken);
+        var version = VersionOf(file.Spec, found.Version);
+        await StageAsync(found, version, cancellationToken);
+        var answer = isDryRun
+            ? found
+            : RequireAccepted(await apiHost.AskAsync(run.Request(file.Objects, isDryRun: false), cancellationToken));
+        run.Changes.AddRange(answer.Changes);
+        _stagedAt = run.Fleet.Hosts.Any(host => host.StagedKubelet is not null) ? time.GetTimestamp() : null;
+        if (wanted is not null && wanted != endpoint)
+            await MoveAsync(wanted, cancellationToken);
+        if (isDryRun || (answer.Version ?? version) == version || run.Fleet.Working.All(host => host.IsNode))
+            return answer;
+
+        // Upgrade before hosts join, because their kubelet must not be newer than the API servers.
+        await FollowAsync(cancellationToken);
+        return await StateAsync(cancellationToken);
+    }
+
+    /// <summary>Follows the rollout to its end, and notes what still differs from the file.</summary>
+    /// <exception cref="CpctlException">The rollout failed, or did not end in time (exit code 1).</exception>
+    public async Task FinishAsync(CancellationToken cancellationToken)
+    {
+        var report = await FollowAsync(cancellationToken);
+        if (report.Phase != RolloutPhase.Complete || IsStatusStale)
+        {
+            var reason = report.Phase == RolloutPhase.Complete ? "kubelets are about to change" : report.Reason;
+            run.Notes.Add($"The rollout is not complete: {reason}. `cpctl rollout status --watch` follows it.");
+            return;
+        }
+
+        if (_hasWaited || run.Changes.Count > 0)
+            run.Notes.Add("The rollout is complete.");
+        var state = await StateAsync(cancellationToken);
+        var behind = state.Members.Where(member =>
+            member is { HasKubeletSource: false, Kubelet: not null } && !EffectiveSpec.IsSame(member.Kubelet, state.Version)
+        );
+        if (state.Version is not null && NameList.Of(behind.Select(member => $"{member.Name} ({member.Kubelet})")) is { Length: > 0 } names)
+        {
+            run.Notes.Add(
+                $"These kubelets are not {state.Version}: {names}. This command upgrades only {StagedKubelet.Installed} of the file's "
+                    + "hosts; for a package, set spec.kubelet.source."
+            );
+        }
+    }
+
+    private static ClusterResponse RequireAccepted(ClusterResponse answer) =>
+        !answer.IsRefused
+            ? answer
+            : throw new CpctlException(
+                ExitCode.Refused,
+                "the cluster would not accept the file's settings",
+                string.Join('\n', answer.Refusals),
+                "Correct the file, and run the same command again. No setting was changed."
+            );
+
+    private Task<ClusterResponse> StateAsync(CancellationToken cancellationToken) =>
+        apiHost.AskAsync(new ClusterRequest(null, [], IsDryRun: true), cancellationToken);
+
+    private Task StageAsync(ClusterResponse found, string version, CancellationToken cancellationToken)
+    {
+        var staging = new UpgradeStaging(run.Setup, version, time.GetUtcNow(), isDryRun, run.Warn);
+        var hasSource = found.Members.ToDictionary(
+            member => member.Name,
+            member => member.HasKubeletSource || file.Spec.Kubelet?.Source is not null,
+            StringComparer.Ordinal
+        );
+        return Fleet.EachAsync(
+            run.Fleet.Working.Where(host => host.IsNode && hasSource.ContainsKey(host.Name!)),
+            host => staging.RunAsync(host, hasSource[host.Name!], cancellationToken),
+            cancellationToken
+        );
+    }
+
+    private async Task MoveAsync(string endpoint, CancellationToken cancellationToken)
+    {
+        if (!isDryRun)
+            await apiHost.MoveEndpointAsync(endpoint, cancellationToken);
+        run.Changes.Add($"endpoint {endpoint}");
+    }
+
+    private async Task RefuseDeadlockAsync(CancellationToken cancellationToken)
+    {
+        const string remedy = "Set spec.rollout.allowOutage, or add a third control-plane host, and run the same command again.";
+        try
+        {
+            if ((await StateAsync(cancellationToken)).Deadlock is { } why)
+                throw new CpctlException(ExitCode.Refused, "the rollout can't finish with two control-plane nodes", why, remedy);
+        }
+        catch (CpctlException e) when (e.Code != ExitCode.Refused)
+        {
+            // The API may be down during a rollout. The next poll asks again.
+        }
+    }
+
+    /// <summary>Waits for the rollout's end, unless a host has failed or a node is not ready: the rollout may then never end.</summary>
+    public async Task<RolloutReport> FollowAsync(CancellationToken cancellationToken)
+    {
+        var report = await apiHost.RolloutAsync(cancellationToken);
+        if (limit is not { } longest)
+            return report;
+        if (
+            !IsOver()
+            && run.Fleet.Hosts.All(host => host.Failure is null)
+            && await StateAsync(cancellationToken) is { Members: var members }
+            && members.All(member => member.IsReady)
+        )
+        {
+            // Poll from here: a `rollout status --watch` on the host would outlive an interrupted run, and keep the host's lock.
+            _hasWaited = true;
+            await new Polling(time, TimeSpan.FromSeconds(1)).UntilAsync(
+                "the rollout",
+                longest,
+                async token =>
+                {
+                    report = await apiHost.RolloutAsync(token);
+                    if (report.Phase == RolloutPhase.RollingOut && members.Count(member => member.IsControlPlane) == 2)
+                        await RefuseDeadlockAsync(token);
+                    return IsOver() ? null : $"rollout: {report.Reason}";
+                },
+                apiHost.Host.Report,
+                "The rollout continues by itself. Run the same command again to follow it, with a longer --timeout.",
+                cancellationToken
+            );
+        }
+
+        return report.Phase != RolloutPhase.Failed || IsStatusStale
+            ? report
+            : throw new CpctlException(
+                ExitCode.Failed,
+                "the rollout has failed",
+                report.Reason,
+                "Correct the file or the cause, and run the same command again. `cpctl rollout retry` repeats a revision as it is."
+            );
+
+        bool IsOver() => !IsStatusStale && report.Phase is RolloutPhase.Complete or RolloutPhase.Failed or RolloutPhase.Paused;
+    }
+}
