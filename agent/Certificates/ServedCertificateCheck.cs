@@ -35,8 +35,8 @@ internal sealed class ServedCertificateCheck(
     public IReadOnlyList<CertificateStatus> Certificates { get; private set; } = [];
 
     /// <summary>
-    /// Creates the <see cref="INodeCredentialsPreparer"/> for the node's role, wrapped in this check. A worker gets its certificates from the
-    /// operator; a control-plane node issues them with the CA keys on its disk.
+    /// Creates the <see cref="INodeCredentialsPreparer"/> for the node's role, wrapped in this check. A worker gets its certificates from
+    /// the operator; a control-plane node issues them with the CA keys on its disk.
     /// </summary>
     /// <param name="committed">The revision that the node runs; null while there is none.</param>
     public static ServedCertificateCheck Of(

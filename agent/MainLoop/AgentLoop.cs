@@ -121,12 +121,8 @@ internal sealed class AgentLoop(
 
         if (await revisions.TryGetAsync(number, cancellationToken) is not { } target)
         {
-            statusReporter.Observed(
-                null,
-                WaitTimerKeys.ForOthers(
-                    $"revision {number} is not on this node and can't be fetched from the API server: {revisions.Problem}"
-                )
-            );
+            var why = $"revision {number} is not on this node and can't be fetched from the API server: {revisions.Problem}";
+            statusReporter.Observed(null, WaitTimerKeys.ForOthers(why));
             return null;
         }
 

@@ -139,7 +139,9 @@ internal sealed record NodeObservation
     /// <summary>The temporary etcd's data directory is still there.</summary>
     public bool HasBootstrapData { get; init; }
 
-    /// <summary>How long the agent has waited for each condition (see <see cref="WaitTimerKeys"/>) while applying the target revision.</summary>
+    /// <summary>
+    /// How long the agent has waited for each condition (see <see cref="WaitTimerKeys"/>) while applying the target revision.
+    /// </summary>
     public IReadOnlyDictionary<string, TimeSpan> Waited { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
 
     public RolloutTimeouts Settings { get; init; } = RolloutTimeouts.Default;

@@ -140,9 +140,9 @@ public sealed class ApiServerSlots : IApiServerSlots
     }
 
     /// <summary>
-    /// Sends new connections to the API server on port <paramref name="slot"/> by <see cref="ApiPortRewriteRules"/>. Only this method turns port
-    /// rewriting on for a port, because doing so for the active port would break connections that an earlier cpctl release redirected by
-    /// NAT. Uses NAT instead if the kernel refuses the rewrite rules, as newer kernels do in a user namespace.
+    /// Sends new connections to the API server on port <paramref name="slot"/> by <see cref="ApiPortRewriteRules"/>. Only this method turns
+    /// port rewriting on for a port, because doing so for the active port would break connections that an earlier cpctl release redirected
+    /// by NAT. Uses NAT instead if the kernel refuses the rewrite rules, as newer kernels do in a user namespace.
     /// </summary>
     private async Task SwitchAsync(int slot, CancellationToken cancellationToken)
     {

@@ -33,7 +33,9 @@ public static class NftProbe
             )
         );
 
-    /// <summary>The rules of <see cref="ApiPortRewriteRules"/>, for a dry run. A node whose kernel refuses them works with NAT instead.</summary>
+    /// <summary>
+    /// The rules of <see cref="ApiPortRewriteRules"/>, for a dry run. A node whose kernel refuses them works with NAT instead.
+    /// </summary>
     public static string RewriteScript =>
         $"table inet cpctl-probe {{\n{ApiPortRewriteRules.Chains(ApiServerSlots.First, [ApiServerSlots.First])}}}\n";
 }

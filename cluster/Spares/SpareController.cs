@@ -13,9 +13,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cluster.Spares;
 
 /// <summary>
-/// Executes <see cref="RoleChangePlanner"/>. It only writes requests into ControlPlaneNodes; the identity, membership and removal controllers do
-/// the rest, as for a join or a removal. It writes no Node and no pod, so webhooks for those can't delay a replacement. Runs in the leading
-/// operator.
+/// Executes <see cref="RoleChangePlanner"/>. It only writes requests into ControlPlaneNodes; the identity, membership and removal
+/// controllers do the rest, as for a join or a removal. It writes no Node and no pod, so webhooks for those can't delay a replacement. Runs
+/// in the leading operator.
 /// </summary>
 public sealed partial class SpareController : ControlPlaneController
 {

@@ -9,8 +9,8 @@ using Cpctl.Recovery.Segments;
 namespace Cpctl.Recovery.Handover;
 
 /// <summary>
-/// Chooses the files of a backup in the order in which <see cref="PointInTimeReader"/> and <see cref="BackupChangeLog"/> try them, and collects
-/// their file keys. A key is added only after the file's decrypted start has shown that it is the expected file.
+/// Chooses the files of a backup in the order in which <see cref="PointInTimeReader"/> and <see cref="BackupChangeLog"/> try them, and
+/// collects their file keys. A key is added only after the file's decrypted start has shown that it is the expected file.
 /// </summary>
 /// <param name="identities">The user's keys.</param>
 /// <param name="ask">Reads the backup, on this machine or through the node.</param>

@@ -143,7 +143,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         // With spares, keep the roles: the operator promotes workers by itself, so the roles in the file may be out of date.
         var changesRoles = FollowsFile && !found.HasSpares && _file.Spec.ControlPlane is null;
         var following = found.Members.Where(member => changesRoles && member.FollowsRole).ToList();
-        var removed = await ChangeMembersAsync(apiHost, plan, following, cancellationToken);
+        var removed = await new MembershipChanger(this, apiHost, _isDryRun, _time).RunAsync(plan, following, cancellationToken);
         var staying = plan.Unlisted.Except(removed).ToLookup(member => member.WasListed);
         foreach (var member in staying[true])
         {
@@ -233,7 +233,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         Uploads.Dispose();
     }
 
-    private static string RoleOf(RemoteHost host) => host.IsControlPlane ? NodeRoles.ControlPlane : NodeRoles.Worker;
+    internal static string RoleOf(RemoteHost host) => host.IsControlPlane ? NodeRoles.ControlPlane : NodeRoles.Worker;
 
     private async Task StoreKubeconfigAsync(KubectlHost apiHost, CancellationToken cancellationToken)
     {
@@ -242,87 +242,6 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         Notes.AddRange(KubeconfigFile.Store(_file.Kubeconfig, received, trusted, _time.GetUtcNow(), Say, server));
 
         void Say(string text) => Warn(apiHost.Host, text);
-    }
-
-    /// <param name="following">The nodes whose role is changed if the cluster file gives them another.</param>
-    /// <returns>The nodes that were removed because the cluster file does not list them.</returns>
-    private async Task<List<Member>> ChangeMembersAsync(
-        KubectlHost apiHost,
-        MembershipChanges plan,
-        List<Member> following,
-        CancellationToken cancellationToken
-    )
-    {
-        var joins = plan.Joins.Where(join => join.Host.Failure is null).ToList();
-        foreach (var member in plan.RemovedFirst)
-            await PruneAsync(apiHost, member, cancellationToken);
-        foreach (var (host, member) in joins.SelectMany(join => join.Replaces.Select(member => (join.Host, member))))
-            await Fleet.EachAsync([host], _ => RemoveAsync(apiHost, member, cancellationToken), cancellationToken);
-        await Fleet.EachAsync(
-            joins.Select(join => join.Host).Where(host => host.Failure is null),
-            host => JoinAsync(apiHost, host, cancellationToken),
-            cancellationToken
-        );
-
-        // Demote or remove healthy nodes only if no host has failed, because a failed host may be meant to replace one of them.
-        foreach (var host in MembershipChanges.InOtherRole(Fleet.Working))
-        {
-            var isSafe = !host.IsControlPlane || Fleet.Hosts.All(other => other.Failure is null);
-            if (isSafe && following.Exists(member => member.Name == host.Name))
-                await Fleet.EachAsync([host], _ => ChangeRoleAsync(apiHost, host, cancellationToken), cancellationToken);
-            else
-                Warn(host, $"the node is a {RoleOf(host)} node, unlike in the file, and stays one: see `cpctl node promote` and `demote`");
-        }
-
-        var last = Fleet.Hosts.All(host => host.Failure is null) ? plan.RemovedLast : [];
-        foreach (var member in last)
-        {
-            await PruneAsync(apiHost, member, cancellationToken);
-            Notes.Add($"If the machine of {member.Name} still runs, `cpctl reset` there archives its files and destroys its keys.");
-        }
-
-        return [.. plan.RemovedFirst, .. last];
-    }
-
-    private async Task ChangeRoleAsync(KubectlHost apiHost, RemoteHost host, CancellationToken cancellationToken)
-    {
-        var verb = host.IsControlPlane ? "demote" : "promote";
-        if (!_isDryRun)
-        {
-            apiHost.Host = apiHost.Host == host ? ControlPlaneNodes.First() : apiHost.Host;
-            await apiHost.ChangeRoleAsync(host, verb, cancellationToken);
-            await host.SurveyAsync(_time, cancellationToken);
-            host.Rest($"node {host.Name}");
-        }
-
-        host.Changes.Add(verb);
-    }
-
-    private async Task PruneAsync(KubectlHost apiHost, Member member, CancellationToken cancellationToken)
-    {
-        if (Drains && !_isDryRun)
-            await apiHost.DrainAsync(member, cancellationToken);
-        await RemoveAsync(apiHost, member, cancellationToken);
-    }
-
-    private async Task RemoveAsync(KubectlHost apiHost, Member member, CancellationToken cancellationToken)
-    {
-        if (!_isDryRun)
-            await apiHost.RemoveAsync(member, cancellationToken);
-        Changes.Add($"node {member.Name} ({member.Ip}): removed");
-        apiHost.Host.Rest($"node {apiHost.Host.Name}");
-    }
-
-    private async Task JoinAsync(KubectlHost apiHost, RemoteHost host, CancellationToken cancellationToken)
-    {
-        if (!_isDryRun)
-        {
-            await apiHost.JoinAsync(host, Setup.Ignored, cancellationToken);
-            await host.SurveyAsync(_time, cancellationToken);
-            host.Rest($"node {host.Name}");
-        }
-
-        host.Changes.Add("join");
     }
 
     private async Task VerifyAsync(KubectlHost apiHost, ClusterResponse answer, bool hasPruned, CancellationToken cancellationToken)
