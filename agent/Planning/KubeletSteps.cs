@@ -120,10 +120,12 @@ internal static class KubeletSteps
             return WaitTimerKeys.ForComponent(ComponentNames.Kubelet, "the kubelet has not restarted with its new configuration yet");
 
         if (IsOtherProgram(node))
+        {
             return WaitTimerKeys.ForComponent(
                 ComponentNames.Kubelet,
                 $"the kubelet has not started from {node.Target.KubeletBinary!.Path} yet"
             );
+        }
 
         if (node.Manifest(KubeletTestPodManifest.PodName) is not null)
         {

@@ -48,7 +48,9 @@ internal sealed class LiveKeyIndex : IBoltVisitor
             _isMeta
             && (key.SequenceEqual(EtcdMetaBucketKeys.FinishedCompaction) || key.SequenceEqual(EtcdMetaBucketKeys.ScheduledCompaction))
         )
+        {
             Revision = Math.Max(Revision, RevisionKey.Parse(value).Main);
+        }
 
         if (!_isKeys)
             return;

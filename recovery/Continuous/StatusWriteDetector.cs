@@ -21,7 +21,9 @@ internal sealed class StatusWriteDetector
             !WellKnownEtcdKeys.IsBelow(key, WellKnownEtcdKeys.ControlPlane)
             && !WellKnownEtcdKeys.IsBelow(key, WellKnownEtcdKeys.ControlPlaneNodes)
         )
+        {
             return false;
+        }
 
         var name = Encoding.UTF8.GetString(key);
         var before = _seen.Remove(name, out var seen) ? seen : (int?)null;

@@ -118,10 +118,12 @@ internal sealed class BackupRepository : IDisposable
     {
         var bundle = await BackupFileOpener.OpenAsync(_access, NameOf(baseBackup), _identities, cancellationToken);
         if (Mismatch(_bundles[baseBackup.Record.File], bundle) is not { } why)
+        {
             return (
                 bundle,
                 new SegmentChainReader(_store, baseBackup, bundle, (_, stanzas) => AgeHeader.Unwrap(stanzas, _keys), Skipped.Add)
             );
+        }
 
         bundle.Dispose();
         throw new CpctlException(ExitCode.Failed, $"{NameOf(baseBackup)} is damaged", why, "Use another copy of it, or an earlier backup.");

@@ -66,9 +66,12 @@ public sealed class MemberMaintenance(NodeServices services, Func<string, Task> 
         }
 
         if (!dryRun)
+        {
             await EtcdErrorTranslator.ExplainAsync(() =>
                 etcd.Pool.At(leader.Info.ClientUrl!).MoveLeaderAsync(target.Id, cancellationToken)
             );
+        }
+
         await SayAsync($"leadership {(dryRun ? "would move" : "moved")} from {leader.Info.Display} to {target.Info.Display}");
     }
 
@@ -87,9 +90,12 @@ public sealed class MemberMaintenance(NodeServices services, Func<string, Task> 
         foreach (var alarm in view.Alarms)
         {
             if (!dryRun)
+            {
                 await EtcdErrorTranslator.ExplainAsync(() =>
                     etcd.Pool.At(view.Leader!.Info.ClientUrl!).DisarmAsync(alarm, cancellationToken)
                 );
+            }
+
             await SayAsync(
                 $"alarm {alarm.Kind} of {view.Find(alarm.MemberId)?.Info.Display ?? MemberId.ToText(alarm.MemberId)} "
                     + $"{(dryRun ? "would be disarmed" : "disarmed; etcd raises it again at the next write if the database is still full")}"

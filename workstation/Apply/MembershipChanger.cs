@@ -14,8 +14,8 @@ internal sealed class MembershipChanger(ApplyAndRecoverSteps steps, KubectlHost 
         foreach (var member in plan.RemovedFirst)
             await PruneAsync(member, cancellationToken);
         foreach (var (host, member) in joins.SelectMany(join => join.Replaces.Select(member => (join.Host, member))))
-            await steps.Fleet.EachAsync([host], _ => RemoveAsync(member, cancellationToken), cancellationToken);
-        await steps.Fleet.EachAsync(
+            await Fleet.EachAsync([host], _ => RemoveAsync(member, cancellationToken), cancellationToken);
+        await Fleet.EachAsync(
             joins.Select(join => join.Host).Where(host => host.Failure is null),
             host => JoinAsync(host, cancellationToken),
             cancellationToken
@@ -27,7 +27,7 @@ internal sealed class MembershipChanger(ApplyAndRecoverSteps steps, KubectlHost 
             var role = ApplyAndRecoverSteps.RoleOf(host);
             var isSafe = !host.IsControlPlane || steps.Fleet.Hosts.All(other => other.Failure is null);
             if (isSafe && following.Exists(member => member.Name == host.Name))
-                await steps.Fleet.EachAsync([host], _ => ChangeRoleAsync(host, cancellationToken), cancellationToken);
+                await Fleet.EachAsync([host], _ => ChangeRoleAsync(host, cancellationToken), cancellationToken);
             else
                 steps.Warn(host, $"the node is a {role} node, unlike in the file, and stays one: see `cpctl node promote` and `demote`");
         }
