@@ -40,7 +40,7 @@ internal sealed class NodeTaskContext : IPhaseProgress, IDisposable
 
     public NodeTaskTarget Node => Task.Node;
 
-    public KubeletServiceManager Kubelet => new(Services.Host, Paths);
+    public KubeletServiceControl Kubelet => new(Services.Host, Paths);
 
     /// <summary>Stores the task's state, so that the task can resume after a reboot.</summary>
     public void Save(NodeTask task) => NodeTaskFiles.Write(Paths, Task = task);

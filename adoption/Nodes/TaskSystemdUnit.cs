@@ -19,7 +19,7 @@ public sealed class TaskSystemdUnit(NodeServices services)
     private static readonly TimeSpan FailureTimeout = TimeSpan.FromSeconds(30);
 
     private readonly NodePaths _paths = services.Paths;
-    private readonly KubeletServiceManager _systemd = new(services.Host, services.Paths);
+    private readonly KubeletServiceControl _systemd = new(services.Host, services.Paths);
 
     private string UnitFile => _paths.At($"etc/systemd/system/{Name}");
 

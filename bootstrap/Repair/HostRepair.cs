@@ -16,13 +16,13 @@ public sealed class HostRepair
     private readonly NodeServices _services;
     private readonly NodePaths _paths;
     private readonly Action<string> _log;
-    private readonly KubeletServiceManager _kubelet;
+    private readonly KubeletServiceControl _kubelet;
 
     /// <param name="log">Receives one sentence for each repair.</param>
     public HostRepair(NodeServices services, Action<string> log)
-        : this(services, new KubeletServiceManager(services.Host, services.Paths), log) { }
+        : this(services, new KubeletServiceControl(services.Host, services.Paths), log) { }
 
-    internal HostRepair(NodeServices services, KubeletServiceManager kubelet, Action<string> log) =>
+    internal HostRepair(NodeServices services, KubeletServiceControl kubelet, Action<string> log) =>
         (_services, _paths, _kubelet, _log) = (services, services.Paths, kubelet, log);
 
     /// <returns>What could not be repaired, one sentence each.</returns>

@@ -17,7 +17,7 @@ internal sealed class NodeCleaner(
     NodePaths paths,
     ICri cri,
     IApiServerSlots slots,
-    KubeletServiceManager kubelet,
+    KubeletServiceControl kubelet,
     Polling polling,
     TimeProvider time
 )

@@ -100,7 +100,7 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
             services.Paths,
             cri,
             slots,
-            new KubeletServiceManager(services.Host, services.Paths),
+            new KubeletServiceControl(services.Host, services.Paths),
             polling,
             services.Time
         );

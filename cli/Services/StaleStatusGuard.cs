@@ -33,9 +33,7 @@ internal sealed class StaleStatusGuard(IKubernetesClient api, CliConsole console
 
         // Don't wait for a new status update if an agent has already set a condition that says the operator stopped updating it.
         if (!LegacyOperatorCheck.Manages(seen) && seen.Status?.Conditions.Any(one => one.Reason == ConditionReasons.OperatorSilent) == true)
-        {
             return await ExplainAsync(renewal, cancellationToken);
-        }
 
         await console.Error.WriteLineAsync($"{renewal.Text}; checking whether an operator renews it");
         var started = time.GetTimestamp();

@@ -46,7 +46,7 @@ public sealed class KubeletPhase(Installation installation) : IPhase
             cancellationToken
         );
 
-        var kubelet = new KubeletServiceManager(installation.Host, installation.Paths);
+        var kubelet = new KubeletServiceControl(installation.Host, installation.Paths);
 
         // Write the initial files only on the first run, so that a rerun does not undo the agent's changes or deletions.
         if (!installation.Journal.IsDone(Name, FirstNodeFiles.Step))

@@ -53,7 +53,7 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
             cancellationToken
         );
 
-        var kubelet = new KubeletServiceManager(joining.Host, joining.Paths);
+        var kubelet = new KubeletServiceControl(joining.Host, joining.Paths);
 
         // Write the initial files only on the first run, so that a resumed join does not overwrite the agent's changes.
         if (!journal.IsDone(Name, FilesStep))

@@ -86,7 +86,7 @@ public sealed class KubeletConditionWaiterTests : IDisposable
         _host.HasSystemd = false;
         _host.Processes.Add(new RunningProcess(9, ["kubelet", "--config=/var/lib/kubelet/config.yaml"]));
         _time.AutoAdvanceAmount = TimeSpan.FromSeconds(30);
-        var start = new KubeletStarter(new KubeletServiceManager(_host, _node.Paths), _cri, _node.Paths, Wait());
+        var start = new KubeletStarter(new KubeletServiceControl(_host, _node.Paths), _cri, _node.Paths, Wait());
 
         var error = await Assert.ThrowsAsync<CpctlException>(() => start.EnsureAsync(new SilentProgress(), Token));
         Assert.Equal("waited 300 s for the kubelet to start a pod", error.What);

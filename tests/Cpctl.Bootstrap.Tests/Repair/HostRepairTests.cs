@@ -113,7 +113,7 @@ public sealed class HostRepairTests : IDisposable
     private Task<IReadOnlyList<string>> RepairAsync() =>
         new HostRepair(
             new NodeServices(TimeProvider.System, _host, Paths),
-            new KubeletServiceManager(_host, Paths) { Systemctl = (arguments, _) => Task.FromResult(Systemctl(arguments)) },
+            new KubeletServiceControl(_host, Paths) { Systemctl = (arguments, _) => Task.FromResult(Systemctl(arguments)) },
             _ => { }
         ).RunAsync(TestContext.Current.CancellationToken);
 

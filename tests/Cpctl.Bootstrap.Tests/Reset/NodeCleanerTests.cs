@@ -29,7 +29,7 @@ public sealed class NodeCleanerTests : IDisposable
             TemporaryNode.Write(_node.Paths.Manifest("kube-apiserver-r1"));
             _slots.Slot = 6445;
         };
-        var kubelet = new KubeletServiceManager(new FakeHost(), _node.Paths);
+        var kubelet = new KubeletServiceControl(new FakeHost(), _node.Paths);
         var time = TimeProvider.System;
 
         await new NodeCleaner(_node.Paths, _cri, _slots, kubelet, new Polling(time), time).RunAsync(
@@ -72,7 +72,7 @@ public sealed class NodeCleanerTests : IDisposable
             _node.Paths,
             _cri,
             _slots,
-            new KubeletServiceManager(new FakeHost(), _node.Paths),
+            new KubeletServiceControl(new FakeHost(), _node.Paths),
             new Polling(time),
             time
         ).RunAsync(destroyed, _ => { }, TestContext.Current.CancellationToken);
@@ -112,7 +112,7 @@ public sealed class NodeCleanerTests : IDisposable
             _node.Paths,
             _cri,
             _slots,
-            new KubeletServiceManager(new FakeHost(), _node.Paths),
+            new KubeletServiceControl(new FakeHost(), _node.Paths),
             new Polling(TimeProvider.System),
             TimeProvider.System
         ).RunAsync(destroyKeys: false, _ => { }, TestContext.Current.CancellationToken);

@@ -35,7 +35,7 @@ public sealed class RegistryRolloutTests
     [Theory]
     [InlineData(90, "old-failed-off old old", "w1 went back to its previous settings: no pull")]
     [InlineData(-1, "old-failed old old", "w1 went back to its previous settings: no pull")]
-    [InlineData(1, "old-failed-off old old", "w2 change to the new settings")]
+    [InlineData(1, "old-failed-off old old", "w2 changes to the new settings")]
     [InlineData(1, "old-failed-off new new", "w1 is not Ready, and changes when it is")]
     public void Line_FailedNode_IsPassedOverOnlyByARetryAfterItWentOff(int minutesAgo, string nodes, string expected)
     {

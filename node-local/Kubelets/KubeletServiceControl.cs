@@ -9,7 +9,7 @@ namespace Cpctl.NodeLocal.Kubelets;
 /// Starts and stops the kubelet service. Under systemd, it writes, enables and starts the units. Without systemd, the user's own process
 /// supervisor is expected to start the kubelet as soon as its configuration file and its arguments file exist.
 /// </summary>
-public sealed partial class KubeletServiceManager(IHost host, NodePaths paths)
+public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
 {
     /// <summary>The units to enable besides the kubelet: they watch for the agent's requests or a shutdown, or repair the node.</summary>
     private static readonly string[] Watches =
