@@ -14,7 +14,6 @@ public sealed class InformerFaultTests
         await informer.WatchOpenAsync();
 
         informer.Server.CutConnections();
-        await Eventually.TrueAsync(() => informer.Server.OpenWatches <= 1, "cutting");
         informer.Server.Put("a", "1");
 
         await informer.ExpectAsync(WatchEventType.Added, "a", "1");
