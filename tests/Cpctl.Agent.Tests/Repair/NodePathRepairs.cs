@@ -44,7 +44,7 @@ internal static class NodePathRepairs
             ["HostRepairTests and HostRepairWatchTests"] = "KubeletGuardFile KubeletDropInFile MachineUnitsMarker",
             ["MachineStateFilesTests"] = "MachineRequestFile MachineStateFile MachineLedgerFile",
             ["rewritten from the API within a minute"] =
-                "ControlPlaneFile ApiServersFile AdministratorsMarker RegistryCredentialsFile RegistryHostsDirectory",
+                "ControlPlaneFile ApiServersFile AdministratorsMarker RegistryCredentialsFile RegistryHostsDirectory CniConfigDirectory",
             ["holds only paths that are listed here"] =
                 "Root KubernetesDirectory StateDirectory SignersDirectory EncryptionConfigDirectory KubeletDirectory MachineDirectory "
                 + "JournalDirectory RunDirectory",
@@ -57,6 +57,6 @@ internal static class NodePathRepairs
                 + "LeftMarker KubeadmFilesDirectory NodeTaskDirectory NextRoleDirectory",
             ["written anew by each run of its writer"] = "AgentSocket KubeletStartedFile MachineReportFile MachineRunFile RepairReportFile",
             ["the node does not depend on it"] = "ArchiveDirectory EtcdArchiveDirectory",
-            ["belongs to another program"] = "KubeletShutdownFile RuntimeSocket PodLogsDirectory",
+            ["belongs to another program"] = "KubeletShutdownFile RuntimeSocket PodLogsDirectory CniDataDirectory",
         };
 }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using Cpctl.Agent.Nftables;
 using Cpctl.Agent.Slots;
 using Cpctl.Agent.Tests.Nftables;
 using Cpctl.Api.Contract.Configuration;
@@ -131,11 +132,9 @@ public sealed class ApiServerSlotsKernelTests : IDisposable
         Assert.Equal("done", await network.StandardOutput.ReadLineAsync(cancellationToken));
         using var second = StartListener(ApiServerSlots.Second, "second");
 
-        // An earlier release has led the port there, without a rule for the service.
-        await new ApiServerSlots([.. _network.Enter, "nft"], () => null, TimeProvider.System).RedirectAsync(
-            ApiServerSlots.Second,
-            cancellationToken
-        );
+        // An earlier release has led the port there by NAT, without a rule for the service.
+        var byNat = NftScript.Redirect(ComponentPorts.ApiServer, ApiServerSlots.Second, null, []);
+        await new Nft([.. _network.Enter, "nft"], TimeProvider.System).ApplyAsync(byNat, cancellationToken);
         Assert.Equal("", await ConnectAsync("10.96.0.1", 443, cancellationToken));
 
         await new ApiServerSlots([.. _network.Enter, "nft"], () => Service, TimeProvider.System).RenewAsync(
