@@ -145,7 +145,8 @@ public sealed class ApplyTests(FreshNodes fresh)
             });
             await online.CopyInAsync(workstation.FilePath, "/root/cluster.yaml", Cancel);
             await online.BashAsync(
-                "cpctl images save --config /root/cluster.yaml /root/all.tar --with /usr/bin/kubelet $(printf -- '--with %s ' /srv/packages/*.deb)"
+                "cpctl images save --config /root/cluster.yaml /root/all.tar --with /usr/bin/kubelet "
+                    + "$(printf -- '--with %s ' /srv/packages/{containerd,containernetworking-plugins,nftables,runc}_*.deb)"
             );
             await online.CopyOutAsync("/root/all.tar", workstation.PathOf("all.tar"), Cancel);
             var tarball = $"cpctl-{fresh.Toolchain.Cpctl!.Version}-linux-amd64.tar.gz";
