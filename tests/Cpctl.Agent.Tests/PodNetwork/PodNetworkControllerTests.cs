@@ -20,7 +20,7 @@ public sealed class PodNetworkControllerTests : IDisposable
     public PodNetworkControllerTests()
     {
         _machine.Run("ip link add eth0 up type veth peer name other; ip link set other up; ip addr add 10.0.1.10/24 dev eth0");
-        _machine.Run("until ip link show eth0 | grep -q 'state UP'; do sleep 0.02; done");
+        _machine.WaitForLink();
         _api.Put(ResourceTypes.Nodes, TestMachine.Node("a", "10.0.1.10", "10.244.0.0/24"));
         _api.Put(ResourceTypes.Nodes, TestMachine.Node("b", "10.0.1.11", "10.244.1.0/24"));
         _nodes = new(_api, ResourceTypes.Nodes, new InformerOptions(), TimeProvider.System, NullLogger.Instance);

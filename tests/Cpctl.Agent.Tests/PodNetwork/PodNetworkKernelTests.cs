@@ -50,7 +50,7 @@ public sealed class PodNetworkKernelTests : IDisposable
             _router.Run($"ip link add v{number} up master br{subnet} type veth peer name eth0 netns {machine.ProcessId}");
             machine.Run($"ip addr add {four}/24 dev eth0; ip addr add {six}/64 dev eth0; ip link set eth0 up");
             machine.Run($"ip route add default via 10.0.{subnet}.1; ip -6 route add default via fd00:{subnet}::1");
-            machine.Run("until ip link show eth0 | grep -q 'state UP'; do sleep 0.02; done");
+            machine.WaitForLink();
             _nodes.Add(TestMachine.Node($"n{number}", $"{four} {six}", $"10.244.{number}.0/24 fd00:244:0:1{number}::/64"));
         }
     }

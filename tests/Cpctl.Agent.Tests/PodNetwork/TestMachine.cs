@@ -63,6 +63,9 @@ internal sealed class TestMachine : IPodRoutes, IDisposable
 
     public void Remove() => Inside(_routes.Remove);
 
+    /// <summary>Waits until eth0 has a carrier, which the kernel reports a moment after the link is set up.</summary>
+    public void WaitForLink() => Run("""timeout 60 sh -c 'until ip link show eth0 | grep -q "state UP"; do sleep 0.02; done'""");
+
     public string Run(string command)
     {
         string[] all = [.. _network.Enter, "sh", "-ec", command];
