@@ -34,10 +34,7 @@ internal static class RestoreObjectsCommand
         );
         var (past, objects) = (new BackupBrowseOptions(command), new ObjectFilterOptions(command));
         var into = command.AddText("--into", "NAME", "Restore the objects of one --namespace into this namespace instead.");
-        var overwrite = command.AddFlag("--overwrite", "Replace existing objects that differ from the backup.");
-        var created = command.AddFlag("--show-created", "Include the objects that are created in the diff.");
-        var yes = command.AddOption(CommonOptions.Yes());
-        var dryRun = command.AddOption(CommonOptions.DryRun("Show the plan and the differences. Changes nothing."));
+        var options = new ObjectRestoreOptions(command);
 
         // Reject options placed before "objects": the parser would give a --dry-run there to the parent command, which ignores it.
         command.Validators.Add(result =>
@@ -54,16 +51,10 @@ internal static class RestoreObjectsCommand
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var arguments = new ObjectRestoreArguments(
-                    await past.SourceAsync(services, parsed, cancellationToken),
-                    objects.Selection(parsed),
-                    parsed.GetValue(into),
-                    parsed.GetValue(overwrite),
-                    parsed.GetValue(yes),
-                    parsed.GetValue(dryRun)
-                )
+                var source = await past.SourceAsync(services, parsed, cancellationToken);
+                var arguments = options.Arguments(parsed, source, objects.Selection(parsed)) with
                 {
-                    ShowCreated = parsed.GetValue(created),
+                    Into = parsed.GetValue(into),
                     ShowSecrets = objects.ShowsSecrets(parsed),
                 };
                 var dialog = new ConsoleDialog(services, "restore objects");

@@ -37,7 +37,7 @@ internal static class ObjectRestorePlan
                 .ThenBy(one => one.Past.Name.ToString(), StringComparer.Ordinal)
         )
         {
-            ordered.Add(step.Unless(refused));
+            ordered.Add(step.Unless(refused) with { Wave = RestoreOrder.Wave(step.Past.Kind) });
             if (ordered[^1].Action == ObjectRestoreAction.Refuse)
                 refused.Add(step.Past.Name);
         }
@@ -115,6 +115,12 @@ internal sealed record ObjectRestoreStep(ObjectRestoreAction Action, ApiObject P
 {
     /// <summary>The missing Secrets, ConfigMaps and PVCs that this object owns. Its controller would replace any not restored.</summary>
     public IReadOnlyList<ObjectName> Owns { get; init; } = [];
+
+    /// <summary>Steps of one wave may run concurrently. Waves run in ascending order.</summary>
+    public int Wave { get; init; }
+
+    /// <summary>The objects of earlier waves without which this one must not be created.</summary>
+    public IReadOnlyList<ObjectName> Needs { get; init; } = [];
 
     public bool Writes =>
         Action is ObjectRestoreAction.Create or ObjectRestoreAction.Overwrite or ObjectRestoreAction.Bind or ObjectRestoreAction.Link;

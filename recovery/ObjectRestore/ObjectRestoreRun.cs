@@ -28,11 +28,30 @@ public sealed class ObjectRestoreRun(
             throw objection;
 
         // Read the objects and stop the backup's temporary API server before prompting, because the user may take long to answer.
-        var (moment, objects) = await past.ReadAsync(
-            arguments.Source,
-            async served => (served, await SelectedBackupObjects.ReadAsync(served, arguments.Selection, arguments.Into, cancellationToken)),
+        await RestoreAsync(
+            await past.ReadAsync(arguments.Source, served => ReadAsync(served, arguments, cancellationToken), cancellationToken),
+            arguments,
             cancellationToken
         );
+    }
+
+    /// <summary>Restores from a backup that is already served, which needs no node.</summary>
+    internal async Task RunAsync(ServedBackup served, ObjectRestoreArguments arguments, CancellationToken cancellationToken) =>
+        await RestoreAsync(await ReadAsync(served, arguments, cancellationToken), arguments, cancellationToken);
+
+    private static async Task<(ServedBackup, SelectedBackupObjects)> ReadAsync(
+        ServedBackup served,
+        ObjectRestoreArguments arguments,
+        CancellationToken cancellationToken
+    ) => (served, await SelectedBackupObjects.ReadAsync(served, arguments.Selection, arguments.Into, cancellationToken));
+
+    private async Task RestoreAsync(
+        (ServedBackup, SelectedBackupObjects) read,
+        ObjectRestoreArguments arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        var (moment, objects) = read;
         using var client = connect();
         var writer = new RestoredObjectWriter(client, objects.Kinds, time);
         var observed = await ApiErrorTranslator.ExplainAsync(() => writer.ObserveAsync(objects.Candidates, cancellationToken));
@@ -89,6 +108,17 @@ public sealed record ObjectRestoreArguments(
     public bool ShowCreated { get; init; }
 
     public bool ShowSecrets { get; init; }
+
+    /// <summary>Whether the missing objects that the selected ones need or own are restored too.</summary>
+    public bool WithDependencies { get; init; }
+
+    public bool AllowDataLoss { get; init; }
+
+    /// <summary>Whether custom resources get their status back.</summary>
+    public bool KeepStatus { get; init; }
+
+    /// <summary>Describes the deletion of the one selected object. If set, all that this deletion took along is restored too.</summary>
+    public string? Deletion { get; init; }
 
     /// <returns>Why the arguments conflict; null if they are valid.</returns>
     internal CpctlException? Objection() =>
