@@ -22,18 +22,19 @@ internal sealed class ClusterSpecApplier(
     TimeProvider time
 )
 {
-    /// <summary>
-    /// How long the rollout status is treated as stale after a new kubelet was copied to the hosts (staged). Its rollout is requested by an
-    /// annotation, which does not change metadata.generation, so observedGeneration can't show that the operator has seen it.
-    /// </summary>
-    private static readonly TimeSpan NoticedWithin = TimeSpan.FromSeconds(20);
+    /// <summary>How long a failure may still be that of an earlier kubelet. Staging one does not change metadata.generation.</summary>
+    private static readonly TimeSpan StaleFailureLimit = TimeSpan.FromSeconds(20);
 
-    /// <summary>The timestamp at which this run requested the rollout of a kubelet that it uploaded; null if it has not.</summary>
-    private long? _stagedAt;
+    /// <summary>The version of the kubelet that this run copied to hosts, and when it requested its rollout; null if it has not.</summary>
+    private (string Version, long At)? _staged;
 
     private bool _hasWaited;
 
-    private bool IsStatusStale => _stagedAt is { } at && time.GetElapsedTime(at) < NoticedWithin;
+    /// <summary>Makes a complete rollout pending until the nodes that got a new kubelet run it. Pure.</summary>
+    public static RolloutReport WithKubelets(RolloutReport complete, IEnumerable<Member> staged, string version) =>
+        staged.FirstOrDefault(member => member.Kubelet is not null && !EffectiveSpec.IsSame(member.Kubelet, version)) is { } behind
+            ? new(complete.LatestRevision, RolloutPhase.Pending, $"{behind.Name} does not run kubelet {version}", Paused: false, [])
+            : complete;
 
     /// <summary>The version that the cluster is to run: the file's, unless an automatic update has gone beyond it. Pure.</summary>
     public static string VersionOf(ControlPlaneSpec spec, string? running) =>
@@ -78,7 +79,7 @@ internal sealed class ClusterSpecApplier(
             ? found
             : RequireAccepted(await apiHost.AskAsync(run.Request(file.Objects, isDryRun: false), cancellationToken));
         run.Changes.AddRange(answer.Changes);
-        _stagedAt = run.Fleet.Hosts.Any(host => host.StagedKubelet is not null) ? time.GetTimestamp() : null;
+        _staged = run.Fleet.Hosts.Any(host => host.StagedKubelet is not null) ? (version, time.GetTimestamp()) : null;
         if (wanted is not null && wanted != endpoint)
             await MoveAsync(wanted, cancellationToken);
         if (isDryRun || (answer.Version ?? version) == version || run.Fleet.Working.All(host => host.IsNode))
@@ -94,10 +95,9 @@ internal sealed class ClusterSpecApplier(
     public async Task FinishAsync(CancellationToken cancellationToken)
     {
         var report = await FollowAsync(cancellationToken);
-        if (report.Phase != RolloutPhase.Complete || IsStatusStale)
+        if (report.Phase != RolloutPhase.Complete)
         {
-            var reason = report.Phase == RolloutPhase.Complete ? "kubelets are about to change" : report.Reason;
-            run.Notes.Add($"The rollout is not complete: {reason}. `cpctl rollout status --watch` follows it.");
+            run.Notes.Add($"The rollout is not complete: {report.Reason}. `cpctl rollout status --watch` follows it.");
             return;
         }
 
@@ -128,6 +128,17 @@ internal sealed class ClusterSpecApplier(
 
     private Task<ClusterResponse> StateAsync(CancellationToken cancellationToken) =>
         apiHost.AskAsync(new ClusterRequest(null, [], IsDryRun: true), cancellationToken);
+
+    private async Task<RolloutReport> RolloutAsync(CancellationToken cancellationToken)
+    {
+        var report = await apiHost.RolloutAsync(cancellationToken);
+        if (report.Phase == RolloutPhase.Failed && _staged is { } recent && time.GetElapsedTime(recent.At) < StaleFailureLimit)
+            return report with { Phase = RolloutPhase.Pending };
+        if (report.Phase != RolloutPhase.Complete || _staged is not { } staged)
+            return report;
+        var names = run.Fleet.Hosts.Where(host => host.StagedKubelet is not null).Select(host => host.Name).ToList();
+        return WithKubelets(report, (await StateAsync(cancellationToken)).Members.Where(one => names.Contains(one.Name)), staged.Version);
+    }
 
     private Task StageAsync(ClusterResponse found, string version, CancellationToken cancellationToken)
     {
@@ -168,7 +179,7 @@ internal sealed class ClusterSpecApplier(
     /// <summary>Waits for the rollout's end, unless a host has failed or a node is not ready: the rollout may then never end.</summary>
     public async Task<RolloutReport> FollowAsync(CancellationToken cancellationToken)
     {
-        var report = await apiHost.RolloutAsync(cancellationToken);
+        var report = await RolloutAsync(cancellationToken);
         if (limit is not { } longest)
             return report;
         if (
@@ -185,7 +196,7 @@ internal sealed class ClusterSpecApplier(
                 longest,
                 async token =>
                 {
-                    report = await apiHost.RolloutAsync(token);
+                    report = await RolloutAsync(token);
                     if (report.Phase == RolloutPhase.RollingOut && members.Count(member => member.IsControlPlane) == 2)
                         await RefuseDeadlockAsync(token);
                     return IsOver() ? null : $"rollout: {report.Reason}";
@@ -196,7 +207,7 @@ internal sealed class ClusterSpecApplier(
             );
         }
 
-        return report.Phase != RolloutPhase.Failed || IsStatusStale
+        return report.Phase != RolloutPhase.Failed
             ? report
             : throw new CpctlException(
                 ExitCode.Failed,
@@ -205,6 +216,6 @@ internal sealed class ClusterSpecApplier(
                 "Correct the file or the cause, and run the same command again. `cpctl rollout retry` repeats a revision as it is."
             );
 
-        bool IsOver() => !IsStatusStale && report.Phase is RolloutPhase.Complete or RolloutPhase.Failed or RolloutPhase.Paused;
+        bool IsOver() => report.Phase is RolloutPhase.Complete or RolloutPhase.Failed or RolloutPhase.Paused;
     }
 }

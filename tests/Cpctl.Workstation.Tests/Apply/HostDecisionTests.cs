@@ -2,6 +2,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal;
+using Cpctl.StaticPods.Rollouts;
 using Cpctl.StaticPods.Upgrades;
 using Cpctl.Workstation.Apply;
 using Cpctl.Workstation.Files;
@@ -55,6 +56,18 @@ public sealed class HostDecisionTests
     [InlineData("v1.20.1", null, true, "v1.20.1")]
     public void Version_IsTheFiles_UnlessAnUpdateWentBeyondIt(string written, string? running, bool updates, string expected) =>
         Assert.Equal(expected, ClusterSpecApplier.VersionOf(new() { Version = written, Updates = updates ? new() : null }, running));
+
+    [Theory]
+    [InlineData("v1.33.5", RolloutPhase.Pending)]
+    [InlineData("v1.34.3", RolloutPhase.Complete)]
+    [InlineData(null, RolloutPhase.Complete)]
+    public void Rollout_AKubeletWasStaged_IsCompleteOnlyWhenEveryNodeRunsIt(string? second, RolloutPhase expected)
+    {
+        var complete = new RolloutReport(2, RolloutPhase.Complete, "", Paused: false, []);
+        Member[] staged = [Voter(1) with { Kubelet = "v1.34.3" }, Voter(2) with { Kubelet = second }];
+
+        Assert.Equal(expected, ClusterSpecApplier.WithKubelets(complete, staged, "v1.34.3").Phase);
+    }
 
     [Theory]
     [InlineData("r/a:1", "sha256:1", false)]
