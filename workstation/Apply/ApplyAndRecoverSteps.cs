@@ -61,6 +61,8 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
             .Working.Where(host => host is { IsNode: true, IsControlPlane: true, Facts.IsResetting: false })
             .OrderBy(host => host.Entry.Role == NodeRole.Worker);
 
+    private bool HasChanged => !_isDryRun && (Changes.Count > 0 || Fleet.Hosts.Any(host => host.Changes.Count > 0));
+
     private IEnumerable<AuthorityPin> KnownPins =>
         AuthorityPin.ParseOrNull(GivenPin) is { } pin ? [pin] : KubeconfigFile.PinsOf(_file.Kubeconfig);
 
@@ -159,7 +161,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
         // Store the kubeconfig only now: that tests the endpoint, and a load balancer takes a while to route to a new API server.
         await StoreKubeconfigAsync(apiHost, cancellationToken);
-        var answer = await apiHost.AskAsync(Request(objects: null, isDryRun: false), cancellationToken);
+        var answer = FollowsFile && !HasChanged ? found : await apiHost.AskAsync(Request(null, isDryRun: false), cancellationToken);
         Changes.AddRange(answer.Changes);
         await VerifyAsync(apiHost, answer, hasPruned: Drains && removed.Count > 0, cancellationToken);
     }
@@ -189,7 +191,6 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
         foreach (var host in Fleet.Working)
             host.Rest(host.IsNode ? "done" : "not a node");
-        var hasChanged = !_isDryRun && (Changes.Count > 0 || Fleet.Hosts.Any(host => host.Changes.Count > 0));
         return new ClusterRunReport(
             [
                 .. Fleet.Hosts.Select(host => new HostApplyResult(
@@ -218,7 +219,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
             ]
         );
 
-        string Reword(string text) => ClusterFileRemedyText.Of(text, hasChanged);
+        string Reword(string text) => ClusterFileRemedyText.Of(text, HasChanged);
     }
 
     public void Warn(RemoteHost host, string text)

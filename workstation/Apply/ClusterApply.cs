@@ -3,7 +3,6 @@ using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Hosts;
-using Cpctl.Workstation.OnNode;
 using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Workstation.Apply;
@@ -145,7 +144,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
     private async Task FetchBackupAsync(ApplyAndRecoverSteps run, KubectlHost apiHost, CancellationToken cancellationToken)
     {
         var note = await new BackupDownloader(file.BackupFolder, time).RunAsync(
-            async token => (await apiHost.AskAsync(new ClusterRequest(null, [], IsDryRun: true), token)).Backup,
+            async token => (apiHost.LastAnswer is { Backup.File: not null } last ? last : await apiHost.StateAsync(token)).Backup,
             [.. run.ControlPlaneNodes],
             cancellationToken
         );

@@ -87,7 +87,7 @@ internal sealed class ClusterSpecApplier(
 
         // Upgrade before hosts join, because their kubelet must not be newer than the API servers.
         await FollowAsync(cancellationToken);
-        return await StateAsync(cancellationToken);
+        return await apiHost.StateAsync(cancellationToken);
     }
 
     /// <summary>Follows the rollout to its end, and notes what still differs from the file.</summary>
@@ -103,7 +103,7 @@ internal sealed class ClusterSpecApplier(
 
         if (_hasWaited || run.Changes.Count > 0)
             run.Notes.Add("The rollout is complete.");
-        var state = await StateAsync(cancellationToken);
+        var state = _hasWaited ? await apiHost.StateAsync(cancellationToken) : apiHost.LastAnswer!;
         var behind = state.Members.Where(member =>
             member is { HasKubeletSource: false, Kubelet: not null } && !EffectiveSpec.IsSame(member.Kubelet, state.Version)
         );
@@ -126,9 +126,6 @@ internal sealed class ClusterSpecApplier(
                 "Correct the file, and run the same command again. No setting was changed."
             );
 
-    private Task<ClusterResponse> StateAsync(CancellationToken cancellationToken) =>
-        apiHost.AskAsync(new ClusterRequest(null, [], IsDryRun: true), cancellationToken);
-
     private async Task<RolloutReport> RolloutAsync(CancellationToken cancellationToken)
     {
         var report = await apiHost.RolloutAsync(cancellationToken);
@@ -137,7 +134,8 @@ internal sealed class ClusterSpecApplier(
         if (report.Phase != RolloutPhase.Complete || _staged is not { } staged)
             return report;
         var names = run.Fleet.Hosts.Where(host => host.StagedKubelet is not null).Select(host => host.Name).ToList();
-        return WithKubelets(report, (await StateAsync(cancellationToken)).Members.Where(one => names.Contains(one.Name)), staged.Version);
+        var state = await apiHost.StateAsync(cancellationToken);
+        return WithKubelets(report, state.Members.Where(member => names.Contains(member.Name)), staged.Version);
     }
 
     private Task StageAsync(ClusterResponse found, string version, CancellationToken cancellationToken)
@@ -167,7 +165,7 @@ internal sealed class ClusterSpecApplier(
         const string remedy = "Set spec.rollout.allowOutage, or add a third control-plane host, and run the same command again.";
         try
         {
-            if ((await StateAsync(cancellationToken)).Deadlock is { } why)
+            if ((await apiHost.StateAsync(cancellationToken)).Deadlock is { } why)
                 throw new CpctlException(ExitCode.Refused, "the rollout can't finish with two control-plane nodes", why, remedy);
         }
         catch (CpctlException e) when (e.Code != ExitCode.Refused)
@@ -185,7 +183,7 @@ internal sealed class ClusterSpecApplier(
         if (
             !IsOver()
             && run.Fleet.Hosts.All(host => host.Failure is null)
-            && await StateAsync(cancellationToken) is { Members: var members }
+            && await apiHost.StateAsync(cancellationToken) is { Members: var members }
             && members.All(member => member.IsReady)
         )
         {

@@ -33,6 +33,8 @@ internal sealed class KubectlHost(RemoteHost host, TimeProvider time)
     /// <summary>Reconnects to the host, which a NodePool change may reboot; null if a dropped connection ends the command.</summary>
     public Fleet? Fleet { get; set; }
 
+    public ClusterResponse? LastAnswer { get; private set; }
+
     /// <summary>Returns the first of the nodes on which the API answers.</summary>
     /// <exception cref="CpctlException">The API answers on none of them (exit code 4).</exception>
     public static async Task<(KubectlHost KubectlHost, ClusterResponse Answer)> FindAsync(
@@ -80,8 +82,11 @@ internal sealed class KubectlHost(RemoteHost host, TimeProvider time)
             );
         }
 
-        return JsonSerializer.Deserialize(result.OrThrow("using the cluster's API"), WorkstationRequestJson.Default.ClusterResponse)!;
+        var json = result.OrThrow("using the cluster's API");
+        return LastAnswer = JsonSerializer.Deserialize(json, WorkstationRequestJson.Default.ClusterResponse)!;
     }
+
+    public Task<ClusterResponse> StateAsync(CancellationToken token) => AskAsync(new(null, [], IsDryRun: true), token);
 
     /// <summary>Joins a host with a dedicated bootstrap token, which is deleted afterwards.</summary>
     public async Task JoinAsync(RemoteHost joiner, IEnumerable<string> options, CancellationToken cancellationToken)
