@@ -93,26 +93,24 @@ internal sealed record PodNetworkPlan(
     /// Lists the subnets of the Nodes. A kubelet can register its Node with any subnet, so one is ignored that is outside the cluster's or
     /// overlaps an older Node's.
     /// </summary>
-    private static List<(KubeNode Node, IPNetwork Subnet)> Owners(IPNetwork[] cluster, IReadOnlyList<KubeNode> nodes)
+    private static IEnumerable<(KubeNode Node, IPNetwork Subnet)> Owners(IPNetwork[] cluster, IReadOnlyList<KubeNode> nodes)
     {
-        List<(KubeNode Node, IPNetwork Subnet)> owners = [];
+        var taken = new SortedSet<IPNetwork>(Comparer<IPNetwork>.Create(Compare));
         foreach (var node in nodes.OrderBy(one => one.Metadata.CreationTimestamp))
         {
             foreach (var text in node.Spec?.PodCIDRs ?? [])
             {
-                if (
-                    IPNetwork.TryParse(text, out var subnet)
-                    && Array.Exists(cluster, all => Covers(all, subnet))
-                    && !owners.Exists(older => Covers(older.Subnet, subnet) || Covers(subnet, older.Subnet))
-                )
-                {
-                    owners.Add((node, subnet));
-                }
+                if (IPNetwork.TryParse(text, out var subnet) && Array.Exists(cluster, all => Covers(all, subnet)) && taken.Add(subnet))
+                    yield return (node, subnet);
             }
         }
-
-        return owners;
     }
+
+    /// <summary>Orders subnets by family and address. Those that overlap are equal, so a sorted set holds only disjoint ones.</summary>
+    private static int Compare(IPNetwork one, IPNetwork other) =>
+        Covers(one, other) || Covers(other, one) ? 0
+        : one.BaseAddress.AddressFamily != other.BaseAddress.AddressFamily ? one.BaseAddress.AddressFamily - other.BaseAddress.AddressFamily
+        : one.BaseAddress.GetAddressBytes().AsSpan().SequenceCompareTo(other.BaseAddress.GetAddressBytes());
 
     private static bool Covers(IPNetwork outer, IPNetwork inner) =>
         outer.PrefixLength <= inner.PrefixLength

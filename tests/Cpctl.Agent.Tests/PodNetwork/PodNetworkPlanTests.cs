@@ -49,6 +49,21 @@ public sealed class PodNetworkPlanTests
         );
     }
 
+    [Fact]
+    public void Of_ManyNodesOfBothFamilies_RoutesOnlySubnetsThatOverlapNoOlderOne()
+    {
+        var older = Enumerable.Range(1, 100).Select(at => FormattableString.Invariant($"10.244.{at * 2}.0/24 fd00:244:0:{at:x}::/64"));
+        string[] subnets = [.. older, "10.244.76.128/25 fd00:244:0:8::/61", "10.244.198.0/23 fd00:244:0:5::/80", "10.244.77.0/24"];
+        var others = subnets.Select(text => TestMachine.Node("b", "192.0.2.11", text));
+        KubeNode[] nodes = [_own, .. others];
+        foreach (var (at, node) in nodes.Index())
+            node.Metadata.CreationTimestamp = DateTimeOffset.UnixEpoch.AddSeconds(at);
+
+        var peers = Plan("192.0.2.10", VxlanMode.Always, nodes)!.Peers;
+
+        Assert.Equal((201, "10.244.77.0/24"), (peers.Count, peers[^1].Subnet.ToString()));
+    }
+
     [Theory]
     [InlineData("192.0.2.10", 8950)]
     [InlineData("fd00:1::10", 8930)]
