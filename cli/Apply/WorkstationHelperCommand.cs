@@ -64,7 +64,7 @@ internal static class WorkstationHelperCommand
             async (_, cancellationToken) =>
             {
                 using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
-                await KubeProxyRestart.RunAsync(cri, cancellationToken);
+                await services.Console.Out.WriteAsync(await KubeProxyRestart.RunAsync(cri, cancellationToken));
             }
         );
         var request = new Argument<string>("request");

@@ -9,7 +9,8 @@ namespace Cpctl.Recovery.Quorum;
 /// </summary>
 public static class KubeProxyRestart
 {
-    public static async Task RunAsync(ICri cri, CancellationToken cancellationToken)
+    /// <returns>A line with a warning if the runtime failed; otherwise empty.</returns>
+    public static async Task<string> RunAsync(ICri cri, CancellationToken cancellationToken)
     {
         var labels = new Dictionary<string, string>(StringComparer.Ordinal)
         {
@@ -21,10 +22,11 @@ public static class KubeProxyRestart
             var containers = await cri.ListContainersAsync(null, labels, cancellationToken);
             foreach (var container in containers.Where(one => one.State == CriContainerState.Running))
                 await cri.StopContainerAsync(container.Id, TimeSpan.FromSeconds(2), cancellationToken);
+            return "";
         }
-        catch (CriException)
+        catch (CriException e)
         {
-            // Ignore the error, because kube-proxy reconnects by itself.
+            return $"kube-proxy was not restarted: {e.Message}. It reconnects by itself; until then, Services may be out of date.\n";
         }
     }
 }

@@ -38,8 +38,8 @@ internal sealed class QuorumRecoverySequence(NodeServices services, ICri cri, Qu
             ],
             cancellationToken
         );
-        await KubeProxyRestart.RunAsync(cri, cancellationToken);
-        return Result(node, record, journal) + (record.PausesBackups ? "Backups are paused until `cpctl backup resume`.\n" : "");
+        var warning = await KubeProxyRestart.RunAsync(cri, cancellationToken);
+        return Result(node, record, journal) + warning + (record.PausesBackups ? "Backups are paused until `cpctl backup resume`.\n" : "");
 
         Task CheckAsync(CancellationToken cancellationToken) => reader.CheckAsync(record, cancellationToken);
     }

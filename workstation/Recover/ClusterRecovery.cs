@@ -235,10 +235,8 @@ public sealed class ClusterRecovery(
             _run.Notes.AddRange(said.TakeWhile(line => !line.StartsWith('[')).Select(line => $"{host.Name}: {line}"));
             host.Changes.Add("recover quorum");
 
-            // Ignore the exit code: a worker's cpctl may be too old for this command, and its kube-proxy then reconnects by itself.
-            var restart = RemoteScript.Cpctl("for-workstation", "restart-kube-proxy");
             var workers = _run.Fleet.Working.Where(one => one is { IsNode: true, IsControlPlane: false });
-            await Fleet.EachAsync(workers, one => one.RunAsync(restart, cancellationToken), cancellationToken);
+            await Fleet.EachAsync(workers, RestartKubeProxyAsync, cancellationToken);
             return;
         }
 
@@ -262,6 +260,14 @@ public sealed class ClusterRecovery(
         await restore.RunAsync(_run, cancellationToken);
         await host.SurveyAsync(time, cancellationToken);
         host.Changes.Add("restore");
+
+        // A worker's cpctl may be too old for this command. It then fails, and kube-proxy reconnects by itself.
+        async Task RestartKubeProxyAsync(RemoteHost worker)
+        {
+            var result = await worker.RunAsync(RemoteScript.Cpctl("for-workstation", "restart-kube-proxy"), cancellationToken);
+            if (result is { ExitCode: 0, Output.Length: > 0 })
+                _run.Warn(worker, result.Output.Trim());
+        }
 
         async Task<InventoryBackup> TryOpenAsync()
         {

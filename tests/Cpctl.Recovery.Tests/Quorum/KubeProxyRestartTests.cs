@@ -10,7 +10,7 @@ public sealed class KubeProxyRestartTests
     [Theory]
     [InlineData(false, "dns tenant")]
     [InlineData(true, "proxy dns tenant")]
-    public async Task Run_StopsOnlyTheClustersKubeProxy_AndNeverFails(bool isRuntimeDown, string left)
+    public async Task Run_StopsOnlyTheClustersKubeProxy_AndOnlyWarnsOfAnError(bool isRuntimeDown, string left)
     {
         var cri = new FakeCri
         {
@@ -24,8 +24,9 @@ public sealed class KubeProxyRestartTests
             Fault = isRuntimeDown ? new CriException("down", isUnreachable: true) : null,
         };
 
-        await KubeProxyRestart.RunAsync(cri, TestContext.Current.CancellationToken);
+        var warning = await KubeProxyRestart.RunAsync(cri, TestContext.Current.CancellationToken);
 
         Assert.Equal(left, string.Join(' ', cri.Pods));
+        Assert.Equal(isRuntimeDown ? "kube-proxy was not restarted: down" : "", warning.Split('.')[0]);
     }
 }
