@@ -11,7 +11,7 @@ namespace Cpctl.Recovery.Planning;
 
 /// <summary>
 /// Finds the newest backup at a location from its listing, without a key. Anybody with write access can forge a listing, so <c>cpctl
-/// recover -f</c> also opens the backup: before ranking it if it is in a bucket, and always before discarding other data.
+/// recover -f</c> also opens the backup: before ranking it where it can, and always before discarding other data.
 /// </summary>
 /// <param name="at">The point in time as the user wrote it; null for the newest.</param>
 /// <param name="cluster">The id of the cluster whose backups are wanted; null for the cluster of the newest bundle.</param>
@@ -23,6 +23,9 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
 
     /// <summary>Whether this machine's environment has an S3 access key.</summary>
     public static bool HasAccessKey => S3Environment.HasAccessKey;
+
+    /// <summary>Whether a search of a directory for the newest backup also lists every bundle, in case that one does not open.</summary>
+    public bool IncludesOlder { get; init; }
 
     /// <summary>Formats a point in time as an absolute value, which means the same later and in another time zone.</summary>
     /// <exception cref="CpctlException">Exit code 2: the text is not a point in time.</exception>
@@ -54,11 +57,13 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
             var past = await BackupCatalog.ReadAsync(store, listed.Where(bundle => bundle.Record?.Cluster == own), cancellationToken);
 
             // Accept a bundle without a metadata file on disk, where `backup create` writes none. In a bucket, it is an unverified upload.
-            var loose = listed.Where(bundle => bundle.Record is null && at is null or Latest && !BundleStoreOpener.IsBucket(place));
+            var loose = at is null or Latest && !BundleStoreOpener.IsBucket(place) ? listed : [];
             return
             [
                 .. past.BaseBackups.Count == 0 ? Array.Empty<InventoryBackup>() : [Reached(past, location, place)],
-                .. loose.Select(Alone).OrderByDescending(backup => backup.LastWrite!.Time).Take(1),
+                .. IncludesOlder
+                    ? loose.Select(Alone)
+                    : loose.Where(bundle => bundle.Record is null).Select(Alone).OrderByDescending(one => one.LastWrite!.Time).Take(1),
             ];
 
             InventoryBackup Alone(StoredBundle bundle) =>

@@ -41,6 +41,11 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
     /// </summary>
     private string StagedCpctl => $"/usr/local/bin/cpctl.{(isDryRun ? "dry-run" : "new")}";
 
+    /// <summary>Whether the host has the workstation's cpctl.</summary>
+    public bool HasCpctl(RemoteHost host) =>
+        host.Facts!["cpctl"] == uploads.HashOf(uploads.CpctlFor(host.Facts.Architecture))
+        || (!isDryRun && host.Changes.Contains("cpctl", StringComparer.Ordinal));
+
     /// <summary>Installs the workstation's cpctl on the host. On a node, this replaces only the CLI, not the agent.</summary>
     public async Task InstallCpctlAsync(RemoteHost host, CancellationToken cancellationToken)
     {

@@ -47,6 +47,9 @@ internal sealed class BackupSearch
     /// <summary>What the workstation needs to open a backup in a bucket itself; null to let a host open it.</summary>
     public BackupOpenDependencies? Access { get; init; }
 
+    /// <summary>Whether a host has this cpctl. Another release may fail to open a good backup, so its listing is used instead.</summary>
+    public Func<RemoteHost, bool> HasCpctl { get; set; } = _ => false;
+
     /// <summary>The errors from backup locations that could not be listed or verified.</summary>
     public ConcurrentQueue<string> Problems { get; } = [];
 
@@ -97,11 +100,36 @@ internal sealed class BackupSearch
         }
 
         var onHosts = new ConcurrentDictionary<RemoteHost, List<InventoryBackup>>();
-        var survey = new NewestBackupFinder(at, cluster, _time);
-        await Fleet.EachAsync(hosts, async host => onHosts[host] = await OnHostAsync(host, survey, cancellationToken), cancellationToken);
+        await Fleet.EachAsync(hosts, async one => onHosts[one] = await OnHostAsync(one, at, cluster, cancellationToken), cancellationToken);
         found.AddRange(hosts.SelectMany(host => onHosts[host]));
         if (at is null || WantsNewest)
             found.AddRange(await CopiesAsync(cluster, cancellationToken));
+        return found;
+    }
+
+    /// <summary>Opens backups, newest first by their listing, until a good one is as new as all that are left claim to be.</summary>
+    internal static async Task<List<InventoryBackup>> OpenNewestAsync(
+        IEnumerable<InventoryBackup> listed,
+        Func<InventoryBackup, Task<InventoryBackup>> open
+    )
+    {
+        var found = new List<InventoryBackup>();
+        foreach (var next in listed.OrderByDescending(backup => backup.LastWrite?.Time ?? DateTimeOffset.MaxValue))
+        {
+            var claimed = next.LastWrite?.Time;
+            if (found.Exists(one => one.Location == next.Location || (one.Damage is null && one.LastWrite?.Time >= claimed)))
+                continue;
+            try
+            {
+                found.Add(await open(next) with { Damage = null, Objection = null });
+            }
+            catch (CpctlException e)
+            {
+                // Drop the claimed revision, which would change the ranks of others. An objection, such as a gap, is the user's to resolve.
+                found.Add(next.Objection is null ? next with { LastWrite = new(claimed), Damage = $"{e.Why}. {e.Remedy}" } : next);
+            }
+        }
+
         return found;
     }
 
@@ -139,28 +167,15 @@ internal sealed class BackupSearch
     }
 
     /// <summary>Returns the newest valid bundle that <c>cpctl apply</c> has downloaded, and any newer ones that were rejected.</summary>
-    private async Task<List<InventoryBackup>> CopiesAsync(Guid? cluster, CancellationToken cancellationToken)
-    {
-        var (folder, found) = (_file.BackupFolder, new List<InventoryBackup>());
-        var bundles = Directory.Exists(folder) ? Directory.GetFiles(folder) : [];
-        foreach (var path in bundles.Where(path => NewestBackupFinder.IsBundle(path)).OrderDescending(StringComparer.Ordinal))
-        {
-            var unopened = new InventoryBackup(path, null, new LastWrite(NewestBackupFinder.TimeInName(Path.GetFileName(path))));
-            try
-            {
-                found.Add(CanOpen ? await OpenAsync(null, path, null, cluster, cancellationToken) : unopened);
-                break;
-            }
-            catch (CpctlException e)
-            {
-                found.Add(unopened with { Damage = $"{e.Why}. {e.Remedy}" });
-            }
-        }
+    private Task<List<InventoryBackup>> CopiesAsync(Guid? cluster, CancellationToken cancellationToken) =>
+        OpenNewestAsync(
+            from path in Directory.Exists(_file.BackupFolder) ? Directory.GetFiles(_file.BackupFolder) : []
+            where NewestBackupFinder.IsBundle(path)
+            select new InventoryBackup(path, null, new LastWrite(NewestBackupFinder.TimeInName(Path.GetFileName(path)))),
+            copy => CanOpen ? OpenAsync(null, copy.Location, null, cluster, cancellationToken) : Task.FromResult(copy)
+        );
 
-        return found;
-    }
-
-    private async Task<List<InventoryBackup>> OnHostAsync(RemoteHost host, NewestBackupFinder survey, CancellationToken cancellationToken)
+    private async Task<List<InventoryBackup>> OnHostAsync(RemoteHost host, string? at, Guid? cluster, CancellationToken cancellationToken)
     {
         var found = new List<InventoryBackup>();
         var directories = _file.Spec.Backup?.Destinations().Select(one => one.Directory).OfType<string>() ?? [];
@@ -170,8 +185,11 @@ internal sealed class BackupSearch
             {
                 using var folder = new RemoteBackupDir(host, directory);
                 using var store = new BundleStore(folder);
+                var verifies = CanOpen && host.Entry.Role == NodeRole.ControlPlane && HasCpctl(host);
+                var survey = new NewestBackupFinder(at, cluster, _time) { IncludesOlder = verifies };
                 var backups = await survey.OfAsync(store, directory, folder.ModifiedAt, cancellationToken);
-                found.AddRange(backups.Select(backup => backup with { Host = host.Name ?? host.Label }));
+                var listed = backups.Select(backup => backup with { Host = host.Name ?? host.Label });
+                found.AddRange(verifies ? await OpenNewestAsync(listed, VerifyAsync) : listed);
             }
             catch (CpctlException e)
             {
@@ -180,6 +198,9 @@ internal sealed class BackupSearch
         }
 
         return found;
+
+        Task<InventoryBackup> VerifyAsync(InventoryBackup backup) =>
+            new RemoteRestore(_file, RequireKey(), host, backup, _time).VerifyAsync(cluster, cancellationToken);
     }
 
     /// <summary>

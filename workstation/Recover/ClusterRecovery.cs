@@ -173,6 +173,7 @@ public sealed class ClusterRecovery(
     private async Task<(IReadOnlyList<string> Steps, IReadOnlyList<string> Rejected)> WayBackAsync(CancellationToken cancellationToken)
     {
         var hosts = await ExamineAsync(cancellationToken);
+        _search.HasCpctl = _run.Setup.HasCpctl;
         var backups = await _search.FindAsync([.. _run.Fleet.Working], Cluster, cancellationToken);
         _decision = RecoveryPlanner.Judge(
             new RecoveryInventory(hosts, backups) { At = _search.At is NewestBackupFinder.Latest ? null : _search.At }

@@ -132,6 +132,33 @@ public sealed class ProposalTests : IDisposable
         Assert.Contains("on-the-host", await folder.Folder("..").ListFoldersAsync(Cancel));
     }
 
+    [Theory]
+    [InlineData(0, "newest")]
+    [InlineData(-90, "good")]
+    [InlineData(null, "good")]
+    public async Task Search_TheNewestFileIsOlderThanListedOrDamaged_TheNewestGoodOneIsChosen(int? minutes, string chosen)
+    {
+        InventoryBackup[] listed =
+        [
+            new("oldest", null, new(Now.AddMinutes(-120), "a", 10)),
+            new("good", null, new(Now.AddMinutes(-60), "a", 20)),
+            new("newest", null, new(Now, "a", 1)),
+        ];
+
+        var found = await BackupSearch.OpenNewestAsync(
+            listed,
+            backup =>
+                backup.Location != "newest" ? Task.FromResult(backup)
+                : minutes is { } age ? Task.FromResult(backup with { LastWrite = new(Now.AddMinutes(age)) })
+                : throw new CpctlException(ExitCode.Failed, "it can't be opened", "it is cut short", "Use another.")
+        );
+
+        var decision = RecoveryPlanner.Judge(new([HostInventoryBuilder.Of(Host("cp1", 1), null)], found));
+        Assert.Equal(chosen, decision.Chosen!.Backup!.Location);
+        Assert.Equal(decision.Chosen.Backup.LastWrite!.Time, decision.Chosen.Time);
+        Assert.DoesNotContain(found, one => one.Location == "oldest");
+    }
+
     [Fact]
     public async Task Search_ACopyIsEncryptedForAnotherKey_IsNotCalledDamaged()
     {
