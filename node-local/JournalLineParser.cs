@@ -1,4 +1,4 @@
-using System.Text.Json;
+using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.NodeLocal;
 
@@ -21,16 +21,6 @@ internal static class JournalLineParser
         return entry ?? (line.LastIndexOf(Beginning, StringComparison.Ordinal) is > 0 and var at ? TryParse(line[at..]) : null);
     }
 
-    private static PhaseJournalEntry? TryParse(string line)
-    {
-        try
-        {
-            var entry = JsonSerializer.Deserialize(line, NodeJson.Default.PhaseJournalEntry);
-            return entry is { Phase: not null } ? entry : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    private static PhaseJournalEntry? TryParse(string line) =>
+        JsonRecordReader.TryRead(line, NodeJson.Default.PhaseJournalEntry) is { Phase: not null } entry ? entry : null;
 }

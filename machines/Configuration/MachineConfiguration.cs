@@ -64,22 +64,13 @@ public sealed record MachineConfiguration
     public MachineUpdatesSpec? UpdatesToInstall() => Split(Id).Update is null ? null : Spec.Updates;
 
     /// <summary>Parses the configuration without the content of Secrets; null when the text is malformed.</summary>
-    public static MachineConfiguration? Read(AssignedMachineConfig assignment)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(assignment.Configuration, MachineJson.Default.MachineConfiguration) is { } configuration
-                ? configuration with
-                {
-                    Id = assignment.Id,
-                }
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    public static MachineConfiguration? Read(AssignedMachineConfig assignment) =>
+        JsonRecordReader.TryRead(assignment.Configuration, MachineJson.Default.MachineConfiguration) is { } configuration
+            ? configuration with
+            {
+                Id = assignment.Id,
+            }
+            : null;
 
     /// <summary>Parses the configuration and decrypts its Secrets; null if the text is malformed or this node can't decrypt them.</summary>
     public static MachineConfiguration? Open(AssignedMachineConfig assignment, SealingKey key, NodeIdentity node)

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal.Cri.Protocol;
@@ -12,7 +11,7 @@ internal static class ContainerdStatusParser
 
     public static ReportedRuntimeConfig Read(StatusResponse status)
     {
-        if (!status.Info.TryGetValue("config", out var text) || Parse(text) is not { } config)
+        if (!status.Info.TryGetValue("config", out var text) || StrictJson.TryParse(text) is not JsonObject config)
             return new ReportedRuntimeConfig();
         var network = config["cni"] as JsonObject;
         var (name, runtime) = DefaultRuntime(config["containerd"] as JsonObject);
@@ -39,7 +38,7 @@ internal static class ContainerdStatusParser
 
     /// <summary>The image in a sandbox's verbose status, where containerd and CRI-O name it; null if it is not there.</summary>
     public static string? ImageOf(PodSandboxStatusResponse status) =>
-        status.Info.TryGetValue("info", out var text) ? Text(Parse(text)?["image"]) : null;
+        status.Info.TryGetValue("info", out var text) ? Text((StrictJson.TryParse(text) as JsonObject)?["image"]) : null;
 
     /// <summary>The runtime that pods use by default; its settings are null if not reported.</summary>
     private static (string Name, JsonObject? Runtime) DefaultRuntime(JsonObject? containerd)
@@ -58,18 +57,6 @@ internal static class ContainerdStatusParser
             : (runtime!["options"] as JsonObject)?["SystemdCgroup"] is JsonValue value
                 && value.TryGetValue<bool>(out var systemd)
                 && systemd;
-
-    private static JsonObject? Parse(string text)
-    {
-        try
-        {
-            return StrictJson.Parse(text) as JsonObject;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
 
     private static string? Text(JsonNode? node) =>
         node is JsonValue value && value.TryGetValue<string>(out var text) && text.Length > 0 ? text : null;

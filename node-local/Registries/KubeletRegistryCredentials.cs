@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 
@@ -33,7 +32,9 @@ public sealed class KubeletRegistryCredentials(NodePaths paths, TimeProvider tim
     }
 
     private JsonObject? Read() =>
-        File.Exists(paths.RegistryCredentialsFile) ? TryParse(File.ReadAllText(paths.RegistryCredentialsFile)) : [];
+        File.Exists(paths.RegistryCredentialsFile)
+            ? StrictJson.TryParse(File.ReadAllText(paths.RegistryCredentialsFile)) as JsonObject
+            : [];
 
     /// <returns>The file's content with the given credentials merged in; null if that changes nothing.</returns>
     private static JsonObject? Merge(JsonObject? before, DockerConfigCredentials given)
@@ -44,17 +45,5 @@ public sealed class KubeletRegistryCredentials(NodePaths paths, TimeProvider tim
         foreach (var (registry, credentials) in given.Auths)
             auths[registry] = credentials?.DeepClone();
         return JsonNode.DeepEquals(before, after) ? null : after;
-    }
-
-    private static JsonObject? TryParse(string text)
-    {
-        try
-        {
-            return StrictJson.Parse(text) as JsonObject;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
     }
 }

@@ -12,20 +12,7 @@ public sealed record NodeImageRegistries(IReadOnlyList<RegistrySpec> Cluster, st
     public string Text => JsonSerializer.Serialize(Merge(), ApiJson.Default.IReadOnlyListRegistrySpec);
 
     /// <summary>The pool's registries. A malformed value counts as none; the operator corrects it.</summary>
-    public IReadOnlyList<RegistrySpec> OfPool
-    {
-        get
-        {
-            try
-            {
-                return Pool is null ? [] : JsonSerializer.Deserialize(Pool, ApiJson.Default.IReadOnlyListRegistrySpec) ?? [];
-            }
-            catch (JsonException)
-            {
-                return [];
-            }
-        }
-    }
+    public IReadOnlyList<RegistrySpec> OfPool => JsonRecordReader.TryRead(Pool, ApiJson.Default.IReadOnlyListRegistrySpec) ?? [];
 
     /// <summary>The node's effective registries.</summary>
     public IReadOnlyList<RegistrySpec> Merge()

@@ -36,18 +36,8 @@ public sealed record PoolKubelet(string Id, KubeletSpec Settings)
     /// <summary>
     /// Parses the text of <see cref="Write"/>. Returns null if it is missing or invalid; the operator overwrites invalid text.
     /// </summary>
-    public static PoolKubelet? Read(string? text)
-    {
-        try
-        {
-            var settings = text is null ? null : JsonSerializer.Deserialize(text, ApiJson.Default.KubeletSpec);
-            return settings is null ? null : new PoolKubelet(IdOf(text)!, settings);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    public static PoolKubelet? Read(string? text) =>
+        JsonRecordReader.TryRead(text, ApiJson.Default.KubeletSpec) is { } settings ? new PoolKubelet(IdOf(text)!, settings) : null;
 
     /// <summary>The id of pool settings that were serialized by <see cref="Write"/>; null if there is no text.</summary>
     public static string? IdOf(string? text) =>

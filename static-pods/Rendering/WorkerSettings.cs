@@ -41,30 +41,20 @@ public static class WorkerSettings
     /// <summary>
     /// Returns the spec with its worker settings replaced by those that <see cref="Write"/> serialized; null if the text is malformed.
     /// </summary>
-    public static ControlPlaneSpec? Over(ControlPlaneSpec spec, string text)
-    {
-        try
-        {
-            return
-                JsonSerializer.Deserialize(text, ApiJson.Default.ControlPlaneSpec) is { Images.Cpctl: not null } given
-                && ReleaseVersion.TryParse(given.Version) is not null
-                && !text.Contains('\n', StringComparison.Ordinal)
-                ? spec with
-                {
-                    Version = given.Version,
-                    Networking = given.Networking,
-                    PodNetwork = given.PodNetwork,
-                    Kubelet = given.Kubelet,
-                    Images = given.Images,
-                    ApiServer = spec.ApiServer with { FeatureGates = given.ApiServer.FeatureGates },
-                }
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    public static ControlPlaneSpec? Over(ControlPlaneSpec spec, string text) =>
+        JsonRecordReader.TryRead(text, ApiJson.Default.ControlPlaneSpec) is { Images.Cpctl: not null } given
+        && ReleaseVersion.TryParse(given.Version) is not null
+        && !text.Contains('\n', StringComparison.Ordinal)
+            ? spec with
+            {
+                Version = given.Version,
+                Networking = given.Networking,
+                PodNetwork = given.PodNetwork,
+                Kubelet = given.Kubelet,
+                Images = given.Images,
+                ApiServer = spec.ApiServer with { FeatureGates = given.ApiServer.FeatureGates },
+            }
+            : null;
 
     /// <summary>
     /// Extracts the serialized settings from which a worker's files were rendered. Null if the files are not a worker's, or were rendered

@@ -23,19 +23,11 @@ internal static class RevisionSignatures
         );
 
     /// <returns>The signatures by CA fingerprint; null if the annotation is missing or unreadable.</returns>
-    internal static IReadOnlyDictionary<string, byte[]>? Of(Secret secret)
-    {
-        try
-        {
-            return secret.Metadata.Annotations?.GetValueOrDefault(Annotation) is { } text
-                ? JsonSerializer.Deserialize(text, RevisionJsonContext.Default.DictionaryStringByteArray)
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    internal static IReadOnlyDictionary<string, byte[]>? Of(Secret secret) =>
+        JsonRecordReader.TryRead(
+            secret.Metadata.Annotations?.GetValueOrDefault(Annotation),
+            RevisionJsonContext.Default.DictionaryStringByteArray
+        );
 
     /// <summary>The signed bytes. They start with a purpose string, so that a signature can't be reused for another kind of data.</summary>
     internal static byte[] Content(Revision revision, Guid clusterId)

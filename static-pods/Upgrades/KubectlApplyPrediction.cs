@@ -11,19 +11,8 @@ public static class KubectlApplyPrediction
     public const string LastAppliedAnnotation = "kubectl.kubernetes.io/last-applied-configuration";
 
     /// <summary>The object that <c>kubectl apply</c> was given last; null if it has never applied one.</summary>
-    public static JsonObject? LastApplied(ObjectMeta? metadata)
-    {
-        try
-        {
-            return metadata?.Annotations?.GetValueOrDefault(LastAppliedAnnotation) is { } text
-                ? StrictJson.Parse(text) as JsonObject
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    public static JsonObject? LastApplied(ObjectMeta? metadata) =>
+        StrictJson.TryParse(metadata?.Annotations?.GetValueOrDefault(LastAppliedAnnotation)) as JsonObject;
 
     /// <summary>
     /// Merges as <c>kubectl apply</c> does: an omitted field keeps its value, unless the file that was applied last had it.
