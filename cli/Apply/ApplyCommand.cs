@@ -12,16 +12,6 @@ internal static class ApplyCommand
 {
     public static Command Create(CliServices services)
     {
-        var file = new Option<string>("--filename", "-f")
-        {
-            Description = "File with the ControlPlane, the Hosts and any NodePools.",
-            HelpName = "FILE",
-            Required = true,
-        };
-        var prune = new Option<bool>("--prune") { Description = "Remove the nodes that the file does not list." };
-        var noWait = new Option<bool>("--no-wait") { Description = "Do not follow the rollout of settings and versions." };
-        var limit = DurationOption.Create("--timeout", "Stop following the rollout after this time. [default: 1h]");
-        var dryRun = CommonOptions.DryRun("Ask the hosts and the cluster, and show what would be done. Changes nothing.");
         var command = new CommandWithLongHelp(
             "apply",
             "Create or change a cluster from one file, over ssh. Run on your own machine.",
@@ -44,14 +34,14 @@ internal static class ApplyCommand
               cpctl apply -f cluster.yaml --accept-new-host-keys
               cpctl apply -f cluster.yaml --prune
             """
-        )
-        {
-            file,
-            prune,
-            noWait,
-            limit,
-            dryRun,
-        };
+        );
+        var file = command.AddRequired("--filename", "FILE", "File with the ControlPlane, the Hosts and any NodePools.", "-f");
+        var prune = command.AddFlag("--prune", "Remove the nodes that the file does not list.");
+        var noWait = command.AddFlag("--no-wait", "Do not follow the rollout of settings and versions.");
+        var limit = command.AddOption(DurationOption.Create("--timeout", "Stop following the rollout after this time. [default: 1h]"));
+        var dryRun = command.AddOption(
+            CommonOptions.DryRun("Ask the hosts and the cluster, and show what would be done. Changes nothing.")
+        );
         var ssh = new SshOptionSet(command);
         command.SetAction(
             async (parsed, cancellationToken) =>

@@ -10,37 +10,6 @@ internal static class ConfigInitCommand
 {
     public static CommandWithLongHelp Create(CliServices services)
     {
-        var file = new Argument<string>("file")
-        {
-            Description = "File to create; - for standard output.",
-            DefaultValueFactory = _ => "cluster.yaml",
-        };
-        var hosts = new Option<string[]>("--hosts")
-        {
-            Description = "Examine these machines over ssh, and list them in the file for `cpctl apply`.",
-            HelpName = "[USER@]ADDRESS",
-            AllowMultipleArgumentsPerToken = true,
-        };
-        var version = Text(
-            "--kubernetes",
-            "vX.Y.Z",
-            $"Version of Kubernetes. [default: that of the kubelet; for hosts without one, {SupportedReleases.TestedKubernetes}]"
-        );
-        var address = Text("--virtual-ip", "IP", "Free address in the nodes' network, at which clients reach the API.");
-        var endpoint = Text("--endpoint", "HOST:PORT", "Load balancer or name at which clients reach the API.");
-        var key = Text("--recovery-key", "FILE", "Where the new key for backups is created. [default: recovery.key beside the file]");
-        var recipients = new Option<string[]>("--recipient", "-r")
-        {
-            Description = "Encrypt backups to a key that you have, and create none. Repeatable.",
-            HelpName = "RECIPIENT",
-            DefaultValueFactory = _ => [],
-        };
-        var patch = Text(
-            "--patch",
-            "FILE",
-            "Further settings: a merge patch of the ControlPlane in YAML or JSON, in which null removes a field."
-        );
-        var dryRun = CommonOptions.DryRun("Print the configuration, with a placeholder for the new key, and create no file.");
         var command = new CommandWithLongHelp(
             "init",
             "Write a configuration for a new cluster.",
@@ -59,18 +28,43 @@ internal static class ConfigInitCommand
               cpctl config init prod.yaml --kubernetes v1.36.2 --endpoint api.example.org:6443 --recipient age1…
               echo 'spec: {imageRepository: registry.example.org}' | cpctl config init --patch -
             """
-        )
-        {
-            file,
-            hosts,
-            version,
-            address,
-            endpoint,
-            key,
-            recipients,
-            patch,
-            dryRun,
-        };
+        );
+        var file = command.AddArgument<string>("file", "File to create; - for standard output.");
+        file.DefaultValueFactory = _ => "cluster.yaml";
+        var hosts = command.AddOption(
+            new Option<string[]>("--hosts")
+            {
+                Description = "Examine these machines over ssh, and list them in the file for `cpctl apply`.",
+                HelpName = "[USER@]ADDRESS",
+                AllowMultipleArgumentsPerToken = true,
+            }
+        );
+        var version = command.AddText(
+            "--kubernetes",
+            "vX.Y.Z",
+            $"Version of Kubernetes. [default: that of the kubelet; for hosts without one, {SupportedReleases.TestedKubernetes}]"
+        );
+        var address = command.AddText("--virtual-ip", "IP", "Free address in the nodes' network, at which clients reach the API.");
+        var endpoint = command.AddText("--endpoint", "HOST:PORT", "Load balancer or name at which clients reach the API.");
+        var key = command.AddText(
+            "--recovery-key",
+            "FILE",
+            "Where the new key for backups is created. [default: recovery.key beside the file]"
+        );
+        var recipients = command.AddList(
+            "--recipient",
+            "RECIPIENT",
+            "Encrypt backups to a key that you have, and create none. Repeatable.",
+            "-r"
+        );
+        var patch = command.AddText(
+            "--patch",
+            "FILE",
+            "Further settings: a merge patch of the ControlPlane in YAML or JSON, in which null removes a field."
+        );
+        var dryRun = command.AddOption(
+            CommonOptions.DryRun("Print the configuration, with a placeholder for the new key, and create no file.")
+        );
         var ssh = new SshOptionSet(command);
         command.Validators.Add(result =>
         {
@@ -98,7 +92,4 @@ internal static class ConfigInitCommand
         );
         return command;
     }
-
-    private static Option<string?> Text(string name, string helpName, string description) =>
-        new(name) { Description = description, HelpName = helpName };
 }

@@ -11,37 +11,6 @@ internal static class PreflightCommand
 {
     public static Command Create(CliServices services)
     {
-        var config = new Option<string?>("--filename", "-f")
-        {
-            Description =
-                "Configuration of the cluster to create here. [default: default settings, in the version of the installed kubelet]",
-            HelpName = "FILE",
-        };
-        var join = new Option<string?>("--join")
-        {
-            Description =
-                "Check for `cpctl join` instead of `cpctl bootstrap`; with HOST:PORT, also whether the control plane answers there.",
-            HelpName = "ENDPOINT",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var worker = new Option<bool>("--worker") { Description = "With --join: check for a worker." };
-        var pods = new Option<string?>("--pod-subnet")
-        {
-            Description = "With --join: the cluster's `spec.networking.podSubnet`, which a firewall must allow.",
-            HelpName = "CIDR",
-        };
-        var podNetwork = new Option<bool>("--pod-network") { Description = "With --join: the cluster has `spec.podNetwork`." };
-        var firewall = new Option<bool>("--firewall") { Description = "With --join: check only the firewall, also on a node." };
-        var (name, ip, socket, ignore) = (
-            CommonOptions.NodeName(),
-            CommonOptions.NodeIp(),
-            CommonOptions.CriSocket(),
-            CommonOptions.Ignore()
-        );
-        var image = CommonOptions.Image();
-        var fix = new Option<bool>("--fix") { Description = "Correct what a program can correct safely, then check." };
-        var dryRun = CommonOptions.DryRun("With --fix: show what would be corrected. Changes nothing.");
-        var output = CommonOptions.Output();
         var command = new CommandWithLongHelp(
             "preflight",
             "Check whether this machine can become a node.",
@@ -60,23 +29,35 @@ internal static class PreflightCommand
               cpctl preflight --join lb.example:6443 --worker
               cpctl preflight --ignore machine-size -o json
             """
-        )
-        {
-            config,
-            join,
-            worker,
-            pods,
-            podNetwork,
-            firewall,
-            name,
-            ip,
-            image,
-            socket,
-            ignore,
-            fix,
-            dryRun,
-            output,
-        };
+        );
+        var config = command.AddText(
+            "--filename",
+            "FILE",
+            "Configuration of the cluster to create here. [default: default settings, in the version of the installed kubelet]",
+            "-f"
+        );
+        var join = command.AddText(
+            "--join",
+            "ENDPOINT",
+            "Check for `cpctl join` instead of `cpctl bootstrap`; with HOST:PORT, also whether the control plane answers there."
+        );
+        join.Arity = ArgumentArity.ZeroOrOne;
+        var worker = command.AddFlag("--worker", "With --join: check for a worker.");
+        var pods = command.AddText(
+            "--pod-subnet",
+            "CIDR",
+            "With --join: the cluster's `spec.networking.podSubnet`, which a firewall must allow."
+        );
+        var podNetwork = command.AddFlag("--pod-network", "With --join: the cluster has `spec.podNetwork`.");
+        var firewall = command.AddFlag("--firewall", "With --join: check only the firewall, also on a node.");
+        var name = command.AddOption(CommonOptions.NodeName());
+        var ip = command.AddOption(CommonOptions.NodeIp());
+        var image = command.AddOption(CommonOptions.Image());
+        var socket = command.AddOption(CommonOptions.CriSocket());
+        var ignore = command.AddOption(CommonOptions.Ignore());
+        var fix = command.AddFlag("--fix", "Correct what a program can correct safely, then check.");
+        var dryRun = command.AddOption(CommonOptions.DryRun("With --fix: show what would be corrected. Changes nothing."));
+        var output = command.AddOption(CommonOptions.Output());
         command.Validators.Add(parsed =>
         {
             var isJoin = parsed.GetResult(join) is not null;
