@@ -33,7 +33,7 @@ public sealed record FileSystemSpace(string Id, long Free)
             select fields[DeviceField]
         ).LastOrDefault() ?? "";
 
-    private static string Existing(string path)
+    internal static string Existing(string path)
     {
         path = Path.GetFullPath(path);
         while (!Directory.Exists(path))

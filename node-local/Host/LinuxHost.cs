@@ -58,11 +58,11 @@ public sealed class LinuxHost : IHost
         return found;
     }
 
-    public long FreeBytes(string path) => new DriveInfo(NearestExisting(path)).AvailableFreeSpace;
+    public long FreeBytes(string path) => FileSystemSpace.FreeIn(path);
 
     public TimeSpan MeasureFsync(string directory)
     {
-        var file = Path.Combine(NearestExisting(directory), $"{IHost.FsyncProbePrefix}{Environment.ProcessId}");
+        var file = Path.Combine(FileSystemSpace.Existing(directory), $"{IHost.FsyncProbePrefix}{Environment.ProcessId}");
         try
         {
             using var stream = new FileStream(
@@ -134,13 +134,5 @@ public sealed class LinuxHost : IHost
         return result.ExitCode == 0 ? null
             : result.Error.Trim() is { Length: > 0 } error ? error
             : $"exit code {result.ExitCode}";
-    }
-
-    private static string NearestExisting(string path)
-    {
-        var directory = Path.GetFullPath(path);
-        while (!Directory.Exists(directory))
-            directory = Path.GetDirectoryName(directory) ?? "/";
-        return directory;
     }
 }
