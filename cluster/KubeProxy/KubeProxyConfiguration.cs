@@ -10,8 +10,8 @@ namespace Cpctl.Cluster.KubeProxy;
 /// <summary>Renders kube-proxy's files under the names that kubeadm uses, because network plugins read the proxy mode from them.</summary>
 internal static class KubeProxyConfiguration
 {
-    public const string Directory = "/var/lib/kube-proxy";
-    public const string ConfigFile = "config.conf";
+    private const string Directory = "/var/lib/kube-proxy";
+    private const string ConfigFile = "config.conf";
     private const string KubeconfigFile = "kubeconfig.conf";
 
     private const string ServiceAccount = "/var/run/secrets/kubernetes.io/serviceaccount";

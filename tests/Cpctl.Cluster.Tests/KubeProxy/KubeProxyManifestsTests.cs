@@ -106,6 +106,18 @@ public class KubeProxyManifestsTests
         Assert.Equal(objects, KubeProxyManifests.Render(spec, Facts)?.Objects.Count);
     }
 
+    /// <summary>The template's text is hashed, so another order of its fields would restart every kube-proxy.</summary>
+    [Fact]
+    public void Render_PodTemplate_KeepsTheOrderOfItsFields()
+    {
+        var pod = Object(Spec(), Facts, "DaemonSet")["spec"]!["template"]!["spec"]!;
+
+        Assert.Equal("containers hostNetwork nodeSelector priorityClassName serviceAccountName tolerations volumes", Fields(pod));
+        Assert.Equal("name image imagePullPolicy command env securityContext volumeMounts readinessProbe", Fields(pod["containers"]![0]!));
+
+        static string Fields(JsonNode node) => string.Join(' ', node.AsObject().Select(one => one.Key));
+    }
+
     private static ControlPlaneSpec Spec(string version = "v1.20.2") =>
         TestSpecs.Spec(version) with
         {
