@@ -12,6 +12,31 @@ internal static class AuditPolicy
 {
     public const string FileName = "audit-policy.yaml";
 
+    private const string DefaultText = """
+        apiVersion: audit.k8s.io/v1
+        kind: Policy
+        omitStages: [RequestReceived]
+        rules:
+        - {level: None, nonResourceURLs: ["/healthz*", "/livez*", "/readyz*", /version, /metrics]}
+        # Do not audit Leases and Events: they are most of the traffic and say nothing about intent.
+        - level: None
+          resources:
+          - {group: coordination.k8s.io, resources: [leases]}
+          - {group: "", resources: [events]}
+          - {group: events.k8s.io, resources: [events]}
+        - level: Metadata
+          resources:
+          - {group: "", resources: [secrets, configmaps, serviceaccounts/token]}
+          - {group: authentication.k8s.io, resources: [tokenreviews]}
+        # Audit exec and proxy access, which lets a user act as the pod or node. Over WebSockets these requests have the verb
+        # "get": kubernetes#133515.
+        - level: Metadata
+          resources:
+          - {group: "", resources: [pods/exec, pods/attach, pods/portforward, pods/proxy, services/proxy, nodes/proxy]}
+        - {level: None, verbs: [get, list, watch]}
+        - {level: Metadata}
+        """;
+
     public static string Render(ControlPlaneSpec spec) =>
         Yaml.Write(
             JsonTree.Canonical(
@@ -19,48 +44,5 @@ internal static class AuditPolicy
             )
         );
 
-    private static JsonObject Default() =>
-        new()
-        {
-            ["apiVersion"] = "audit.k8s.io/v1",
-            ["kind"] = "Policy",
-            ["omitStages"] = JsonTree.Strings(["RequestReceived"]),
-            ["rules"] = new JsonArray(
-                None(["/healthz*", "/livez*", "/readyz*", "/version", "/metrics"]),
-                // Do not audit Leases and Events: they are most of the traffic and say nothing about intent.
-                new JsonObject
-                {
-                    ["level"] = "None",
-                    ["resources"] = new JsonArray(
-                        Resource("coordination.k8s.io", "leases"),
-                        Resource("", "events"),
-                        Resource("events.k8s.io", "events")
-                    ),
-                },
-                new JsonObject
-                {
-                    ["level"] = "Metadata",
-                    ["resources"] = new JsonArray(
-                        Resource("", "secrets", "configmaps", "serviceaccounts/token"),
-                        Resource("authentication.k8s.io", "tokenreviews")
-                    ),
-                },
-                // Audit exec and proxy access, which lets a user act as the pod or node. Over WebSockets these requests have the verb
-                // "get": kubernetes#133515.
-                new JsonObject
-                {
-                    ["level"] = "Metadata",
-                    ["resources"] = new JsonArray(
-                        Resource("", "pods/exec", "pods/attach", "pods/portforward", "pods/proxy", "services/proxy", "nodes/proxy")
-                    ),
-                },
-                new JsonObject { ["level"] = "None", ["verbs"] = JsonTree.Strings(["get", "list", "watch"]) },
-                new JsonObject { ["level"] = "Metadata" }
-            ),
-        };
-
-    private static JsonObject None(IEnumerable<string> urls) => new() { ["level"] = "None", ["nonResourceURLs"] = JsonTree.Strings(urls) };
-
-    private static JsonObject Resource(string group, params string[] resources) =>
-        new() { ["group"] = group, ["resources"] = JsonTree.Strings(resources) };
+    private static JsonObject Default() => Yaml.Read(DefaultText)!.AsObject();
 }
