@@ -1,6 +1,5 @@
 using Cpctl.Agent;
 using Cpctl.Agent.LostObjects;
-using Cpctl.Api.Contract;
 using Cpctl.Bootstrap;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Cli.Services;
@@ -23,7 +22,7 @@ namespace Cpctl.Cli.Agent;
 /// <summary><c>cpctl agent</c>: the process that runs on every node.</summary>
 internal static class AgentProcess
 {
-    public static async Task<int> RunAsync(CliServices services, CancellationToken cancellationToken)
+    public static async Task RunAsync(CliServices services, CancellationToken cancellationToken)
     {
         using var loggers = new LineLoggerFactory(services.Console.Error, services.Time);
         using var trim = new MemoryTrimmer(services.Time);
@@ -48,8 +47,6 @@ internal static class AgentProcess
         {
             // Exit normally: the kubelet is stopping the pod. The agent resumes unfinished work from its journal file at the next start.
         }
-
-        return (int)ExitCode.Done;
 
         IReadOnlyList<IController> Duties(AgentControllerContext context)
         {

@@ -13,7 +13,7 @@ internal sealed class ArchiveHandler(CliServices services)
 {
     private readonly ArchiveContents _contents = new(services.Paths);
 
-    public int List(OutputFormat format)
+    public void List(OutputFormat format)
     {
         var entries = Entries("list");
         var table = new TextTable("KIND", "ARCHIVED AT", "MB", "PATH");
@@ -37,12 +37,11 @@ internal sealed class ArchiveHandler(CliServices services)
             table.Write(services.Console.Out);
         else
             ResultWriter.Write(services.Console.Out, format, new JsonObject { ["items"] = items });
-        return (int)ExitCode.Done;
     }
 
     /// <param name="rule">Selects the entries to keep.</param>
     /// <param name="dryRun">Only prints the entries that would be removed.</param>
-    public int Prune(ArchiveRetention rule, bool dryRun)
+    public void Prune(ArchiveRetention rule, bool dryRun)
     {
         var entries = Entries("prune");
         using var only = dryRun ? null : NodeOperationLock.Take(services.Paths);
@@ -68,7 +67,6 @@ internal sealed class ArchiveHandler(CliServices services)
                     + $"archived etcd data may be the only copy and is kept"
             );
         }
-        return (int)ExitCode.Done;
     }
 
     private IReadOnlyList<ArchivedEntry> Entries(string verb)

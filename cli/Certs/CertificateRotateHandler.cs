@@ -1,5 +1,4 @@
 using System.Globalization;
-using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Cli.Progress;
@@ -18,7 +17,7 @@ internal sealed class CertificateRotateHandler(CliServices services, ClusterChoi
     /// <param name="name">The CA or key to rotate.</param>
     /// <param name="authorities">A directory with the new CA; null lets the operator generate one.</param>
     /// <param name="wait">Waits until the rotation is complete.</param>
-    public async Task<int> RunAsync(
+    public async Task RunAsync(
         string name,
         string? authorities,
         bool dryRun,
@@ -35,7 +34,7 @@ internal sealed class CertificateRotateHandler(CliServices services, ClusterChoi
         {
             foreach (var line in await rotation.CheckAsync(controlPlane, cancellationToken))
                 await services.Console.Out.WriteLineAsync(line);
-            return (int)ExitCode.Done;
+            return;
         }
 
         var id = await rotation.SendAsync(services.Time, cancellationToken);
@@ -45,7 +44,7 @@ internal sealed class CertificateRotateHandler(CliServices services, ClusterChoi
                 $"the {RotationName.Title(name)} will be rotated; "
                     + $"status.rotation of ControlPlane {ControlPlane.OnlyName} shows the progress"
             );
-            return (int)ExitCode.Done;
+            return;
         }
 
         KeyRotationStatus? done = null;
@@ -57,7 +56,6 @@ internal sealed class CertificateRotateHandler(CliServices services, ClusterChoi
             cancellationToken
         );
         await ReportAsync(done!, format);
-        return (int)ExitCode.Done;
     }
 
     private Task ReportAsync(KeyRotationStatus done, OutputFormat format)

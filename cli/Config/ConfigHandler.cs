@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Nodes;
@@ -13,7 +12,7 @@ namespace Cpctl.Cli.Config;
 /// <summary><c>cpctl config</c>: validates or migrates a configuration file, or prints it as bootstrap would complete it.</summary>
 internal sealed class ConfigHandler(CliServices services)
 {
-    public async Task<int> ValidateAsync(string file, CancellationToken cancellationToken)
+    public async Task ValidateAsync(string file, CancellationToken cancellationToken)
     {
         var (given, notes) = await ConfigFile.ValidateAsync(file, cancellationToken);
         foreach (var note in notes)
@@ -21,10 +20,9 @@ internal sealed class ConfigHandler(CliServices services)
         await services.Console.Out.WriteLineAsync($"{file} is valid: Kubernetes {given.Spec.Version}, etcd {given.Spec.EtcdVersion}");
         foreach (var line in CronScheduleText.Lines(given.Spec, services.Time.GetUtcNow()))
             await services.Console.Out.WriteLineAsync(line);
-        return (int)ExitCode.Done;
     }
 
-    public async Task<int> MigrateAsync(string file, CancellationToken cancellationToken)
+    public async Task MigrateAsync(string file, CancellationToken cancellationToken)
     {
         var (text, objects) = await ConfigFile.MigrateAsync(file, cancellationToken);
         // Filter out control characters only on a terminal, so that a redirected file keeps characters such as carriage returns.
@@ -37,10 +35,9 @@ internal sealed class ConfigHandler(CliServices services)
                 _ => $"Migrated {objects} objects to {CpctlApiGroup.Current}.",
             }
         );
-        return (int)ExitCode.Done;
     }
 
-    public async Task<int> PrintAsync(string file, string? ip, CancellationToken cancellationToken)
+    public async Task PrintAsync(string file, string? ip, CancellationToken cancellationToken)
     {
         var given = await ConfigFile.ReadNewClusterAsync(file, cancellationToken);
         using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
@@ -65,6 +62,5 @@ internal sealed class ConfigHandler(CliServices services)
                 "spec.images.cpctl is not set: this machine has no image of cpctl. bootstrap uses the image on the first node."
             );
         }
-        return (int)ExitCode.Done;
     }
 }

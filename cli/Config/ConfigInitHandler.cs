@@ -25,7 +25,7 @@ internal sealed class ConfigInitHandler(CliServices services)
     /// </summary>
     private const string Placeholder = "RECIPIENT-OF-THE-NEW-KEY";
 
-    public async Task<int> RunAsync(ConfigInitRequest request, CancellationToken cancellationToken)
+    public async Task RunAsync(ConfigInitRequest request, CancellationToken cancellationToken)
     {
         var (file, isPrinted) = (request.File, request.File == StandardOutput);
         var identity = AgeIdentity.Create();
@@ -44,7 +44,7 @@ internal sealed class ConfigInitHandler(CliServices services)
         {
             await services.Console.Out.WriteAsync(text.Replace(recipient, Placeholder, StringComparison.Ordinal));
             await services.Console.Error.WriteLineAsync("Nothing was written.");
-            return (int)ExitCode.Done;
+            return;
         }
 
         if (key is not null)
@@ -71,8 +71,6 @@ internal sealed class ConfigInitHandler(CliServices services)
                 $"The recovery key is in {key}. Store it outside the cluster: without it, nobody can open the backups."
             );
         }
-
-        return (int)ExitCode.Done;
     }
 
     private static void Check(ConfigInitRequest request, string? key)

@@ -18,19 +18,17 @@ internal sealed class EtcdStatusHandler(CliServices services)
         return (int)(view is { IsLinearizable: true, EveryVoterIsHealthy: true, Alarms.Count: 0 } ? ExitCode.Done : ExitCode.Failed);
     }
 
-    public async Task<int> ListAsync(OutputFormat format, CancellationToken cancellationToken)
+    public async Task ListAsync(OutputFormat format, CancellationToken cancellationToken)
     {
         var view = await ObserveAsync(cancellationToken);
         Write(format, view, EtcdMembersText.WriteMembers, () => EtcdMembersText.ToJson(view));
-        return (int)ExitCode.Done;
     }
 
-    public async Task<int> AlarmsAsync(OutputFormat format, CancellationToken cancellationToken)
+    public async Task AlarmsAsync(OutputFormat format, CancellationToken cancellationToken)
     {
         using var etcd = NodeEtcdAccess.Open(services);
         var view = await etcd.ObserveQuorumAsync(cancellationToken);
         Write(format, view, EtcdMembersText.WriteAlarms, () => new JsonObject { ["items"] = EtcdMembersText.AlarmsToJson(view) });
-        return (int)ExitCode.Done;
     }
 
     private async Task<ClusterView> ObserveAsync(CancellationToken cancellationToken)

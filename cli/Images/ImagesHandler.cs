@@ -13,7 +13,7 @@ namespace Cpctl.Cli.Images;
 /// <summary><c>cpctl images</c>: lists, pulls, saves and loads the images that a control-plane node needs.</summary>
 internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
 {
-    public async Task<int> ListAsync(ImageSelection selection, OutputFormat format, CancellationToken cancellationToken)
+    public async Task ListAsync(ImageSelection selection, OutputFormat format, CancellationToken cancellationToken)
     {
         using var cri = Runtime();
         var images = await NeededAsync(selection, cri, cancellationToken);
@@ -21,10 +21,9 @@ internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
             ImagesText.Write(services.Console.Out, images);
         else
             ResultWriter.Write(services.Console.Out, format, ImagesText.ToJson(images));
-        return (int)ExitCode.Done;
     }
 
-    public async Task<int> PullAsync(ImageSelection selection, string? credentials, CancellationToken cancellationToken)
+    public async Task PullAsync(ImageSelection selection, string? credentials, CancellationToken cancellationToken)
     {
         if (credentials is not null)
             DockerConfigCredentials.Read(credentials);
@@ -33,7 +32,7 @@ internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
         {
             foreach (var image in await NeededAsync(selection, cri, cancellationToken))
                 await services.Console.Out.WriteLineAsync($"{(image.IsPresent is true ? "present" : "would pull")} {image.Name}");
-            return (int)ExitCode.Done;
+            return;
         }
 
         if (selection.Config is { } file && !File.Exists(services.Paths.NodeIdentityFile))
@@ -44,10 +43,9 @@ internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
             services.Console.Out.WriteLine,
             cancellationToken
         );
-        return (int)ExitCode.Done;
     }
 
-    public async Task<int> SaveAsync(ImageSelection selection, string file, IReadOnlyList<string> with, CancellationToken cancellationToken)
+    public async Task SaveAsync(ImageSelection selection, string file, IReadOnlyList<string> with, CancellationToken cancellationToken)
     {
         using var cri = await RunningRuntimeAsync(cancellationToken);
         var images = await NeededAsync(selection, cri, cancellationToken);
@@ -58,33 +56,30 @@ internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
                 ? $"{images.Count} images would be written to {file}"
                 : $"{images.Count} images are in {file}, {new FileInfo(file).Length / 1_000_000} MB"
         );
-        return (int)ExitCode.Done;
     }
 
-    public async Task<int> LoadAsync(string file, CancellationToken cancellationToken)
+    public async Task LoadAsync(string file, CancellationToken cancellationToken)
     {
         using var cri = await RunningRuntimeAsync(cancellationToken);
         var loaded = await new ImageArchive(services.Host, cri, services.Paths) { IsDryRun = dryRun }.LoadAsync(file, cancellationToken);
         foreach (var image in loaded)
             await services.Console.Out.WriteLineAsync($"{(dryRun ? "would load" : "loaded ")} {image}");
-        return (int)ExitCode.Done;
     }
 
     /// <param name="program">The path of the kubelet binary.</param>
     /// <param name="image">The image's name; null for the default.</param>
     /// <param name="file">The image archive to write.</param>
-    public async Task<int> BuildKubeletAsync(string program, string? image, string file, CancellationToken cancellationToken)
+    public async Task BuildKubeletAsync(string program, string? image, string file, CancellationToken cancellationToken)
     {
         if (dryRun)
         {
             var planned = await KubeletImageBuilder.CheckAsync(program, image, cancellationToken);
             await services.Console.Out.WriteLineAsync($"{file} would have {planned}");
-            return (int)ExitCode.Done;
+            return;
         }
 
         var (name, digest) = await KubeletImageBuilder.BuildAsync(program, image, file, cancellationToken);
         await services.Console.Out.WriteLineAsync($"{file} has {name}@{digest}");
-        return (int)ExitCode.Done;
     }
 
     /// <summary>

@@ -1,4 +1,3 @@
-using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Bootstrap.Join;
 using Cpctl.Cli.Progress;
@@ -12,7 +11,7 @@ namespace Cpctl.Cli.Join;
 /// <summary><c>cpctl join</c>: adds this machine to a cluster, as a control-plane node or a worker.</summary>
 internal sealed class JoinHandler(CliServices services)
 {
-    public async Task<int> RunAsync(JoinArguments arguments, bool dryRun, CancellationToken cancellationToken)
+    public async Task RunAsync(JoinArguments arguments, bool dryRun, CancellationToken cancellationToken)
     {
         var input = JoinInput.Parse(arguments, NodeNaming.From(arguments.NodeName, arguments.NodeIp, services.Host));
         if (
@@ -27,7 +26,7 @@ internal sealed class JoinHandler(CliServices services)
                 $"This node ({identity.Name}) is already part of cluster {identity.ClusterId} at "
                     + $"{identity.Endpoint} since {ReadableTime.Minutes(finished.Time)}. Nothing to do."
             );
-            return (int)ExitCode.Done;
+            return;
         }
 
         using var only = services.Host.IsRoot ? NodeOperationLock.Take(services.Paths) : null;
@@ -48,7 +47,6 @@ internal sealed class JoinHandler(CliServices services)
                     + "Only the join checks that the token is for this role, and that name and address are free. Nothing was changed."
                 : $"This machine is now {role} of cluster {joining.Identity.ClusterId} at {joining.Identity.Endpoint}: {node}."
         );
-        return (int)ExitCode.Done;
     }
 
     private static bool IsSame(NodeIdentity identity, JoinInput input) =>

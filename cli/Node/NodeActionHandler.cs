@@ -1,4 +1,3 @@
-using Cpctl.Api.Contract;
 using Cpctl.Cli.Services;
 using Cpctl.Cluster.Nodes.Requests;
 using Cpctl.Cluster.Spares;
@@ -22,24 +21,22 @@ internal sealed class NodeActionHandler(CliServices services, ClusterChoice kube
         return (int)await Removal(api, skipDrain).ReplaceAsync(old, next, dryRun, wait, cancellationToken);
     }
 
-    public async Task<int> ChangeRoleAsync(string name, string role, CancellationToken cancellationToken)
+    public async Task ChangeRoleAsync(string name, string role, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
         var request = new RoleChangeRequester(api, services.Time, services.Console.Error);
         await services.Console.Out.WriteLineAsync(await request.RunAsync(name, role, dryRun, wait, cancellationToken));
-        return (int)ExitCode.Done;
     }
 
     /// <param name="component">Null restarts all components.</param>
-    public async Task<int> RestartAsync(string name, string? component, CancellationToken cancellationToken)
+    public async Task RestartAsync(string name, string? component, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
         var restart = new NodeRestartRequester(api, services.Time, services.Console.Error);
         await services.Console.Out.WriteLineAsync(await restart.RunAsync(name, component, dryRun, wait, cancellationToken));
-        return (int)ExitCode.Done;
     }
 
-    public async Task<int> RebootAsync(string[] names, bool skipDrain, bool cancel, CancellationToken cancellationToken)
+    public async Task RebootAsync(string[] names, bool skipDrain, bool cancel, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
         var reboot = new NodeRebootRequester(api, services.Time, services.Console.Error);
@@ -50,7 +47,6 @@ internal sealed class NodeActionHandler(CliServices services, ClusterChoice kube
                     : reboot.RunAsync(names, skipDrain, dryRun, wait, cancellationToken)
             )
         );
-        return (int)ExitCode.Done;
     }
 
     private NodeRemovalRequester Removal(KubernetesClient api, bool skipDrain) =>

@@ -1,4 +1,3 @@
-using Cpctl.Api.Contract;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.Machines.Pools;
@@ -10,7 +9,7 @@ namespace Cpctl.Cli.Node;
 internal sealed class NodePoolHandler(CliServices services, ClusterChoice kubeconfig)
 {
     /// <param name="pool">Null removes the node from its pool.</param>
-    public async Task<int> AssignAsync(string name, string? pool, bool dryRun, CancellationToken cancellationToken)
+    public async Task AssignAsync(string name, string? pool, bool dryRun, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
         await new NodePoolAssigner(api).ChangeAsync(name, pool, dryRun, cancellationToken);
@@ -20,10 +19,9 @@ internal sealed class NodePoolHandler(CliServices services, ClusterChoice kubeco
                 ? $"{name} {verb} to no NodePool, and returns to the settings of the cluster"
                 : $"{name} {verb} to NodePool {pool}; `kubectl get nodepool {pool}` shows when it has the pool's settings"
         );
-        return (int)ExitCode.Done;
     }
 
-    public async Task<int> DescribeAsync(string name, OutputFormat format, CancellationToken cancellationToken)
+    public async Task DescribeAsync(string name, OutputFormat format, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
         var description = await NodeDescription.ReadAsync(api, name, cancellationToken);
@@ -31,6 +29,5 @@ internal sealed class NodePoolHandler(CliServices services, ClusterChoice kubeco
             NodeDescriptionText.Write(services.Console.Out, description);
         else
             ResultWriter.Write(services.Console.Out, format, NodeDescriptionText.ToJson(description));
-        return (int)ExitCode.Done;
     }
 }

@@ -19,7 +19,7 @@ namespace Cpctl.Cli.Operator;
 /// </summary>
 internal static partial class OperatorProcess
 {
-    public static async Task<int> RunAsync(CliServices services, CancellationToken cancellationToken)
+    public static async Task RunAsync(CliServices services, CancellationToken cancellationToken)
     {
         using var loggers = new LineLoggerFactory(services.Console.Error, services.Time);
         using var trim = new MemoryTrimmer(services.Time);
@@ -57,7 +57,6 @@ internal static partial class OperatorProcess
             loggers.CreateLogger<ControllerHost>()
         );
         await NodeIdentityWatch.RunAsync(host.RunAsync, identity, services.Paths, services.Time, cancellationToken);
-        return (int)ExitCode.Done;
 
         OperatorControllers NewComposition() => new(client, AdministrateAsync, metrics, state, services, identity, loggers);
 

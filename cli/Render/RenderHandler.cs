@@ -24,7 +24,7 @@ internal sealed class RenderHandler(CliServices services)
 
         """;
 
-    public async Task<int> RunAsync(string config, string output, string? name, string? ip, CancellationToken cancellationToken)
+    public async Task RunAsync(string config, string output, string? name, string? ip, CancellationToken cancellationToken)
     {
         var given = await ConfigFile.ReadNewClusterAsync(config, cancellationToken);
         RequireEmpty(output);
@@ -53,7 +53,6 @@ internal sealed class RenderHandler(CliServices services)
             await services.Console.Out.WriteLineAsync(file);
         }
         await services.Console.Error.WriteLineAsync("The certificates are samples: see README.txt in the directory.");
-        return (int)ExitCode.Done;
     }
 
     /// <summary>

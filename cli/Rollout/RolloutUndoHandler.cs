@@ -1,5 +1,4 @@
 using Cpctl.Agent.LocalApi;
-using Cpctl.Api.Contract;
 using Cpctl.Cli.Terminal;
 using Cpctl.NodeLocal;
 
@@ -10,7 +9,7 @@ namespace Cpctl.Cli.Rollout;
 /// </summary>
 internal sealed class RolloutUndoHandler(NodePaths paths, CliConsole console)
 {
-    public async Task<int> UndoAsync(bool dryRun, CancellationToken cancellationToken)
+    public async Task UndoAsync(bool dryRun, CancellationToken cancellationToken)
     {
         using var agent = new AgentSocketClient(paths);
         var before = await agent.StatusAsync(cancellationToken);
@@ -22,6 +21,5 @@ internal sealed class RolloutUndoHandler(NodePaths paths, CliConsole console)
                 : $"{node} returns from revision {revision} to the previous one; "
                     + "`cpctl status` shows the progress. Its operator then leads and applies the current spec"
         );
-        return (int)ExitCode.Done;
     }
 }

@@ -15,7 +15,7 @@ namespace Cpctl.Cli.Token;
 /// <summary><c>cpctl token</c>: creates, lists and deletes join tokens.</summary>
 internal sealed class TokenHandler(CliServices services, ClusterChoice kubeconfig)
 {
-    public async Task<int> CreateAsync(
+    public async Task CreateAsync(
         bool isWorker,
         TimeSpan? ttl,
         string? description,
@@ -40,7 +40,7 @@ internal sealed class TokenHandler(CliServices services, ClusterChoice kubeconfi
                 );
             }
             await services.Console.Out.WriteLineAsync(command);
-            return (int)ExitCode.Done;
+            return;
         }
 
         ResultWriter.Write(
@@ -53,10 +53,9 @@ internal sealed class TokenHandler(CliServices services, ClusterChoice kubeconfi
                 ["command"] = command,
             }
         );
-        return (int)ExitCode.Done;
     }
 
-    public async Task<int> ListAsync(OutputFormat format, CancellationToken cancellationToken)
+    public async Task ListAsync(OutputFormat format, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
         var tokens = await ApiErrorTranslator.ExplainAsync(() => new BootstrapTokens(api, services.Time).ListAsync(cancellationToken));
@@ -66,14 +65,13 @@ internal sealed class TokenHandler(CliServices services, ClusterChoice kubeconfi
             foreach (var token in tokens)
                 table.Add(token.Id, RoleText(token.Role), ExpiryText(token), Uses(token), token.Description);
             table.Write(services.Console.Out);
-            return (int)ExitCode.Done;
+            return;
         }
 
         ResultWriter.Write(services.Console.Out, format, new JsonObject { ["items"] = new JsonArray([.. tokens.Select(ToJson)]) });
-        return (int)ExitCode.Done;
     }
 
-    public async Task<int> DeleteAsync(string idOrToken, CancellationToken cancellationToken)
+    public async Task DeleteAsync(string idOrToken, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
         var id = idOrToken.Split('.')[0];
@@ -87,7 +85,6 @@ internal sealed class TokenHandler(CliServices services, ClusterChoice kubeconfi
             );
         }
         await services.Console.Out.WriteLineAsync($"token {id} {(kubeconfig.IsDryRun ? "would be deleted" : "deleted")}");
-        return (int)ExitCode.Done;
     }
 
     private static JsonNode ToJson(BootstrapTokenMetadata token) =>
