@@ -81,9 +81,9 @@ internal static class CommandTree
             ResetCommand.Create(services),
             VersionCommand.Create(services),
             CompletionCommand.Create(services),
-            AgentCommand.Create(services),
+            PodCommand("agent", "Manages this node.", token => AgentProcess.RunAsync(services, token)),
             ForwardedJobCommands.AddTo(MachineCommand.Create(services), services, CommandLine.RunAsync),
-            OperatorCommand.Create(services),
+            PodCommand("operator", "Manages the cluster.", token => OperatorProcess.RunAsync(services, token)),
             WorkstationHelperCommand.Create(services),
             // etcd-launch and verify-pod are listed only to reserve their names: the Program class runs them without this parser.
             new Command("etcd-launch", "Checks identity and lock, then executes etcd. Runs in the etcd pod; not for interactive use.")
@@ -102,6 +102,13 @@ internal static class CommandTree
         if (root.Options.OfType<HelpOption>().FirstOrDefault() is { Action: HelpAction standard } help)
             help.Action = new DetailedHelp(standard);
         return root;
+    }
+
+    private static Command PodCommand(string name, string description, Func<CancellationToken, Task> run)
+    {
+        var command = new Command(name, $"{description} Runs as a static pod; not for interactive use.") { Hidden = true };
+        command.SetAction((_, cancellationToken) => run(cancellationToken));
+        return command;
     }
 
     /// <summary>
