@@ -70,4 +70,7 @@ public interface IKubernetesClient
 
     /// <summary>Returns the response body of a GET for a path such as <c>/readyz</c> or <c>/version</c>.</summary>
     Task<string> GetRawAsync(string path, CancellationToken cancellationToken);
+
+    /// <summary>Like <see cref="GetRawAsync"/> for the path of a list, whose items may then have only their metadata.</summary>
+    Task<string> ListMetadataAsync(string path, CancellationToken cancellationToken) => GetRawAsync(path, cancellationToken);
 }

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
@@ -55,12 +56,16 @@ public static class KubernetesClientExtensions
 
     /// <summary>Gets the object at a path as JSON, for kinds that have no record type.</summary>
     /// <exception cref="KubernetesTransportException">The response is not a JSON object.</exception>
-    public static async Task<JsonObject> GetObjectAsync(this IKubernetesClient client, string path, CancellationToken cancellationToken)
+    public static async Task<JsonObject> GetObjectAsync(this IKubernetesClient client, string path, CancellationToken cancellationToken) =>
+        ParseAnswer(path, await client.GetRawAsync(path, cancellationToken));
+
+    /// <summary>Parses the response to a GET of an object or a list.</summary>
+    /// <exception cref="KubernetesTransportException">The response is not a JSON object.</exception>
+    public static JsonObject ParseAnswer(string path, string answer)
     {
         try
         {
-            return StrictJson.Parse(await client.GetRawAsync(path, cancellationToken)) as JsonObject
-                ?? throw new JsonException("it is no object");
+            return StrictJson.ParseObject(Encoding.UTF8.GetBytes(answer));
         }
         catch (JsonException ex)
         {

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Cpctl.Api.Contract.Resources;
@@ -36,6 +37,10 @@ internal sealed class ApiRequestSender(ApiConnection connection, TimeSpan limit,
                 // Prepare the serializer while the request is in flight, because preparing it takes as long as the first TLS handshake.
                 var json = (JsonTypeInfo<TResult>)serializers.Options.GetTypeInfo(typeof(TResult));
                 using var response = await sent;
+
+                // An object of any kind may hold free-form values, so only typed answers are checked for null in lists.
+                if (typeof(TResult) == typeof(JsonObject))
+                    return (TResult)(object)StrictJson.ParseObject(await response.Content.ReadAsByteArrayAsync(token));
                 await using var stream = await response.Content.ReadAsStreamAsync(token);
                 await using var answer = new NullRejectingJsonStream(stream);
                 return await JsonSerializer.DeserializeAsync(answer, json, token)
@@ -47,13 +52,13 @@ internal sealed class ApiRequestSender(ApiConnection connection, TimeSpan limit,
     public Task<TResult> GetAsync<TResult>(string path, JsonSerializerContext serializers, CancellationToken cancellationToken) =>
         SendAsync<TResult>(HttpMethod.Get, path, null, Json, serializers, cancellationToken);
 
-    public Task<string> GetTextAsync(string path, CancellationToken cancellationToken) =>
+    public Task<string> GetTextAsync(string path, string accept, CancellationToken cancellationToken) =>
         WithinLimitAsync(
             HttpMethod.Get,
             path,
             async token =>
             {
-                using var response = await OkAsync(endpoint => Request(HttpMethod.Get, endpoint, path, null, Json, "*/*"), token);
+                using var response = await OkAsync(endpoint => Request(HttpMethod.Get, endpoint, path, null, Json, accept), token);
                 return await response.Content.ReadAsStringAsync(token);
             },
             cancellationToken

@@ -181,7 +181,10 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
         }
     }
 
-    public Task<string> GetRawAsync(string path, CancellationToken cancellationToken) => _calls.GetTextAsync(path, cancellationToken);
+    public Task<string> GetRawAsync(string path, CancellationToken cancellationToken) => _calls.GetTextAsync(path, "*/*", cancellationToken);
+
+    public Task<string> ListMetadataAsync(string path, CancellationToken cancellationToken) =>
+        _calls.GetTextAsync(path, "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json", cancellationToken);
 
     /// <summary>
     /// Runs a program in a container of a pod, as <c>kubectl exec</c> does, and copies what it writes. Not part of
@@ -252,5 +255,5 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
     private static byte[] Body<T>(ResourceType<T> type, T obj)
         where T : class, IKubeObject => JsonSerializer.SerializeToUtf8Bytes(obj, type.Json);
 
-    private static byte[] Body(JsonObject node) => JsonSerializer.SerializeToUtf8Bytes(node, ApiJson.Default.JsonObject);
+    private static byte[] Body(JsonObject node) => StrictJson.ToUtf8(node);
 }

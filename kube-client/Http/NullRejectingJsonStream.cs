@@ -6,7 +6,7 @@ namespace Cpctl.KubeClient.Http;
 
 /// <summary>
 /// Rejects JSON responses with null in a list, which the deserializer accepts even for non-nullable elements. Real API servers never send
-/// that and callers do not expect it, so it is checked here once for all lists.
+/// that in a typed field and callers do not expect it, so it is checked here once for all lists.
 /// </summary>
 /// <param name="answer">JSON in UTF-8. The caller keeps ownership.</param>
 internal sealed class NullRejectingJsonStream(Stream answer) : Stream

@@ -5,6 +5,8 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Etcd.Client;
 using Cpctl.KubeClient;
+using Cpctl.KubeClient.Access;
+using Cpctl.KubeClient.Http;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.Recovery.Age;
@@ -79,6 +81,13 @@ internal sealed class Drill(
     ) => WithinAsync(bundle.DataBytes, ports => ExplainAsync(bundle, ports, async run =>
                 {
                     var access = new ReadOnlyApiUser(_files.Access, servesFor);
+                    if (use == DrillPurpose.Read && File.Exists(paths.AdminKubeconfig))
+                    {
+                        var admin = ClusterConnectionConfig.FromKubeconfig(paths.AdminKubeconfig);
+                        using var cluster = new KubernetesClient(admin, time, logger);
+                        await access.Live.ReadAsync(bundle.Snapshot, cluster, cancellationToken);
+                    }
+
                     using var client = await run.ServeAsync(access, report, cancellationToken);
                     return await work(client, access.Kubeconfig);
                 }), cancellationToken);

@@ -29,7 +29,7 @@ internal sealed record DrillPod(string Name, string Container, (string OnNode, s
         var start = command.LastIndexOf(program);
         if (start < 0)
             throw new InvalidDataException($"the manifest of {program} does not run it");
-        return new TemporaryPod
+        var text = new TemporaryPod
         {
             Name = Name,
             Container = Container,
@@ -40,6 +40,13 @@ internal sealed record DrillPod(string Name, string Container, (string OnNode, s
             Directories = Directories,
             DeadlineSeconds = DeadlineSeconds + (int)(User?.ServesFor.TotalSeconds ?? 0),
         }.Manifest();
+        if (User?.Live.Hosts is not { Count: > 0 } hosts)
+            return text;
+        var pod = Yaml.Read(text)!;
+        pod["spec"]!["hostAliases"] = new JsonArray([
+            .. hosts.Select(host => new JsonObject { ["ip"] = host.Value, ["hostnames"] = new JsonArray((JsonNode)host.Key) }),
+        ]);
+        return Yaml.Write(pod);
     }
 
     private static List<string> Strings(JsonNode? array) => [.. (array?.AsArray() ?? []).Select(value => (string)value!)];

@@ -12,7 +12,6 @@ internal sealed class DrillPods(NodePaths paths, DrillFiles files, ICri cri, Tim
     private const int LogLines = 5;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan GoneWithin = TimeSpan.FromMinutes(2);
 
     private readonly string[] _containers = [files.ApiServerContainer, files.EtcdContainer];
@@ -83,8 +82,10 @@ internal sealed class DrillPods(NodePaths paths, DrillFiles files, ICri cri, Tim
     private async Task<string?> StopAsync(CancellationToken cancellationToken)
     {
         var running = await RunningAsync(cancellationToken);
+
+        // Kill the containers at once: their data is discarded, and the user waits for this.
         foreach (var container in running)
-            await cri.StopContainerAsync(container.Id, Grace, cancellationToken);
+            await cri.StopContainerAsync(container.Id, TimeSpan.Zero, cancellationToken);
         return running.Count == 0 ? null : string.Join(", ", running.Select(one => $"{one.Name} ({one.Id})"));
     }
 

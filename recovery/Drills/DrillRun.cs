@@ -127,6 +127,8 @@ internal sealed class DrillRun(
         await StartEtcdAsync(member, _etcd.Manifest(Manifest(content, ComponentNames.Etcd), readOnly), cancellationToken);
         await CompareAsync(member, expected.Content, cancellationToken);
         await IsolateAsync(member, cancellationToken);
+        foreach (var (key, value) in readOnly?.Live.Values ?? [])
+            await member.PutAsync(key, value, cancellationToken);
         report("starting an API server");
         return (expected, Manifest(content, ComponentNames.ApiServer));
     }

@@ -29,6 +29,9 @@ public sealed record ReadOnlyApiUser(string Directory, TimeSpan ServesFor)
         "--watch-cache=false",
     ];
 
+    /// <summary>The running cluster's conversion webhooks, which replace those of the backup for this user.</summary>
+    internal LiveDefinitions Live { get; } = new();
+
     public string Kubeconfig => Path.Combine(Directory, "kubeconfig");
 
     /// <param name="authority">The CA certificates that the server's certificate is checked against, as PEM.</param>

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 
@@ -17,7 +18,10 @@ internal sealed record ApiObject(ObjectKind Kind, JsonObject Json)
     public IEnumerable<JsonObject> Owners => ObjectJson.Items(Metadata["ownerReferences"]);
 
     /// <summary>The value of a field as text; null if the field is absent.</summary>
-    public string? Text(params ReadOnlySpan<string> path) => ObjectJson.At(Json, path)?.ToString();
+    public string? Text(params ReadOnlySpan<string> path) =>
+        ObjectJson.At(Json, path) is not { } node ? null
+        : node is JsonValue ? node.ToString()
+        : Encoding.UTF8.GetString(StrictJson.ToUtf8(node));
 
     /// <summary>Whether this field manager owns any of the object's fields.</summary>
     public bool IsWrittenBy(string manager) =>

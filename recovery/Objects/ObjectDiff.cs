@@ -1,5 +1,7 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.StaticPods.Revisions.History;
 using DiffPlex.Renderer;
@@ -65,16 +67,19 @@ internal static class ObjectDiff
         return masked;
     }
 
-    private static string Lines(JsonObject? obj) => obj is null ? "" : Yaml.Write(Sorted(obj))[..^1];
+    private static string Lines(JsonObject? obj) => obj is null ? "" : Yaml.Write(Sorted(obj, 0))[..^1];
 
     /// <summary>Sorts the keys as kubectl does, so that their order does not show up in a diff.</summary>
-    private static JsonNode? Sorted(JsonNode? node) =>
+    private static JsonNode? Sorted(JsonNode? node, int depth) =>
         node switch
         {
+            // Show deeper levels as one line of JSON, because YAML's indentation grows with the square of the depth.
+            JsonObject or JsonArray when depth > 100 => JsonValue.Create(Encoding.UTF8.GetString(StrictJson.ToUtf8(node))),
             JsonObject map => new JsonObject(
-                map.OrderBy(field => field.Key, StringComparer.Ordinal).Select(field => KeyValuePair.Create(field.Key, Sorted(field.Value)))
+                map.OrderBy(field => field.Key, StringComparer.Ordinal)
+                    .Select(field => KeyValuePair.Create(field.Key, Sorted(field.Value, depth + 1)))
             ),
-            JsonArray list => new JsonArray([.. list.Select(Sorted)]),
+            JsonArray list => new JsonArray([.. list.Select(item => Sorted(item, depth + 1))]),
             _ => node?.DeepClone(),
         };
 }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Database;
@@ -35,7 +34,7 @@ internal sealed class ObjectDiffSide(ObjectReader reader)
             {
                 Selector = null,
             },
-            obj => inventory._contents[obj.Name] = JsonSerializer.SerializeToUtf8Bytes(ObjectDiff.Content(obj), ApiJson.Default.JsonObject),
+            obj => inventory._contents[obj.Name] = StrictJson.ToUtf8(ObjectDiff.Content(obj)),
             cancellationToken
         );
         if (selection.Selector is null)
@@ -43,10 +42,10 @@ internal sealed class ObjectDiffSide(ObjectReader reader)
         return inventory;
     }
 
-    /// <summary>The objects that differ between this state and a later one, by name. Skips kinds that one side can't list.</summary>
+    /// <summary>The objects that differ between this state and a later one, by name. Skips what one side can't read.</summary>
     public IEnumerable<ObjectChange> ChangesTo(ObjectDiffSide later, bool showsSecrets) =>
         from name in _selected.Union(later._selected).OrderBy(name => name.ToString(), StringComparer.Ordinal)
-        where !reader.Unreadable.ContainsKey(name.Kind) && !later.Reader.Unreadable.ContainsKey(name.Kind)
+        where !reader.IsUnreadable(name) && !later.Reader.IsUnreadable(name)
         let before = Find(name)
         let after = later.Find(name)
         let diff = ObjectDiff.Between(name, before, after, showsSecrets)
@@ -59,7 +58,7 @@ internal sealed class ObjectDiffSide(ObjectReader reader)
             diff
         );
 
-    private JsonObject? Find(ObjectName name) => _contents.TryGetValue(name, out var json) ? StrictJson.Parse(json)!.AsObject() : null;
+    private JsonObject? Find(ObjectName name) => _contents.TryGetValue(name, out var json) ? StrictJson.ParseObject(json) : null;
 }
 
 /// <param name="Change">"created", "changed" or "deleted".</param>

@@ -7,7 +7,8 @@ internal static class ObjectJson
 {
     public static IEnumerable<JsonObject> Items(JsonNode? array) => (array as JsonArray ?? []).OfType<JsonObject>();
 
-    public static IReadOnlyList<string> Texts(JsonNode? array) => [.. (array as JsonArray ?? []).Select(text => (string)text!)];
+    public static IReadOnlyList<string> Texts(JsonNode? array) =>
+        [.. (array as JsonArray ?? []).OfType<JsonValue>().Select(text => text.ToString())];
 
     public static JsonNode? At(JsonNode? root, params ReadOnlySpan<string> path)
     {

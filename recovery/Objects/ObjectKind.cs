@@ -20,7 +20,15 @@ internal sealed record ObjectKind(string Group, string Version, string Kind, str
 
     public bool IsCustom { get; init; }
 
+    /// <summary>The singular and the short names.</summary>
     public IReadOnlyList<string> ShortNames { get; init; } = [];
+
+    public IReadOnlyList<string> Categories { get; init; } = [];
+
+    /// <summary>The names of all kinds of the same API server, among which a name is resolved; null for the built-in kinds.</summary>
+    public IReadOnlyList<KindNames>? Peers { get; init; }
+
+    public KindNames Names => new(Plural, Group, [Kind, .. ShortNames]) { IsBuiltIn = !IsCustom, Categories = Categories };
 
     /// <summary>The name that kubectl accepts and that a CustomResourceDefinition has, such as deployments.apps.</summary>
     public string Id => Group.Length == 0 ? Plural : $"{Plural}.{Group}";
@@ -34,8 +42,8 @@ internal sealed record ObjectKind(string Group, string Version, string Kind, str
 
     public string Path(string? ns, string name) => $"{Path(ns)}/{Uri.EscapeDataString(name)}";
 
-    /// <inheritdoc cref="KindNames.Include"/>
-    public bool IsCalled(string text) => new KindNames(Plural, Group, [Kind, .. ShortNames]).Include(text);
+    /// <inheritdoc cref="KindNames.IsMeant"/>
+    public bool IsCalled(string text) => Names.IsMeant(text, Peers);
 
     /// <summary>Returns those kinds of an APIResourceList whose objects are stored in etcd.</summary>
     public static IEnumerable<ObjectKind> OfResources(string apiGroup, string version, JsonObject list)
@@ -50,6 +58,7 @@ internal sealed record ObjectKind(string Group, string Version, string Kind, str
             {
                 HasStatus = resources.Exists(other => (string?)other["name"] == $"{name}/status"),
                 ShortNames = ObjectJson.Texts(resource["shortNames"]),
+                Categories = ObjectJson.Texts(resource["categories"]),
             };
     }
 
@@ -57,12 +66,16 @@ internal sealed record ObjectKind(string Group, string Version, string Kind, str
     /// Returns the kind that a CustomResourceDefinition defines. Prefers the storage version if it is served, because reading and writing
     /// that version calls no conversion webhook.
     /// </summary>
+    /// <param name="preferred">The versions that the running cluster serves, which go before all others; null if unknown.</param>
     /// <returns>Null if no version is served.</returns>
-    public static ObjectKind? OfDefinition(JsonObject definition)
+    public static ObjectKind? OfDefinition(JsonObject definition, IReadOnlyList<string>? preferred = null)
     {
         var (spec, names) = (definition["spec"]!, definition["spec"]!["names"]!);
         var served = ObjectJson.Items(spec["versions"]).Where(version => (bool?)version["served"] == true);
-        return served.MaxBy(version => (bool?)version["storage"] == true) is { } chosen
+        var best = served.MaxBy(version =>
+            (preferred?.Contains((string)version["name"]!, StringComparer.Ordinal) == true, (bool?)version["storage"] == true)
+        );
+        return best is { } chosen
             ? new(
                 (string)spec["group"]!,
                 (string)chosen["name"]!,
@@ -73,7 +86,8 @@ internal sealed record ObjectKind(string Group, string Version, string Kind, str
             {
                 IsCustom = true,
                 HasStatus = chosen["subresources"]?["status"] is not null,
-                ShortNames = ObjectJson.Texts(names["shortNames"]),
+                ShortNames = [(string?)names["singular"] ?? (string)names["plural"]!, .. ObjectJson.Texts(names["shortNames"])],
+                Categories = ObjectJson.Texts(names["categories"]),
             }
             : null;
     }

@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
+using Cpctl.Recovery.Kinds;
 
 namespace Cpctl.Recovery.Objects;
 
@@ -44,16 +45,5 @@ public sealed record ObjectSelection(
     }
 
     /// <exception cref="CpctlException">Exit code 2: a kind that the user names is not a known kind.</exception>
-    internal void RequireKnown(IReadOnlyList<ObjectKind> known)
-    {
-        if (Kinds.FirstOrDefault(text => !known.Any(kind => kind.IsCalled(text))) is { } unknown)
-        {
-            throw new CpctlException(
-                ExitCode.BadInput,
-                $"--kind {unknown} can't be used",
-                "the backup has no such kind. Events, Leases, IPAddresses and the kinds of aggregated APIs are never read",
-                "Use a name that `kubectl api-resources` lists, such as configmaps or deployments.apps."
-            );
-        }
-    }
+    internal void RequireKnown(IReadOnlyList<ObjectKind> known) => KindNames.Resolve(Kinds, [.. known.Select(kind => kind.Names)]);
 }

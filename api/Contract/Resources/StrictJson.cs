@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -11,21 +12,38 @@ namespace Cpctl.Api.Contract.Resources;
 /// </summary>
 public static class StrictJson
 {
-    private static readonly JsonDocumentOptions Options = new() { AllowDuplicateProperties = false };
+    /// <summary>The API server stores objects that are nested up to 10,000 levels deep, and a list adds its own levels.</summary>
+    private const int ObjectDepth = 10_100;
 
     /// <returns>Null for the JSON literal null.</returns>
     /// <exception cref="JsonException">The text is not JSON, or has a duplicate property or invalid Unicode.</exception>
     public static JsonNode? Parse(string json) => Parse(Encoding.UTF8.GetBytes(json));
 
     /// <inheritdoc cref="Parse(string)"/>
-    public static JsonNode? Parse(ReadOnlySpan<byte> json)
+    public static JsonNode? Parse(ReadOnlySpan<byte> json) => Parse(json, maxDepth: 64);
+
+    /// <summary>Parses a Kubernetes object of any kind, or a list of them, however deeply it is nested.</summary>
+    /// <exception cref="JsonException">As <see cref="Parse(string)"/>, or the JSON is not an object.</exception>
+    public static JsonObject ParseObject(ReadOnlySpan<byte> json) =>
+        Parse(json, ObjectDepth) as JsonObject ?? throw new JsonException("it is no object");
+
+    /// <summary>Serializes all that <see cref="ParseObject"/> accepts. ToJsonString and the serializer have lower limits.</summary>
+    public static byte[] ToUtf8(JsonNode node)
+    {
+        var buffer = new ArrayBufferWriter<byte>();
+        using (var writer = new Utf8JsonWriter(buffer, new JsonWriterOptions { MaxDepth = ObjectDepth }))
+            node.WriteTo(writer);
+        return buffer.WrittenSpan.ToArray();
+    }
+
+    private static JsonNode? Parse(ReadOnlySpan<byte> json, int maxDepth)
     {
         if (!Utf8.IsValid(json))
             throw new JsonException("it is not UTF-8");
         if (json.IndexOf("\\u"u8) >= 0)
-            CheckEscapes(json);
+            CheckEscapes(json, maxDepth);
 #pragma warning disable RS0030 // This is the wrapper that all other code must use.
-        return JsonNode.Parse(json, documentOptions: Options);
+        return JsonNode.Parse(json, documentOptions: new JsonDocumentOptions { AllowDuplicateProperties = false, MaxDepth = maxDepth });
 #pragma warning restore RS0030
     }
 
@@ -46,9 +64,9 @@ public static class StrictJson
     }
 
     /// <summary>Rejects escapes that form an unpaired surrogate.</summary>
-    private static void CheckEscapes(ReadOnlySpan<byte> json)
+    private static void CheckEscapes(ReadOnlySpan<byte> json, int maxDepth)
     {
-        var reader = new Utf8JsonReader(json);
+        var reader = new Utf8JsonReader(json, new JsonReaderOptions { MaxDepth = maxDepth });
         while (reader.Read())
         {
             if (!reader.ValueIsEscaped)

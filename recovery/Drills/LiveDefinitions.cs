@@ -1,0 +1,113 @@
+using System.Net;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Database;
+using Cpctl.Etcd.Restoration;
+using Cpctl.KubeClient;
+
+namespace Cpctl.Recovery.Drills;
+
+/// <summary>
+/// Makes a backup's API server call conversion webhooks where they are now. In the temporary etcd, a definition gets the running cluster's
+/// webhook as a URL, whose host the pod's hosts file resolves to the Service's present address. The backup's Services stay unchanged, and
+/// an annotation keeps the definition's own webhook for <see cref="Undo"/>.
+/// </summary>
+internal sealed class LiveDefinitions
+{
+    private const string Annotation = "cpctl.dev/live-definition";
+
+    /// <summary>The edited definitions, by etcd key.</summary>
+    public Dictionary<string, byte[]> Values { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The webhooks' addresses, by host name.</summary>
+    public Dictionary<string, string> Hosts { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Gives a definition from the backup's API server its own webhook back.</summary>
+    /// <returns>The versions that the running cluster serves; null if they are unknown.</returns>
+    public static IReadOnlyList<string>? Undo(JsonObject definition)
+    {
+        var metadata = definition["metadata"]!.AsObject();
+        if (metadata["annotations"] is not JsonObject all || StrictJson.TryParse((string?)all[Annotation]) is not JsonObject kept)
+            return null;
+        all.Remove(Annotation);
+        if (all.Count == 0)
+            metadata.Remove("annotations");
+        if (definition["spec"]?["conversion"]?["webhook"] is { } webhook)
+            webhook["clientConfig"] = kept["own"]?.DeepClone();
+        return kept["served"]?.ToString().Split(',');
+    }
+
+    /// <summary>Edits the snapshot's definitions. Those that are encrypted stay as they are, as do all if the cluster is down.</summary>
+    public async Task ReadAsync(IByteSource snapshot, IDynamicClient cluster, CancellationToken cancellationToken)
+    {
+        var stored = new List<(string Key, byte[] Value)>();
+        SnapshotKeys.Visit(
+            snapshot,
+            (key, value) =>
+            {
+                if (WellKnownEtcdKeys.IsBelow(key, WellKnownEtcdKeys.CustomResourceDefinitions))
+                    stored.Add((Encoding.UTF8.GetString(key), value.ToArray()));
+            },
+            cancellationToken
+        );
+        foreach (var (key, value) in stored)
+        {
+            try
+            {
+                var definition = StrictJson.ParseObject(value);
+                var isEdited = await EditAsync(definition, cluster, cancellationToken);
+
+                // Skip a definition that has become larger than etcd accepts.
+                if (isEdited && StrictJson.ToUtf8(definition) is { Length: < 1_500_000 } json)
+                    Values[key] = json;
+            }
+            catch (Exception e) when (e is JsonException or KubernetesApiException or KubernetesTransportException)
+            {
+                if (e is not JsonException)
+                    return;
+            }
+        }
+    }
+
+    /// <returns>False if the definition has only one version, which needs neither a webhook nor a choice.</returns>
+    internal async Task<bool> EditAsync(JsonObject definition, IDynamicClient cluster, CancellationToken cancellationToken)
+    {
+        var metadata = definition["metadata"]!;
+        var conversion = definition["spec"]?["conversion"];
+        if (definition["spec"]?["versions"] is not JsonArray { Count: > 1 })
+            return false;
+        var live = await cluster.TryGetAsync(
+            $"/apis/apiextensions.k8s.io/v1/customresourcedefinitions/{(string?)metadata["name"]}",
+            cancellationToken
+        );
+        var served = (live?["spec"]?["versions"]?.AsArray() ?? []).Where(version => (bool?)version!["served"] == true);
+
+        // API servers store definitions as v1beta1, which has the webhook in another field than v1.
+        var own = conversion?["webhookClientConfig"] ?? conversion?["webhook"]?["clientConfig"];
+        (metadata["annotations"] ??= new JsonObject())[Annotation] = new JsonObject
+        {
+            ["own"] = own?.DeepClone(),
+            ["served"] = string.Join(',', served.Select(version => (string?)version!["name"])),
+        }.ToJsonString();
+        if (own is null)
+            return true;
+
+        var present = (live?["spec"]?["conversion"]?["webhook"]?["clientConfig"] ?? own).DeepClone().AsObject();
+        if (present["service"] is { } service)
+        {
+            var (ns, name) = ((string?)service["namespace"], (string?)service["name"]);
+            var found = await cluster.TryGetAsync($"/api/v1/namespaces/{ns}/services/{name}", cancellationToken);
+            if (IPAddress.TryParse((string?)found?["spec"]?["clusterIP"], out var address))
+            {
+                Hosts[$"{name}.{ns}.svc"] = address.ToString();
+                present["url"] = $"https://{name}.{ns}.svc:{service["port"]?.ToString() ?? "443"}{(string?)service["path"]}";
+                present.Remove("service");
+            }
+        }
+
+        own.Parent![own.GetPropertyName()] = present;
+        return true;
+    }
+}
