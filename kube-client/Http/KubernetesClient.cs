@@ -181,7 +181,8 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
         }
     }
 
-    public Task<string> GetRawAsync(string path, CancellationToken cancellationToken) => _calls.GetTextAsync(path, "*/*", cancellationToken);
+    public Task<string> GetRawAsync(string path, CancellationToken cancellationToken) =>
+        _calls.GetTextAsync(path, "*/*", cancellationToken);
 
     public Task<string> ListMetadataAsync(string path, CancellationToken cancellationToken) =>
         _calls.GetTextAsync(path, "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json", cancellationToken);

@@ -56,6 +56,18 @@ public sealed class DrillPodTests
     }
 
     [Fact]
+    public void ApiServer_WebhookHasMoved_ResolvesItsNameToThePresentAddress()
+    {
+        var user = new ReadOnlyApiUser(Files.Access, TimeSpan.Zero);
+        user.Live.Hosts["convert.shop.svc"] = "10.96.0.9";
+        var server = new DrillApiServer("0a1b2c3d", Files, Ports, "10.0.0.1", []);
+
+        var pod = Yaml.Read(server.Manifest(Rendered(ComponentNames.ApiServer), user))!;
+
+        Assert.Equal("""[{"ip":"10.96.0.9","hostnames":["convert.shop.svc"]}]""", pod["spec"]!["hostAliases"]!.ToJsonString());
+    }
+
+    [Fact]
     public void ApiServer_Manifest_HasTheBundlesKeysAndCallsNobody()
     {
         var server = new DrillApiServer("0a1b2c3d", Files, Ports, "10.0.0.1", ["unix:///run/kms/plugin.sock"]);

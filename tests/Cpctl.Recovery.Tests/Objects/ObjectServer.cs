@@ -45,19 +45,20 @@ internal sealed class ObjectServer : HttpMessageHandler
     {
         var body = request.Content is null
             ? null
-            : StrictJson.Parse(await request.Content.ReadAsStringAsync(cancellationToken))!.AsObject();
+            : StrictJson.ParseObject(await request.Content.ReadAsByteArrayAsync(cancellationToken));
         var (method, path) = (request.Method.Method, request.RequestUri!.AbsolutePath);
         var query = HttpUtility.ParseQueryString(request.RequestUri.Query);
+        var only = query["fieldSelector"]?.Split('=') is ["metadata.name", var chosen] ? chosen : null;
         lock (_lock)
         {
-            if (Refuse(method, path, body) is var (status, message))
+            if (Refuse(method, only is null ? path : $"{path}/{only}", body) is var (status, message))
                 return Failure(status, "Invalid", message);
             if (body is not null)
                 return Write(method, path, body, query["fieldManager"]);
             return
                 (
                     Discovery(path, query["labelSelector"])
-                    ?? List(path, query["labelSelector"], query["continue"])
+                    ?? List(path, query["labelSelector"], query["continue"], only)
                     ?? _objects.GetValueOrDefault(path)?.Json
                 )
                     is { } found
@@ -90,14 +91,14 @@ internal sealed class ObjectServer : HttpMessageHandler
             kind.Path(null) == Regex.Replace(path, "/namespaces/[^/]+/", "/", RegexOptions.None, TimeSpan.FromSeconds(1))
         );
 
-    private JsonObject? List(string path, string? selector, string? page)
+    private JsonObject? List(string path, string? selector, string? page, string? only)
     {
         if (KindAt(path) is not { } kind)
             return null;
         var rest = _objects
             .Values.Where(obj => obj.Kind == kind && (path == kind.Path(null) || path == kind.Path(obj.Name.Namespace)))
             .Where(obj => selector?.Split('=') is not [var label, var value] || obj.Text("metadata", "labels", label) == value)
-            .Where(obj => string.CompareOrdinal(obj.Path, page) > 0)
+            .Where(obj => string.CompareOrdinal(obj.Path, page) > 0 && (only is null || obj.Name.Name == only))
             .ToList();
         return new JsonObject
         {
@@ -152,5 +153,5 @@ internal sealed class ObjectServer : HttpMessageHandler
         );
 
     private static HttpResponseMessage Answer(HttpStatusCode status, JsonObject body) =>
-        new(status) { Content = new StringContent(body.ToJsonString()) };
+        new(status) { Content = new ByteArrayContent(StrictJson.ToUtf8(body)) };
 }
