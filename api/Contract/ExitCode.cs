@@ -17,4 +17,7 @@ public enum ExitCode
 
     /// <summary>The cluster or a node did not answer.</summary>
     Unreachable = 4,
+
+    /// <summary>A restore wrote every object, but one differs from the backup without an explanation, or lacks its pods.</summary>
+    Differs = 5,
 }

@@ -77,6 +77,7 @@ internal static class BackupBrowseCommands
         );
         var to = command.AddText("--to", "MOMENT", "Moment to compare with, written as for --at.");
         var summary = command.AddFlag("--summary", "List the objects that differ, without their diffs.");
+        var hides = command.AddFlag("--hide-explained", "Hide what every restore changes, such as uids and the pods of controllers.");
         var output = command.AddOption(CommonOptions.Output());
         command.SetAction(
             async (parsed, cancellationToken) =>
@@ -89,6 +90,7 @@ internal static class BackupBrowseCommands
                     BackupBrowseOptions.Live(services),
                     objects.Selection(parsed),
                     objects.ShowsSecrets(parsed),
+                    parsed.GetValue(hides),
                     cancellationToken
                 );
                 return Write(services.Console, comparison, output.Of(parsed), parsed.GetValue(summary));

@@ -1,3 +1,5 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Cpctl.Recovery.Objects;
 
 namespace Cpctl.Recovery.ObjectRestore;
@@ -5,141 +7,98 @@ namespace Cpctl.Recovery.ObjectRestore;
 /// <summary>Turns an object of a backup into the body of a request to the running cluster. Pure.</summary>
 internal static class RestoreRequestBody
 {
-    /// <summary>
-    /// The metadata fields that the cluster assigns. They include owners and field managers, which <see cref="OwnershipPatch"/> sets
-    /// later.
-    /// </summary>
-    private static readonly string[] AssignedMetadata =
-    [
-        "uid",
-        "resourceVersion",
-        "generation",
-        "creationTimestamp",
-        "deletionTimestamp",
-        "deletionGracePeriodSeconds",
-        "selfLink",
-        "managedFields",
-        "ownerReferences",
-    ];
-
-    private static readonly string[] ClaimAnnotations =
-    [
-        "pv.kubernetes.io/bind-completed",
-        "pv.kubernetes.io/bound-by-controller",
-        "volume.kubernetes.io/selected-node",
-        "volume.kubernetes.io/storage-provisioner",
-        "volume.beta.kubernetes.io/storage-provisioner",
-    ];
-
-    private static readonly string[] JobLabels = ["controller-uid", "batch.kubernetes.io/controller-uid"];
+    private const string NameLabel = "kubernetes.io/metadata.name";
 
     public static bool IsToken(ApiObject obj) =>
         obj.Kind.Id == ObjectKind.Secrets && obj.Text("type") == "kubernetes.io/service-account-token";
 
-    /// <summary>Returns a copy of the object for another namespace. The copy shares no address and no volume with the original.</summary>
-    public static ApiObject Into(ApiObject past, string ns)
+    /// <summary>
+    /// Returns a copy of the object for another namespace. The copy shares no address, volume or owner with the original, and grants
+    /// to its own namespace what the original grants to the original's.
+    /// </summary>
+    /// <param name="kinds">The kinds in the backup, which tell the owners outside the namespace.</param>
+    public static ApiObject Into(ApiObject past, string ns, IReadOnlyList<ObjectKind>? kinds = null)
     {
-        var copy = past.Copy();
-        if (past.Kind.Id == ObjectKind.Namespaces)
-            copy.Metadata["name"] = ns;
-        if (!past.Kind.IsNamespaced)
+        var (copy, old) = (past.Copy(), past.Name.Namespace);
+        if (past.Kind.Id != ObjectKind.Namespaces && !past.Kind.IsNamespaced)
             return copy;
-        copy.Metadata["namespace"] = ns;
+        copy.Metadata[past.Kind.IsNamespaced ? "namespace" : "name"] = ns;
+        foreach (var (owner, name) in copy.Owners.Zip(OwnershipPatch.OwnerNames(past, kinds ?? [])).ToList())
+        {
+            if (old is null || name is { Namespace: null })
+                owner.Parent!.AsArray().Remove(owner);
+        }
+
+        var spec = copy.Json["spec"];
         switch (past.Kind.Id)
         {
             case ObjectKind.Services:
                 ServiceAddresses.Release(copy.Json);
+                if (past.Text("spec", "externalName") is { } host)
+                    spec!["externalName"] = host.Replace($".{old}.svc", $".{ns}.svc", StringComparison.Ordinal);
                 break;
             case ObjectKind.Claims:
                 ObjectJson.Set(copy.Json, ["spec", "volumeName"], null);
                 break;
             case "rolebindings.rbac.authorization.k8s.io":
-                foreach (
-                    var subject in ObjectJson.Items(copy.Json["subjects"]).Where(one => (string?)one["namespace"] == past.Name.Namespace)
-                )
+                foreach (var subject in ObjectJson.Items(copy.Json["subjects"]))
                 {
-                    subject["namespace"] = ns;
+                    Rename(subject["namespace"]);
+                    var parts = $"{subject["name"]}".Split(':');
+                    if (parts is ["system", "serviceaccount" or "serviceaccounts", _, ..] && parts[2] == old)
+                        subject["name"] = string.Join(':', parts.Select((part, index) => index == 2 ? ns : part));
+                }
+                break;
+            case "referencegrants.gateway.networking.k8s.io":
+                foreach (var source in Items(spec, "from"))
+                    Rename(source["namespace"]);
+                break;
+            case "networkpolicies.networking.k8s.io":
+                var sources = Items(spec, "ingress").SelectMany(rule => Items(rule, "from"));
+                foreach (var peer in sources.Concat(Items(spec, "egress").SelectMany(rule => Items(rule, "to"))))
+                {
+                    Rename(ObjectJson.At(peer, "namespaceSelector", "matchLabels", NameLabel));
+                    var terms = Items(peer["namespaceSelector"], "matchExpressions").Where(term => (string?)term["key"] == NameLabel);
+                    terms.SelectMany(term => term["values"] as JsonArray ?? []).ToList().ForEach(Rename);
                 }
                 break;
         }
 
         return copy;
+
+        void Rename(JsonNode? name)
+        {
+            if (name?.ToString() != old)
+                return;
+            if (name!.Parent is JsonArray list)
+                list[name.GetElementIndex()] = ns;
+            else
+                name.Parent![name.GetPropertyName()] = ns;
+        }
     }
 
     /// <summary>Returns the object without the fields that the cluster assigns, such as its uid or a pod's nodeName.</summary>
-    public static ApiObject ToCreate(ApiObject past) => With(past, null, Assigned(past));
+    public static ApiObject ToCreate(ApiObject past) => ExplainedFields.Align(past, null);
 
     /// <summary>Returns the backup's object with the live object's values in all cluster-assigned and immutable fields.</summary>
-    public static ApiObject ToReplace(ApiObject past, ApiObject live)
+    public static ApiObject ToReplace(ApiObject past, ApiObject live) => ExplainedFields.Align(past, live);
+
+    /// <summary>
+    /// Returns the merge patch that gives a custom resource its former status. A status that was up to date names the new generation as
+    /// observed, and one that was not names an earlier one.
+    /// </summary>
+    public static JsonObject ToStatus(ApiObject past, ApiObject stored)
     {
-        var body = With(past, live, [.. Assigned(past), ["metadata", "finalizers"], .. Fixed(past)]);
-        if (past.Kind.Id == ObjectKind.Services)
-            ServiceAddresses.InheritPorts(body.Json, live.Json);
-        return body;
+        var status = past.Json["status"]!.DeepClone();
+        var generation = (long?)stored.Metadata["generation"] ?? 1;
+        foreach (var part in Items(status, "conditions").Prepend(status as JsonObject ?? []))
+        {
+            if (part["observedGeneration"] is { } seen && seen.GetValueKind() == JsonValueKind.Number)
+                part["observedGeneration"] = seen.ToString() == past.Text("metadata", "generation") ? generation : generation - 1;
+        }
+
+        return new() { ["status"] = status };
     }
 
-    private static ApiObject With(ApiObject past, ApiObject? live, IEnumerable<string[]> fields)
-    {
-        var body = past.Copy();
-        foreach (var path in fields)
-            ObjectJson.Set(body.Json, path, ObjectJson.At(live?.Json, path));
-        return body;
-    }
-
-    private static IEnumerable<string[]> Assigned(ApiObject obj) =>
-        [.. Below(["metadata"], AssignedMetadata), .. obj.Kind.HasStatus ? Below([], "status") : [], .. AssignedOfKind(obj)];
-
-    private static IEnumerable<string[]> AssignedOfKind(ApiObject obj) =>
-        obj.Kind.Id switch
-        {
-            ObjectKind.Namespaces => Below(["metadata", "labels"], "kubernetes.io/metadata.name"),
-            "deployments.apps" => Annotations("deployment.kubernetes.io/revision"),
-            "daemonsets.apps" => Annotations("deprecated.daemonset.template.generation"),
-            "pods" => Below(["spec"], "nodeName", "ephemeralContainers"),
-
-            // Drop a PVC's binding annotations: a PVC marked as bound becomes Lost unless its volume refers to the PVC's uid.
-            ObjectKind.Claims => Annotations(ClaimAnnotations),
-
-            // Drop the old PVC's uid from a PersistentVolume, or the volume would be released, and deleted if its reclaim policy says so.
-            ObjectKind.Volumes =>
-            [
-                .. Below(["spec", "claimRef"], "uid", "resourceVersion"),
-                .. Annotations("pv.kubernetes.io/bound-by-controller"),
-            ],
-
-            // Drop a Job's generated selector, because the API server rejects one that does not name the new Job's uid.
-            "jobs.batch" when obj.Text("spec", "manualSelector") != "true" =>
-            [
-                ["spec", "selector"],
-                .. Below(["metadata", "labels"], JobLabels),
-                .. Below(["spec", "template", "metadata", "labels"], JobLabels),
-            ],
-
-            // Drop the ServiceAccount's old uid, or the token controller deletes the Secret. Drop the token, so that it issues a new one.
-            ObjectKind.Secrets when IsToken(obj) =>
-            [
-                .. Below(["data"], "token", "ca.crt", "namespace"),
-                .. Annotations("kubernetes.io/service-account.uid"),
-                .. Below(["metadata", "labels"], "kubernetes.io/legacy-token-last-used"),
-            ],
-            _ => [],
-        };
-
-    private static IEnumerable<string[]> Fixed(ApiObject obj) =>
-        obj.Kind.Id switch
-        {
-            ObjectKind.Services when obj.Text("spec", "type") != "ExternalName" && obj.Text("spec", "clusterIP") != "None" => Below(
-                ["spec"],
-                "clusterIP",
-                "clusterIPs"
-            ),
-            ObjectKind.Claims => Below(["spec"], "volumeName"),
-            ObjectKind.Volumes => Below(["spec"], "claimRef"),
-            _ => [],
-        };
-
-    private static IEnumerable<string[]> Annotations(params string[] names) => Below(["metadata", "annotations"], names);
-
-    private static IEnumerable<string[]> Below(string[] parent, params string[] fields) =>
-        fields.Select(string[] (field) => [.. parent, field]);
+    private static IEnumerable<JsonObject> Items(JsonNode? parent, string field) => ObjectJson.Items(ObjectJson.At(parent, field));
 }

@@ -1,6 +1,5 @@
-using System.Net;
+using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
-using Cpctl.Api.Contract;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Resilience;
@@ -12,83 +11,164 @@ namespace Cpctl.Recovery.ObjectRestore;
 /// <param name="kinds">The kinds in the backup, used to resolve ownerReferences.</param>
 internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyList<ObjectKind> kinds, TimeProvider time)
 {
-    /// <summary>The maximum number of concurrent requests.</summary>
-    private const int AtOnce = 8;
-
     private const int Attempts = 5;
 
     /// <summary>The timeout for a new CRD to become established, which takes five seconds with several API servers.</summary>
     private static readonly TimeSpan DefinitionLimit = TimeSpan.FromSeconds(30);
 
-    /// <summary>Fetches the live version of each object to restore from the running cluster.</summary>
-    public Task<RestoreCandidate[]> ObserveAsync(IReadOnlyList<RestoreCandidate> candidates, CancellationToken cancellationToken) =>
-        EachAsync(
-            candidates,
-            async (candidate, token) =>
-            {
-                try
-                {
-                    return candidate.LeftBecause is null ? candidate with { Live = await LiveAsync(candidate.Past, token) } : candidate;
-                }
-                catch (KubernetesApiException e) when (e.Status is not (HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden))
-                {
-                    return candidate with { Problem = $"it can't be read from the cluster: {e.Message}" };
-                }
-            },
-            cancellationToken
-        );
+    private static readonly TimeSpan QuotaLimit = TimeSpan.FromSeconds(10);
 
-    /// <returns>The plan's steps, each with its actual outcome.</returns>
+    private readonly LiveObjectReader _reader = new(client);
+
+    /// <summary>When each transient refusal first occurred. All objects share one wait for it, so that their waits do not add up.</summary>
+    private readonly ConcurrentDictionary<string, long> _refusedSince = new(StringComparer.Ordinal);
+
+    /// <summary>Whether custom resources get their status back.</summary>
+    public bool KeepsStatus { get; init; }
+
+    /// <summary>Receives what the restore waits for, and what an interruption would leave undone.</summary>
+    public Action<string>? Report { get; init; }
+
+    /// <summary>Fetches the live version of each object to restore from the running cluster.</summary>
+    public async Task<RestoreCandidate[]> ObserveAsync(IReadOnlyList<RestoreCandidate> candidates, CancellationToken cancellationToken)
+    {
+        var wanted = candidates.Where(one => one.LeftBecause is null).Select(one => (one.Past.Kind, one.Past.Name));
+        var live = await _reader.ReadAsync(wanted, cancellationToken);
+        return
+        [
+            .. candidates.Select(one =>
+                live.TryGetValue(one.Past.Name, out var found) ? one with { Live = found.Live, Problem = found.Problem } : one
+            ),
+        ];
+    }
+
+    /// <returns>The plan's steps, each with its actual outcome, and with the API server's answer as its live object.</returns>
     /// <exception cref="KubernetesTransportException">The cluster does not answer.</exception>
     public async Task<IReadOnlyList<ObjectRestoreStep>> RunAsync(IReadOnlyList<ObjectRestoreStep> plan, CancellationToken cancellationToken)
     {
-        var (done, refused) = (new List<ObjectRestoreStep>(), new HashSet<ObjectName>());
-        foreach (var wave in plan.GroupBy(step => RestoreOrder.Wave(step.Past.Kind)))
-        {
-            done.AddRange(await StepsAsync([.. wave.Select(step => step.Unless(refused))], WriteAsync, "", cancellationToken));
-            refused.UnionWith(done.Where(step => step.Action == ObjectRestoreAction.Refuse).Select(step => step.Past.Name));
-        }
+        var steps = new ConcurrentDictionary<ObjectName, ObjectRestoreStep>(plan.ToDictionary(step => step.Past.Name));
+        var pods = plan.Where(step => step is { Action: ObjectRestoreAction.Create, Past.Kind.Id: "pods" }).ToList();
 
-        return await StepsAsync(
-            done,
-            (step, token) => LinkAsync(step, refused, token),
-            "it exists, but its owners and field managers were not set: ",
-            cancellationToken
-        );
-    }
-
-    private async Task<ObjectRestoreStep> WriteAsync(ObjectRestoreStep step, CancellationToken cancellationToken)
-    {
-        if (step.Action == ObjectRestoreAction.Bind)
+        // Write a wave's bare pods first, and their namespace's pod security level next, so that it holds for the pods of controllers.
+        foreach (var stage in plan.GroupBy(step => (step.Wave, step.Past.Kind.Id != "pods")).OrderBy(group => group.Key))
         {
-            await client.WriteAsync(
-                HttpMethod.Patch,
-                step.Past.Path,
-                VolumeBindingRule.Patch(step),
-                OwnershipPatch.Manager,
-                cancellationToken
+            var refused = Refused();
+            foreach (var step in stage)
+                steps[step.Past.Name] = step.Unless(refused);
+            await StepsAsync(stage, (step, token) => WriteAsync(step, AwaitsPods(step), token), "");
+            pods.RemoveAll(pod => stage.Key == (pod.Wave, false));
+            await StepsAsync(
+                steps.Values.Where(step => step.Past.Kind.Id == ObjectKind.Namespaces && IsUnfinished(step) && !AwaitsPods(step)),
+                (step, token) => PatchAsync(step, [], OwnershipPatch.Unlinked, token),
+                "it exists, but WITHOUT its pod security level: "
             );
         }
-        return step.Action switch
-        {
-            ObjectRestoreAction.Create => await CreateAsync(step, cancellationToken),
-            ObjectRestoreAction.Overwrite => await ReplaceAsync(step, cancellationToken),
-            _ => step,
-        };
+
+        // Read the owners and their dependents now: an owner may be in deletion, and a controller may have adopted a dependent.
+        var linked = steps.Values.Where(step => step.Writes && step.Action != ObjectRestoreAction.Bind).ToList();
+        var names =
+            from step in linked
+            where step.Past.Owners.Any()
+            from name in OwnershipPatch.OwnerNames(step.Past, kinds).OfType<ObjectName>().Append(step.Past.Name)
+            select (kinds.FirstOrDefault(kind => kind.Id == name.Kind) ?? step.Past.Kind, name);
+        var (live, missing) = (await _reader.ReadAsync(names, cancellationToken), Refused());
+        await StepsAsync(
+            linked,
+            (step, token) => LinkAsync(step, missing, live, token),
+            "it exists, but its owners and field managers were not set: "
+        );
+        return [.. plan.Select(step => steps[step.Past.Name])];
+
+        HashSet<ObjectName> Refused() =>
+            [.. steps.Values.Where(step => step.Action == ObjectRestoreAction.Refuse).Select(step => step.Past.Name)];
+
+        bool AwaitsPods(ObjectRestoreStep step) =>
+            step.Past.Kind.Id == ObjectKind.Namespaces && pods.Exists(pod => pod.Past.Name.Namespace == step.Past.Name.Name);
+
+        // Runs the work for each step that writes, and turns a failure into that step's refusal.
+        Task StepsAsync(
+            IEnumerable<ObjectRestoreStep> some,
+            Func<ObjectRestoreStep, CancellationToken, Task<ObjectRestoreStep>> work,
+            string context
+        ) =>
+            LiveObjectReader.EachAsync(
+                some.Select(step => step.Past.Name).Where(name => steps[name].Writes),
+                async (name, token) =>
+                {
+                    if (await _reader.FailureOfAsync(async () => steps[name] = await work(steps[name], token), token) is { } why)
+                        steps[name] = steps[name].Refused(context + why);
+                },
+                cancellationToken
+            );
     }
 
-    private async Task<ObjectRestoreStep> CreateAsync(ObjectRestoreStep step, CancellationToken cancellationToken)
+    /// <summary>Whether this restore, or an earlier one that was interrupted, has written the object and not yet completed it.</summary>
+    private static bool IsUnfinished(ObjectRestoreStep step) =>
+        step.Live is { } live && (step.Action == ObjectRestoreAction.Create || live.IsWrittenBy(OwnershipPatch.Unlinked));
+
+    /// <param name="awaitsPods">Whether the object is a namespace whose bare pods are still to be created.</param>
+    private async Task<ObjectRestoreStep> WriteAsync(ObjectRestoreStep step, bool awaitsPods, CancellationToken cancellationToken)
     {
         var past = step.Past;
+        if (step.Action == ObjectRestoreAction.Bind)
+        {
+            await RequestAsync(past, HttpMethod.Patch, past.Path, VolumeBindingRule.Patch(step), OwnershipPatch.Manager, cancellationToken);
+            return step;
+        }
+
+        if (step.Action == ObjectRestoreAction.Create)
+            step = await CreateAsync(step, !awaitsPods && past.Kind.Id == ObjectKind.Namespaces, cancellationToken);
+        else if (step.Action == ObjectRestoreAction.Overwrite)
+            step = await ReplaceAsync(step, cancellationToken);
+        if (!step.Writes || step.Live is not { } stored)
+            return step;
+
+        // Write the status at once, because the resource's operator already sees it without one.
+        var lacksStatus = step.Action != ObjectRestoreAction.Link || stored.Json["status"] is null;
+        if (KeepsStatus && lacksStatus && past.Kind is { IsCustom: true, HasStatus: true } && past.Json["status"] is not null)
+        {
+            var (path, status) = ($"{past.Path}/status", RestoreRequestBody.ToStatus(past, stored));
+            var answer = await RequestAsync(past, HttpMethod.Patch, path, status, OwnershipPatch.Unlinked, cancellationToken);
+            ObjectJson.Set(stored.Json, ["status"], answer.Json["status"]);
+        }
+
+        // Admission ignores a quota until its controller has written its status.
+        if (past.Kind.Id == "resourcequotas" && stored.Text("spec", "hard") is not null && past.Text("status", "hard") is not null)
+        {
+            if (!await AwaitAsync(past.Path, QuotaLimit, quota => ObjectJson.At(quota, "status", "hard") is not null, cancellationToken))
+                return step.WithNote("it does NOT count yet, because kube-controller-manager has not written its status");
+        }
+
+        return
+            past.Kind.Id == ObjectKind.Definitions
+            && ObjectKind.OfDefinition(past.Json) is { } defined
+            && !await AwaitAsync($"{defined.Path(null)}?limit=1", DefinitionLimit, list => list is not null, cancellationToken)
+            ? step.Refused("it is created, but not served; check its conditions with kubectl")
+            : step;
+    }
+
+    private async Task<bool> AwaitAsync(string path, TimeSpan limit, Func<JsonObject?, bool> holds, CancellationToken cancellationToken) =>
+        await new Polling(time).TryUntilAsync(
+            limit,
+            async token => holds(await client.TryGetAsync(path, token)) ? null : path,
+            null,
+            cancellationToken
+        )
+            is null;
+
+    /// <param name="isWhole">Whether the request includes the <see cref="AdmissionRules.LateFields"/>.</param>
+    private async Task<ObjectRestoreStep> CreateAsync(ObjectRestoreStep step, bool isWhole, CancellationToken cancellationToken)
+    {
+        var (past, body) = (step.Past, RestoreRequestBody.ToCreate(step.Past));
+        foreach (var path in AdmissionRules.LateFields(past).Where(_ => !isWhole))
+        {
+            ObjectJson.Set(body.Json, path, null);
+            Report?.Invoke($"{past.Name} gets {path[^1]} after the objects that it would keep out. If interrupted, repeat the command.");
+        }
+
         try
         {
-            step = await SendAsync(
-                step,
-                HttpMethod.Post,
-                past.Kind.Path(past.Name.Namespace),
-                RestoreRequestBody.ToCreate(past),
-                cancellationToken
-            );
+            return await SendAsync(step, HttpMethod.Post, past.Kind.Path(past.Name.Namespace), body, cancellationToken);
         }
         catch (KubernetesApiException e) when (e.IsAlreadyExists)
         {
@@ -105,31 +185,6 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         {
             return step.Refused($"the cluster does not serve {past.Kind.Kind} in {past.Kind.ApiVersion}");
         }
-
-        return past.Kind.Id == ObjectKind.Definitions && ObjectKind.OfDefinition(past.Json) is { } defined
-            ? await AwaitServedAsync(step, defined, cancellationToken)
-            : step;
-    }
-
-    private async Task<ObjectRestoreStep> AwaitServedAsync(ObjectRestoreStep step, ObjectKind defined, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await new Polling(time).UntilAsync(
-                step.Past.Name.ToString(),
-                DefinitionLimit,
-                async token =>
-                    await client.TryGetAsync($"{defined.Path(null)}?limit=1", token) is null ? "it is created, but not served" : null,
-                _ => { },
-                "check its conditions with kubectl",
-                cancellationToken
-            );
-            return step;
-        }
-        catch (CpctlException e)
-        {
-            return step.Refused($"{e.Why}; {e.Remedy}");
-        }
     }
 
     /// <summary>Replaces the live object, unless it changed after the restore plan was shown. Status changes are ignored.</summary>
@@ -137,7 +192,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
     {
         for (var attempt = 1; ; attempt++)
         {
-            var live = await LiveAsync(step.Past, cancellationToken);
+            var live = await _reader.GetAsync(step.Past.Kind, step.Past.Name, cancellationToken);
             if (live is null || (step.Live is { } planned && !JsonNode.DeepEquals(ObjectDiff.Content(planned), ObjectDiff.Content(live))))
                 return step.Refused("it has changed since the plan was made");
             try
@@ -162,93 +217,89 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
     {
         try
         {
-            await client.WriteAsync(method, path, body.Json, OwnershipPatch.Unlinked, cancellationToken);
-            return step;
+            return step with { Live = await RequestAsync(body, method, path, body.Json, OwnershipPatch.Unlinked, cancellationToken) };
         }
         catch (KubernetesApiException e) when (body.Kind.Id == ObjectKind.Services)
         {
             if (ServiceAddresses.ReleaseTaken(body.Json, e.ServerMessage) is not { } taken)
                 throw;
-            return await SendAsync(step.WithNote($"its {taken} is not free, so it has a new one"), method, path, body, cancellationToken);
+
+            // Remove the address from the expected object too, because the note explains this difference.
+            step = step.WithNote($"its {taken} is not free, so it has a new one") with
+            {
+                Past = step.Past.Copy(),
+            };
+            ServiceAddresses.ReleaseTaken(step.Past.Json, e.ServerMessage);
+            return await SendAsync(step, method, path, body, cancellationToken);
         }
     }
 
-    private async Task<ObjectRestoreStep> LinkAsync(
+    private Task<ObjectRestoreStep> LinkAsync(
         ObjectRestoreStep step,
         HashSet<ObjectName> refused,
+        IReadOnlyDictionary<ObjectName, (ApiObject? Live, string? Problem)> live,
         CancellationToken cancellationToken
     )
     {
-        if (step.Action == ObjectRestoreAction.Bind)
-            return step;
         var uids = new List<string?>();
         foreach (var (reference, name) in step.Past.Owners.Zip(OwnershipPatch.OwnerNames(step.Past, kinds)))
         {
-            if (name is { } awaited && refused.Contains(awaited))
-                return step.WithNote($"it is linked to its owner when a repeated restore creates {awaited}");
-            var owner = name is { } known
-                ? await client.TryGetAsync(kinds.First(kind => kind.Id == known.Kind).Path(known.Namespace, known.Name), cancellationToken)
-                : null;
+            var (owner, problem) = live.GetValueOrDefault(name.GetValueOrDefault());
+            if (problem is not null)
+                return Task.FromResult(step.Refused($"it exists, but is not linked to its owner {name}, because {problem}"));
+            if (name is { } awaited && owner is null && refused.Contains(awaited))
+                return Task.FromResult(step.WithNote($"it is linked to its owner when a repeated restore creates {awaited}"));
 
             // Treat an owner that is being deleted as missing, or the garbage collector would delete the restored object with it.
-            uids.Add(
-                ObjectJson.At(owner, "metadata", "deletionTimestamp") is null ? (string?)ObjectJson.At(owner, "metadata", "uid") : null
-            );
+            uids.Add(owner is { IsBeingDeleted: false } ? owner.Text("metadata", "uid") : null);
             if (uids[^1] is null)
                 step = step.WithNote($"its owner {reference["kind"]} {reference["name"]} is gone, so the reference is dropped");
         }
 
-        var live = uids.Count == 0 ? step.Past : await LiveAsync(step.Past, cancellationToken) ?? step.Past;
-        await client.WriteAsync(
-            HttpMethod.Patch,
-            step.Past.Path,
-            OwnershipPatch.Patch(step.Past, live, uids),
-            OwnershipPatch.Manager,
-            cancellationToken
-        );
+        // An object that an earlier restore completed keeps its field managers, and only gets the owners that have come back since.
+        var patch = OwnershipPatch.Patch(step.Past, live.GetValueOrDefault(step.Past.Name).Live ?? step.Live!, uids);
+        if (step.Action == ObjectRestoreAction.Link && !IsUnfinished(step))
+            ObjectJson.Set(patch, ["metadata", "managedFields"], null);
+        return PatchAsync(step, patch, OwnershipPatch.Manager, cancellationToken);
+    }
+
+    /// <summary>Sends a merge patch with the late fields that an unfinished object lacks, unless there is nothing to set.</summary>
+    private async Task<ObjectRestoreStep> PatchAsync(ObjectRestoreStep step, JsonObject patch, string manager, CancellationToken token)
+    {
+        if (IsUnfinished(step))
+            AdmissionRules.AddLateFields(patch, step.Past, step.Live!);
+        if (patch.Count == 0)
+            return step;
+        var answer = await RequestAsync(step.Past, HttpMethod.Patch, step.Past.Path, patch, manager, token);
+        foreach (var path in AdmissionRules.LateFields(step.Past))
+            ObjectJson.Set(step.Live!.Json, path, ObjectJson.At(answer.Json, path));
         return step;
     }
 
-    private async Task<ApiObject?> LiveAsync(ApiObject past, CancellationToken cancellationToken) =>
-        await client.TryGetAsync(past.Path, cancellationToken) is { } json ? new ApiObject(past.Kind, json) : null;
-
-    /// <summary>Runs the work for each step that writes, and turns an error of the API server into that step's refusal.</summary>
-    /// <param name="context">Precedes the API server's message.</param>
-    private static Task<ObjectRestoreStep[]> StepsAsync(
-        IReadOnlyList<ObjectRestoreStep> steps,
-        Func<ObjectRestoreStep, CancellationToken, Task<ObjectRestoreStep>> work,
-        string context,
-        CancellationToken cancellationToken
-    ) =>
-        EachAsync(
-            steps,
-            async (step, token) =>
-            {
-                try
-                {
-                    return step.Writes ? await work(step, token) : step;
-                }
-                catch (KubernetesApiException e)
-                {
-                    return step.Refused(context + e.Message);
-                }
-            },
-            cancellationToken
-        );
-
-    private static async Task<T[]> EachAsync<T>(
-        IReadOnlyList<T> items,
-        Func<T, CancellationToken, Task<T>> work,
+    /// <summary>Sends a write, and repeats it for a bounded time while it is refused for a cause that passes.</summary>
+    private async Task<ApiObject> RequestAsync(
+        ApiObject obj,
+        HttpMethod method,
+        string path,
+        JsonObject body,
+        string manager,
         CancellationToken cancellationToken
     )
     {
-        var results = new T[items.Count];
-        await Parallel.ForAsync(
-            0,
-            items.Count,
-            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
-            async (index, token) => results[index] = await work(items[index], token)
-        );
-        return results;
+        while (true)
+        {
+            try
+            {
+                return LiveObjectReader.Of(obj.Kind, await client.WriteAsync(method, path, body, manager, cancellationToken));
+            }
+            catch (KubernetesApiException e) when (AdmissionRules.Transient(e.ServerMessage) is ({ } cause, var seconds))
+            {
+                if (_refusedSince.TryAdd(cause, time.GetTimestamp()))
+                    Report?.Invoke($"Retrying {obj.Name} for up to {seconds} s: {e.ServerMessage}");
+                if (time.GetElapsedTime(_refusedSince[cause]).TotalSeconds > seconds)
+                    throw;
+                await Task.Delay(TimeSpan.FromMilliseconds(250), time, cancellationToken);
+            }
+        }
     }
 }

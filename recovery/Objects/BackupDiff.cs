@@ -26,6 +26,7 @@ public sealed record BackupDiff(string From, string To, IReadOnlyList<ObjectChan
         Func<KubernetesClient> connect,
         ObjectSelection selection,
         bool showsSecrets,
+        bool hidesExplained,
         CancellationToken cancellationToken
     )
     {
@@ -35,7 +36,7 @@ public sealed record BackupDiff(string From, string To, IReadOnlyList<ObjectChan
         return new(
             from,
             to,
-            [.. before.ChangesTo(after, showsSecrets)],
+            [.. before.ChangesTo(after, showsSecrets, hidesExplained)],
             [
                 .. before
                     .Reader.Unreadable.Concat(after.Reader.Unreadable)

@@ -43,12 +43,17 @@ internal sealed class ObjectDiffSide(ObjectReader reader)
     }
 
     /// <summary>The objects that differ between this state and a later one, by name. Skips what one side can't read.</summary>
-    public IEnumerable<ObjectChange> ChangesTo(ObjectDiffSide later, bool showsSecrets) =>
+    public IEnumerable<ObjectChange> ChangesTo(ObjectDiffSide later, bool showsSecrets, bool hidesExplained = false) =>
         from name in _selected.Union(later._selected).OrderBy(name => name.ToString(), StringComparer.Ordinal)
         where !reader.IsUnreadable(name) && !later.Reader.IsUnreadable(name)
         let before = Find(name)
         let after = later.Find(name)
-        let diff = ObjectDiff.Between(name, before, after, showsSecrets)
+        let kind = hidesExplained ? reader.Kinds.FirstOrDefault(one => one.Id == name.Kind) : null
+        where kind is null || (before is not null && after is not null) || !ObjectComparison.IsRemade(new(kind, (before ?? after)!))
+        let shown = kind is null || before is null || after is null
+            ? before
+            : ObjectComparison.HideExplained(new(kind, before), new(kind, after))
+        let diff = ObjectDiff.Between(name, shown, after, showsSecrets)
         where diff.Length > 0
         select new ObjectChange(
             name,

@@ -18,6 +18,7 @@ internal static class CommandReference
         (ExitCode.BadInput, "Invalid input or usage."),
         (ExitCode.Refused, "Refused as unsafe: it would harm the cluster or the machine."),
         (ExitCode.Unreachable, "The cluster or the node does not answer."),
+        (ExitCode.Differs, "Restored objects differ from the backup."),
     ];
 
     public static IEnumerable<(string Path, Command Command)> Commands(Command root)

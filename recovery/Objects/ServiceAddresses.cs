@@ -1,8 +1,7 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Recovery.Objects;
 
-namespace Cpctl.Recovery.ObjectRestore;
+namespace Cpctl.Recovery.Objects;
 
 /// <summary>Edits the cluster IPs and node ports in the body of a Service. The API server assigns those that are absent.</summary>
 internal static class ServiceAddresses
