@@ -20,7 +20,8 @@ public sealed class ObjectRestoreRun(
 )
 {
     /// <exception cref="CpctlException">
-    /// As <see cref="BackupApiServer.OpenAsync"/>. Also exit code 1 if objects were not restored, and 4 if the cluster does not answer.
+    /// As <see cref="BackupApiServer.OpenAsync"/>. Also exit code 1 if objects were not restored, 4 if the cluster does not answer,
+    /// and 5 if a restored object differs from the backup.
     /// </exception>
     public async Task RunAsync(ObjectRestoreArguments arguments, CancellationToken cancellationToken)
     {
@@ -53,13 +54,14 @@ public sealed class ObjectRestoreRun(
     {
         var (moment, objects) = read;
         using var client = connect();
-        var writer = new RestoredObjectWriter(client, objects.Kinds, time);
+        var writer = new RestoredObjectWriter(client, objects.Kinds, time) { KeepsStatus = arguments.KeepStatus, Report = dialog.Note };
         var observed = await ApiErrorTranslator.ExplainAsync(() => writer.ObserveAsync(objects.Candidates, cancellationToken));
         var steps = ObjectRestorePlan.Of(observed, arguments.Overwrite);
         var plan =
             ObjectRestorePlanText.Diffs(steps, arguments.ShowCreated, arguments.ShowSecrets)
             + ObjectRestorePlanText.Plan(moment.Display, moment.OtherCluster, steps, objects.Unreadable)
             + (objects.Unmatched is { } unmatched ? $"In the backup, {unmatched}.\n" : "");
+        IReadOnlyList<string> differences = [];
         if (arguments.DryRun || !steps.Any(step => step.Writes))
         {
             await results.WriteAsync($"{plan}Nothing was changed.\n");
@@ -71,8 +73,11 @@ public sealed class ObjectRestoreRun(
             else
                 dialog.Confirm(plan);
             var done = await ApiErrorTranslator.ExplainAsync(() => writer.RunAsync(steps, cancellationToken));
-            await results.WriteAsync(ObjectRestorePlanText.Result(steps, done));
-            steps = done;
+            var outcome = await ApiErrorTranslator.ExplainAsync(() =>
+                new RestoreVerifier(client, time).VerifyAsync(steps, done, arguments.KeepStatus, cancellationToken)
+            );
+            await results.WriteAsync(outcome.Text);
+            (steps, differences) = (done, outcome.Differences);
         }
 
         var missing = steps
@@ -87,6 +92,16 @@ public sealed class ObjectRestoreRun(
                 "not every object was restored",
                 NameList.Of(missing),
                 "Correct the causes that are listed above, and repeat the command: it leaves restored objects as they are."
+            );
+        }
+
+        if (differences.Count > 0)
+        {
+            throw new CpctlException(
+                ExitCode.Differs,
+                "every object was written, but the result differs from the backup",
+                EscapedText.OfLine(differences[0]) + (differences.Count > 1 ? "; the other differences are listed above" : ""),
+                "If a difference matters, correct its cause, and repeat the command with --overwrite."
             );
         }
     }

@@ -48,15 +48,15 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
     {
         var steps = new ConcurrentDictionary<ObjectName, ObjectRestoreStep>(plan.ToDictionary(step => step.Past.Name));
         var pods = plan.Where(step => step is { Action: ObjectRestoreAction.Create, Past.Kind.Id: "pods" }).ToList();
-
-        // Write a wave's bare pods first, and their namespace's pod security level next, so that it holds for the pods of controllers.
-        foreach (var stage in plan.GroupBy(step => (step.Wave, step.Past.Kind.Id != "pods")).OrderBy(group => group.Key))
+        foreach (var wave in plan.GroupBy(step => step.Wave))
         {
             var refused = Refused();
-            foreach (var step in stage)
+            foreach (var step in wave)
                 steps[step.Past.Name] = step.Unless(refused);
-            await StepsAsync(stage, (step, token) => WriteAsync(step, AwaitsPods(step), token), "");
-            pods.RemoveAll(pod => stage.Key == (pod.Wave, false));
+            await StepsAsync(wave, (step, token) => WriteAsync(step, AwaitsPods(step), token), "");
+
+            // Set a namespace's pod security level as soon as its bare pods exist, so that it holds for the pods of controllers.
+            pods.RemoveAll(pod => pod.Wave == wave.Key);
             await StepsAsync(
                 steps.Values.Where(step => step.Past.Kind.Id == ObjectKind.Namespaces && IsUnfinished(step) && !AwaitsPods(step)),
                 (step, token) => PatchAsync(step, [], OwnershipPatch.Unlinked, token),

@@ -1,5 +1,7 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Revisions.History;
 
 namespace Cpctl.Recovery.Objects;
@@ -72,7 +74,9 @@ internal static class ObjectComparison
 
     private static string Show(ApiObject obj, JsonNode? value)
     {
-        var text = value is null ? "absent" : obj.Kind.Id == ObjectKind.Secrets ? SensitiveValues.Hidden : value.ToJsonString();
+        if (value is null || obj.Kind.Id == ObjectKind.Secrets)
+            return value is null ? "absent" : SensitiveValues.Hidden;
+        var text = Encoding.UTF8.GetString(StrictJson.ToUtf8(value));
         return text.Length > LongestValue ? $"{text[..LongestValue]}..." : text;
     }
 

@@ -1,5 +1,6 @@
 using System.Net;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Recovery.Browsing;
 using Cpctl.Recovery.ObjectRestore;
 using Cpctl.Recovery.Objects;
@@ -12,7 +13,10 @@ namespace Cpctl.Recovery.Tests.ObjectRestore;
 [Trait("Category", "Unit")]
 public sealed class ObjectRestoreTests : IDisposable
 {
+    private const string Enforce = "pod-security.kubernetes.io/enforce";
+
     private readonly ApiObject _widget = Sample.Object("Widget shop/w", metadata: "uid: old");
+    private readonly ApiObject _strict = Sample.Object("Namespace shop", metadata: $"labels: {{{Enforce}: restricted}}");
     private readonly ApiObject _settings = Sample.Object("ConfigMap shop/settings", "data: {colour: blue}");
     private readonly ApiObject _secret = Sample.Object(
         "Secret shop/password",
@@ -24,6 +28,9 @@ public sealed class ObjectRestoreTests : IDisposable
     private readonly ObjectServer _live = new();
 
     public ObjectRestoreTests() => _past = new(Sample.Object("Namespace shop"), Sample.WidgetDefinition, _widget, _secret, _settings);
+
+    /// <summary>A clock on which every wait has run out at its first check.</summary>
+    private static FakeTimeProvider Hurried => new() { AutoAdvanceAmount = TimeSpan.FromMinutes(2) };
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -81,7 +88,7 @@ public sealed class ObjectRestoreTests : IDisposable
     {
         _live.Refuse = (_, path, _) => path == _widget.Kind.Path(null) ? (HttpStatusCode.NotFound, "not found") : null;
 
-        var result = await RunAsync(await PlanAsync(), new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMinutes(1) });
+        var result = await RunAsync(await PlanAsync(), Hurried);
 
         Assert.Contains("widgets.example.com: it is created, but not served", result, StringComparison.Ordinal);
         Assert.EndsWith("Done: 3 created, 2 refused.\n", result, StringComparison.Ordinal);
@@ -168,6 +175,120 @@ public sealed class ObjectRestoreTests : IDisposable
     }
 
     [Fact]
+    public async Task Restore_FieldIsPruned_IsReported()
+    {
+        _past.Put(Sample.Object("Widget shop/w", "spec: {size: 1, keepDays: 400}", "uid: old"));
+        _live.Admit = obj => ObjectJson.Set(obj.Json, ["spec", "keepDays"], null);
+
+        Assert.StartsWith(
+            "  differs    widgets.example.com shop/w: spec.keepDays was 400, and is absent",
+            await RestoreAsync(),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task Restore_OwnerComesBackInALaterRun_IsLinked()
+    {
+        await RestoreAsync(Sample.Selection("shop", "secret"));
+
+        await RunAsync(await PlanAsync(overwrites: true));
+
+        Assert.Equal("new-w", (string?)Assert.Single(_live[_secret].Owners)["uid"]);
+    }
+
+    [Fact]
+    public async Task Restore_OwnerIsBeingDeleted_IsNotLinked()
+    {
+        _live.Put(Sample.Object("Widget shop/w", metadata: "uid: dying, deletionTimestamp: now"));
+
+        await RestoreAsync(Sample.Selection("shop", "secret"));
+
+        Assert.Empty(_live[_secret].Owners);
+    }
+
+    [Fact]
+    public async Task Restore_NamespaceEnforcesPodSecurity_DoesSoAfterItsPodsAndBeforeItsWorkloads()
+    {
+        _past.Put(_strict);
+        _past.Put(Sample.Object("Pod shop/old"));
+        _past.Put(Sample.Object("Deployment shop/web"));
+        var levels = new Dictionary<string, string?>(StringComparer.Ordinal);
+        _live.Admit = obj =>
+            levels[obj.Name.Name] = obj.Kind.IsNamespaced ? _live[_strict].Text("metadata", "labels", Enforce) : null;
+
+        Assert.Equal("Done: 7 created.\n", await RestoreAsync());
+
+        Assert.Null(levels["old"]);
+        Assert.Equal("restricted", levels["web"]);
+    }
+
+    [Fact]
+    public async Task Restore_WasInterruptedBeforeThePodSecurityLevel_ARepetitionSetsIt()
+    {
+        _past.Put(_strict);
+        _live.Put(Sample.Object("Namespace shop", metadata: $"managedFields: [{{manager: {OwnershipPatch.Unlinked}}}]"));
+
+        await RestoreAsync(Sample.Selection("shop", "configmap"));
+
+        Assert.Equal("restricted", _live[_strict].Text("metadata", "labels", Enforce));
+    }
+
+    [Theory]
+    [InlineData(1, "Done: 5 created.\n")]
+    [InlineData(int.MaxValue, "Done: 4 created, 1 refused.\n")]
+    public async Task Restore_WebhookDoesNotAnswer_IsRetriedForABoundedTime(int failures, string expected)
+    {
+        var plan = await PlanAsync();
+        var time = failures == 1 ? TimeProvider.System : Hurried;
+        _live.Refuse = (method, path, _) =>
+            (method, path) == ("POST", _settings.Kind.Path("shop")) && failures-- > 0
+                ? (HttpStatusCode.InternalServerError, "failed calling webhook \"check.example.com\"")
+                : null;
+
+        Assert.EndsWith(expected, await RunAsync(plan, time), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Restore_OneAnswerIsMalformed_TheOtherObjectsAreCreated()
+    {
+        var plan = await PlanAsync();
+        _live.Garbled = _settings.Kind.Path("shop");
+
+        Assert.EndsWith("Done: 4 created, 1 refused.\n", await RunAsync(plan), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true, "Ready", "Done: 1 created.")]
+    [InlineData(false, null, "The status of custom resources was left to their controllers")]
+    public async Task Restore_CustomResourceHasAStatus_KeepsItOnRequest(bool keepsStatus, string? phase, string expected)
+    {
+        var widget = Sample.Object("Widget shop/w", "status: {phase: Ready}") with { Kind = _widget.Kind with { HasStatus = true } };
+
+        var result = await RunAsync([new(ObjectRestoreAction.Create, widget, null, null)], keepsStatus: keepsStatus);
+
+        Assert.StartsWith(expected, result, StringComparison.Ordinal);
+        Assert.Equal(phase, _live[widget].Text("status", "phase"));
+    }
+
+    [Theory]
+    [InlineData("{observedGeneration: 1, replicas: 2}", "Done: ")]
+    [InlineData("{}", "No controller has created all pods yet, or said why not: deployments.apps shop/web")]
+    [InlineData(
+        "{observedGeneration: 1, conditions: [{type: ReplicaFailure, message: exceeded quota}]}",
+        "  differs    deployments.apps shop/web: its pods are not created: exceeded quota"
+    )]
+    public async Task Restore_WorkloadHadTwoPods_ReportsOnlyFewer(string status, string expected)
+    {
+        var web = Sample.Object("Deployment shop/web", "spec: {replicas: 8}, status: {replicas: 2}");
+        _live.Admit = obj => ObjectJson.Set(obj.Json, ["status"], Yaml.Read(status));
+
+        var result = await RunAsync([new(ObjectRestoreAction.Create, web, null, null)], Hurried);
+
+        Assert.StartsWith(expected, result, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Plan_IntoAnotherNamespace_CreatesItAndLeavesHelmsRecordsOut()
     {
         _past.Put(Sample.Object("Secret shop/release", "type: helm.sh/release.v1"));
@@ -228,12 +349,11 @@ public sealed class ObjectRestoreTests : IDisposable
         );
     }
 
-    private async Task<string> RunAsync(IReadOnlyList<ObjectRestoreStep> plan, TimeProvider? time = null)
+    private async Task<string> RunAsync(IReadOnlyList<ObjectRestoreStep> plan, TimeProvider? time = null, bool keepsStatus = false)
     {
         using var live = _live.Connect();
-        return ObjectRestorePlanText.Result(
-            plan,
-            await new RestoredObjectWriter(live, Sample.Kinds, time ?? TimeProvider.System).RunAsync(plan, Cancellation)
-        );
+        time ??= TimeProvider.System;
+        var done = await new RestoredObjectWriter(live, Sample.Kinds, time) { KeepsStatus = keepsStatus }.RunAsync(plan, Cancellation);
+        return (await new RestoreVerifier(live, time).VerifyAsync(plan, done, keepsStatus, Cancellation)).Text;
     }
 }

@@ -29,6 +29,12 @@ internal sealed class ObjectServer : HttpMessageHandler
     /// <summary>Gets method, path and body of each request; a result is the status and message of its refusal.</summary>
     public Func<string, string, JsonObject?, (HttpStatusCode, string)?> Refuse { get; set; } = (_, _, _) => null;
 
+    /// <summary>Changes each object that is created or replaced, as admission does.</summary>
+    public Action<ApiObject> Admit { get; set; } = _ => { };
+
+    /// <summary>A path whose answers are cut off.</summary>
+    public string? Garbled { get; set; }
+
     public ApiObject this[ApiObject obj] => _objects[obj.Path];
 
     public void Put(ApiObject obj) => _objects[obj.Path] = obj.Copy();
@@ -53,6 +59,8 @@ internal sealed class ObjectServer : HttpMessageHandler
         {
             if (Refuse(method, only is null ? path : $"{path}/{only}", body) is var (status, message))
                 return Failure(status, "Invalid", message);
+            if (path == Garbled)
+                return new(HttpStatusCode.OK) { Content = new StringContent("{\"metadata\":") };
             if (body is not null)
                 return Write(method, path, body, query["fieldManager"]);
             return
@@ -109,7 +117,8 @@ internal sealed class ObjectServer : HttpMessageHandler
 
     private HttpResponseMessage Write(string method, string path, JsonObject body, string? manager)
     {
-        var obj = method == "POST" ? new ApiObject(KindAt(path)!, body) : _objects[path];
+        var isStatus = path.EndsWith("/status", StringComparison.Ordinal);
+        var obj = method == "POST" ? new ApiObject(KindAt(path)!, body) : _objects[isStatus ? path[..path.LastIndexOf('/')] : path];
         if (method == "POST" && _objects.ContainsKey(obj.Path))
             return Failure(HttpStatusCode.Conflict, "AlreadyExists", "already exists");
         if (method == "PATCH")
@@ -121,6 +130,7 @@ internal sealed class ObjectServer : HttpMessageHandler
             obj = obj with { Json = body };
             obj.Metadata["uid"] ??= $"new-{obj.Name.Name}";
             obj.Metadata["managedFields"] = new JsonArray(new JsonObject { ["manager"] = manager });
+            Admit(obj);
         }
 
         Put(obj);
