@@ -1,3 +1,4 @@
+using System.CommandLine;
 using Cpctl.Cli.Options;
 using Cpctl.Recovery.ObjectRestore;
 using Cpctl.Recovery.Objects;

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Cpctl.Recovery.Objects;
 
 namespace Cpctl.Recovery.ObjectRestore;
@@ -7,43 +6,52 @@ namespace Cpctl.Recovery.ObjectRestore;
 internal static class ObjectRestorePlan
 {
     /// <returns>The steps in the order of their execution.</returns>
-    public static IReadOnlyList<ObjectRestoreStep> Of(IReadOnlyList<RestoreCandidate> candidates, bool overwrites)
+    public static IReadOnlyList<ObjectRestoreStep> Of(
+        IReadOnlyList<RestoreCandidate> observed,
+        bool overwrites,
+        bool undeletes = false,
+        bool withDependencies = false,
+        bool allowsDataLoss = false
+    )
     {
-        var steps = candidates.ToDictionary(one => one.Past.Name, one => Decide(one, overwrites));
+        var candidates = RestoreChoice.Of(observed, undeletes, withDependencies);
+        var steps = candidates.ToDictionary(one => one.Past.Name, one => Guard(Decide(one, overwrites), allowsDataLoss));
         var volumes = candidates.Where(one => one.Past.Kind.Id == ObjectKind.Volumes).ToDictionary(one => one.Past.Name);
         foreach (var claim in steps.Values.Where(step => step.Action == ObjectRestoreAction.Create).ToList())
         {
-            if (RestoreOrder.VolumeOf(claim.Past) is { } name && volumes.TryGetValue(name, out var volume))
+            if (ObjectGraph.VolumeOf(claim.Past) is { } name && volumes.TryGetValue(name, out var volume))
                 (steps[claim.Past.Name], steps[name]) = VolumeBindingRule.Decide(claim, volume, steps[name]);
         }
 
-        var claims = steps.Keys.Where(name => name.Kind == ObjectKind.Claims).ToList();
-        var owned = RestoreOrder.StateByOwner(steps.Values.Where(step => step.Live is null).Select(step => step.Past));
-        foreach (var step in steps.Values.Where(step => step.Action == ObjectRestoreAction.Create).ToList())
+        // A name may also match objects that are rightly left out, such as the Endpoints of a Service. One of its objects must remain.
+        foreach (var named in candidates.Where(one => one.IsNamed).GroupBy(one => one.Past.Name.Name, StringComparer.Ordinal))
         {
-            var lacksClaims = RestoreOrder.HasClaimTemplates(step.Past) && !RestoreOrder.ClaimsOf(step.Past, claims).Any();
-            steps[step.Past.Name] = (
-                lacksClaims ? step.WithNote("its claims are not chosen, so missing ones get new, EMPTY volumes") : step
-            ) with
-            {
-                Owns = [.. owned[step.Past.Text("metadata", "uid") ?? ""]],
-            };
+            foreach (var name in named.All(IsLeft) ? named.Select(one => one.Past.Name) : [])
+                steps[name] = steps[name].Refused($"such objects are left out, because {steps[name].Note}");
         }
 
         var (ordered, refused) = (new List<ObjectRestoreStep>(), new HashSet<ObjectName>());
-        foreach (
-            var step in steps
-                .Values.OrderBy(one => RestoreOrder.Wave(one.Past.Kind))
-                .ThenBy(one => one.Past.Name.ToString(), StringComparer.Ordinal)
-        )
+        foreach (var step in RestoreOrder.Of(steps.Values))
         {
-            ordered.Add(step.Unless(refused) with { Wave = RestoreOrder.Wave(step.Past.Kind) });
+            var lacksClaims =
+                step.Action == ObjectRestoreAction.Create
+                && step.Needs.Any(name => name.Kind == ObjectKind.Claims && steps[name].Note == RestoreChoice.Missing);
+            ordered.Add((lacksClaims ? step.WithNote("its claims are not chosen, so it gets new, EMPTY volumes") : step).Unless(refused));
             if (ordered[^1].Action == ObjectRestoreAction.Refuse)
                 refused.Add(step.Past.Name);
         }
 
         return [.. ordered.Where(step => step.Action != ObjectRestoreAction.None)];
+
+        bool IsLeft(RestoreCandidate one) => steps[one.Past.Name].Action == ObjectRestoreAction.Leave;
     }
+
+    private static ObjectRestoreStep Guard(ObjectRestoreStep step, bool allowsDataLoss) =>
+        step.Action is not (ObjectRestoreAction.Create or ObjectRestoreAction.Overwrite)
+        || DataLossRule.Risk(step.Past, step.Live) is not { } risk
+            ? step
+        : allowsDataLoss ? step.WithNote($"DATA may be deleted: {risk}")
+        : step.Refused($"data may be deleted: {risk}; --allow-data-loss writes it anyway");
 
     private static ObjectRestoreStep Decide(RestoreCandidate candidate, bool overwrites)
     {
@@ -58,7 +66,8 @@ internal static class ObjectRestorePlan
             return Step(candidate.IsSelected ? ObjectRestoreAction.Leave : ObjectRestoreAction.None, RestoreExclusions.OfCpctl);
 
         // A PersistentVolume that the user did not select is restored only if its PersistentVolumeClaim is being created.
-        if (!candidate.IsSelected && past.Kind.Id == ObjectKind.Volumes && live?.IsWrittenBy(OwnershipPatch.Unlinked) != true)
+        var isUnlinked = candidate.LacksOwner || live?.IsWrittenBy(OwnershipPatch.Unlinked) == true;
+        if (!candidate.IsSelected && past.Kind.Id == ObjectKind.Volumes && !isUnlinked)
             return Step(ObjectRestoreAction.None);
         if (live is { IsBeingDeleted: true })
             return Step(ObjectRestoreAction.Refuse, "it is being deleted; repeat the command when it is gone");
@@ -71,13 +80,10 @@ internal static class ObjectRestorePlan
                 : Step(ObjectRestoreAction.Create, CreationNote(past));
         }
 
-        var differs =
-            candidate.IsSelected
-            && !JsonNode.DeepEquals(ObjectDiff.Content(RestoreRequestBody.ToReplace(past, live)), ObjectDiff.Content(live));
+        var differs = candidate.IsSelected && ObjectComparison.Differs(past, live);
         var otherVolume = VolumeBindingRule.Mismatch(past, live);
         return differs && overwrites ? Step(ObjectRestoreAction.Overwrite, otherVolume)
-            : live.IsWrittenBy(OwnershipPatch.Unlinked)
-                ? Step(ObjectRestoreAction.Link, "an earlier restore did not set its owners and field managers")
+            : isUnlinked ? Step(ObjectRestoreAction.Link, "it exists, but lacks its owners or field managers")
             : otherVolume is not null ? Step(ObjectRestoreAction.Keep, otherVolume)
             : differs ? Step(ObjectRestoreAction.Keep, "it differs from the backup; --overwrite replaces it")
             : Step(candidate.IsSelected ? ObjectRestoreAction.Same : ObjectRestoreAction.None);
@@ -88,8 +94,11 @@ internal static class ObjectRestorePlan
     private static string? CreationNote(ApiObject past) =>
         past.Kind.Id switch
         {
+            _ when RestoreExclusions.HasFinished(past) => "it had finished, and RUNS AGAIN",
             "jobs.batch" => "it starts from the beginning",
-            ObjectKind.Claims when RestoreOrder.VolumeOf(past) is null => "it gets a new volume",
+            "statefulsets.apps" when past.Text("status", "currentRevision") != past.Text("status", "updateRevision") =>
+                "its rollout was not complete; every pod gets the newest template, also below a partition",
+            ObjectKind.Claims when ObjectGraph.VolumeOf(past) is null => "it gets a new volume",
             ObjectKind.Services when ServiceAddresses.OfLoadBalancer(past.Json) is { } address =>
                 $"its load balancer may not get {address} again",
             _ => RestoreRequestBody.IsToken(past) ? "it gets a new token" : null,
@@ -102,6 +111,18 @@ internal static class ObjectRestorePlan
 /// <param name="LeftBecause">Why the object is never restored; see <see cref="RestoreExclusions"/>.</param>
 internal sealed record RestoreCandidate(ApiObject Past, bool IsSelected, string? LeftBecause = null)
 {
+    /// <summary>Whether the user selected the object by its name.</summary>
+    public bool IsNamed { get; init; }
+
+    /// <summary>Whether the object is not selected, but the deletion of a selected one takes it along.</summary>
+    public bool IsDependent { get; init; }
+
+    /// <summary>The other candidates that the object refers to, without which it may not work.</summary>
+    public IReadOnlyList<ObjectName> Needs { get; init; } = [];
+
+    /// <summary>Whether the live object must be linked to an owner again.</summary>
+    public bool LacksOwner { get; init; }
+
     /// <summary>The object in the running cluster; null if it does not exist there.</summary>
     public ApiObject? Live { get; init; }
 
@@ -113,9 +134,6 @@ internal sealed record RestoreCandidate(ApiObject Past, bool IsSelected, string?
 /// <param name="Note">The reason for the action, or a consequence that the user should know.</param>
 internal sealed record ObjectRestoreStep(ObjectRestoreAction Action, ApiObject Past, ApiObject? Live, string? Note)
 {
-    /// <summary>The missing Secrets, ConfigMaps and PVCs that this object owns. Its controller would replace any not restored.</summary>
-    public IReadOnlyList<ObjectName> Owns { get; init; } = [];
-
     /// <summary>Steps of one wave may run concurrently. Waves run in ascending order.</summary>
     public int Wave { get; init; }
 
@@ -131,9 +149,7 @@ internal sealed record ObjectRestoreStep(ObjectRestoreAction Action, ApiObject P
 
     /// <summary>Returns this step, or a Refuse step if its object depends on one of the objects that could not be restored.</summary>
     public ObjectRestoreStep Unless(IReadOnlySet<ObjectName> refused) =>
-        Action == ObjectRestoreAction.Create && RestoreOrder.Blocker(Past, Owns, refused) is { } blocker
-            ? Refused($"it needs {blocker}")
-            : this;
+        Action == ObjectRestoreAction.Create && Needs.Any(refused.Contains) ? Refused($"it needs {Needs.First(refused.Contains)}") : this;
 }
 
 internal enum ObjectRestoreAction

@@ -6,6 +6,9 @@ namespace Cpctl.Recovery.ObjectRestore;
 /// <summary>The plan and the result of a restore of objects, as text for the user.</summary>
 internal static class ObjectRestorePlanText
 {
+    /// <summary>If a plan creates more objects than this, it gives those without a note one line for each kind.</summary>
+    private const int MostLines = 30;
+
     /// <summary>The changes that a restore makes or, without --overwrite, would make to the running cluster.</summary>
     public static string Diffs(IReadOnlyList<ObjectRestoreStep> steps, bool showsCreated, bool showsSecrets) =>
         string.Concat(
@@ -31,9 +34,21 @@ internal static class ObjectRestorePlanText
         List<string> lines = [$"Objects from {moment}"];
         if (otherCluster is not null)
             lines.Add($"The backup comes from ANOTHER cluster: {otherCluster}. Volumes that it names may still be in use there.");
+        if (steps.FirstOrDefault(step => step is { Action: ObjectRestoreAction.Refuse, Past.IsBeingDeleted: true }) is { } going)
+        {
+            lines.Add(
+                $"WARNING: {going.Past.Name} was being deleted at that moment, so other objects may be gone already. "
+                    + "`cpctl undelete` finds the moment before the deletion began."
+            );
+        }
+
+        var plain = steps.Where(step => step is { Action: ObjectRestoreAction.Create, Note: null }).ToList();
+        var grouped = plain.Count > MostLines ? plain.Select(step => step.Past.Name).ToHashSet() : [];
+        lines.AddRange(ByKind("create", plain.Where(step => grouped.Contains(step.Past.Name))));
         lines.AddRange(
             steps
                 .Where(step => step.Action is not (ObjectRestoreAction.Leave or ObjectRestoreAction.Same))
+                .Where(step => !grouped.Contains(step.Past.Name))
                 .Select(step => Line(Words(step.Action).Planned, step))
         );
         lines.AddRange(unreadable.Select(kind => $"  {"unreadable", -10} {kind}"));
@@ -42,7 +57,11 @@ internal static class ObjectRestorePlanText
         )
         {
             var counts = reason.CountBy(step => step.Past.Kind.Plural, StringComparer.Ordinal).Select(kind => $"{kind.Key} ({kind.Value})");
-            lines.Add($"Left out, because {reason.Key}: {string.Join(", ", counts)}");
+            lines.AddRange(
+                reason.Key == RestoreChoice.Missing
+                    ? ByKind("missing", reason).Prepend("The cluster lacks what these objects own or need; --with-dependencies adds it:")
+                    : [$"Left out, because {reason.Key}: {string.Join(", ", counts)}"]
+            );
         }
 
         if (steps.Count(step => step.Action == ObjectRestoreAction.Same) is > 0 and var same)
@@ -67,6 +86,12 @@ internal static class ObjectRestorePlanText
                 )
                 + ".",
         ]);
+
+    private static IEnumerable<string> ByKind(string action, IEnumerable<ObjectRestoreStep> steps) =>
+        steps
+            .Select(step => step.Past.Name)
+            .GroupBy(name => name.Kind, name => $"{name.Namespace}/{name.Name}".TrimStart('/'), StringComparer.Ordinal)
+            .Select(kind => $"  {action, -10} {kind.Key} ({kind.Count()}): {NameList.Of(kind)}");
 
     private static string Line(string action, ObjectRestoreStep step) =>
         $"  {action, -10} {step.Past.Name}{(step.Note is null ? "" : $": {step.Note}")}";

@@ -9,19 +9,21 @@ internal static class RestoreExclusions
     public const string OfCpctl = "cpctl manages them";
     public const string OfNodes = "they describe the nodes as they are now";
     public const string OfControllers = "their controllers make them";
-    public const string Finished = "they had finished, and would run again";
+    public const string Finished = "they had finished, and would run again (--name restores one)";
+    public const string OutsideTheCopy = "they are outside the copy";
     public const string OfHelm = "Helm would change the original namespace through a copy of its records";
 
     private static readonly string[] CompletionFields = ["completionTime", "completionTimestamp", "finishedAt"];
 
     /// <param name="isCopy">Whether the object goes into another namespace.</param>
+    /// <param name="isNamed">Whether the user asked for the object by its name.</param>
     /// <returns>Why such objects are not restored, worded in the plural; null if the object may be restored.</returns>
-    public static string? Why(ApiObject obj, bool isCopy) =>
+    public static string? Why(ApiObject obj, bool isCopy, bool isNamed = false) =>
         IsOfCpctl(obj) ? OfCpctl
-        : IsFoundation(obj) ? null
+        : ObjectGraph.IsFoundation(obj) ? null
         : IsOfNodes(obj) ? OfNodes
         : IsOfController(obj) ? OfControllers
-        : HasFinished(obj) ? Finished
+        : !isNamed && HasFinished(obj) ? Finished
         : isCopy && obj.Kind.Id == ObjectKind.Secrets && obj.Text("type") == "helm.sh/release.v1" ? OfHelm
         : null;
 
@@ -38,12 +40,6 @@ internal static class RestoreExclusions
                 && (name is "cpctl" or "cpctl-metrics-reader" || name.StartsWith("cpctl:", StringComparison.Ordinal)),
         };
 
-    /// <summary>
-    /// Whether the object is a Namespace, CRD or PersistentVolume. Other objects depend on these, so they are restored even if they have an
-    /// owner, which may never recreate them: a tenant resource owns its namespaces, for example, and a Node its local volumes.
-    /// </summary>
-    private static bool IsFoundation(ApiObject obj) => obj.Kind.Id is ObjectKind.Namespaces or ObjectKind.Definitions or ObjectKind.Volumes;
-
     private static bool IsOfNodes(ApiObject obj) =>
         obj.Kind.Id
             is "nodes"
@@ -53,26 +49,20 @@ internal static class RestoreExclusions
                 or "resourceslices.resource.k8s.io"
         || obj.Owners.Any(owner => (string?)owner["kind"] == "Node");
 
-    /// <summary>
-    /// Whether a controller owns the object and will recreate it. Secrets, ConfigMaps and PVCs are restored anyway, because the controller
-    /// would generate a new password or an empty volume.
-    /// </summary>
+    /// <summary>Whether Kubernetes makes the object by itself. <see cref="RestoreChoice"/> judges the objects that have owners.</summary>
     private static bool IsOfController(ApiObject obj) =>
-        obj.Owners.Any(owner => (string?)owner["kind"] == "Pod")
-        || obj.Name switch
+        obj.Name switch
         {
             { Kind: "configmaps", Name: "kube-root-ca.crt" } => true,
             { Kind: "configmaps", Namespace: "kube-system", Name: "extension-apiserver-authentication" } => true,
-            { Kind: "configmaps" or ObjectKind.Secrets or ObjectKind.Claims } => false,
             { Kind: "certificatesigningrequests.certificates.k8s.io" } => true,
             { Kind: "servicecidrs.networking.k8s.io", Name: "kubernetes" } => true,
             { Kind: ObjectKind.Services or "endpoints" or "endpointslices.discovery.k8s.io", Namespace: "default", Name: "kubernetes" } =>
                 true,
-            { Kind: "endpoints" } when obj.IsWrittenBy("kube-controller-manager") => true,
-            _ => obj.Owners.Any(owner => (bool?)owner["controller"] == true),
+            _ => obj.Kind.Id == "endpoints" && obj.IsWrittenBy("kube-controller-manager"),
         };
 
-    private static bool HasFinished(ApiObject obj) =>
+    public static bool HasFinished(ApiObject obj) =>
         obj.Kind.Id switch
         {
             "pods" => obj.Text("status", "phase") is "Succeeded" or "Failed",

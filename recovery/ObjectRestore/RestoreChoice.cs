@@ -1,0 +1,121 @@
+using Cpctl.Recovery.Objects;
+
+namespace Cpctl.Recovery.ObjectRestore;
+
+/// <summary>Decides which candidates a restore takes, from their edges and from what the running cluster has. Pure.</summary>
+internal sealed class RestoreChoice
+{
+    /// <summary>The reason for leaving out an object that the chosen ones own or need, and that the cluster lacks.</summary>
+    public const string Missing = "they are not chosen";
+
+    /// <summary>The longest chain of controllers to follow, such as from a claim to its pod, ReplicaSet and Deployment.</summary>
+    private const int MaxDepth = 4;
+
+    private readonly Dictionary<ObjectName, RestoreCandidate> _byName;
+    private readonly ILookup<string, RestoreCandidate> _byUid;
+    private readonly HashSet<ObjectName> _wanted;
+    private readonly HashSet<ObjectName> _chosen;
+
+    private RestoreChoice(IReadOnlyList<RestoreCandidate> candidates, bool undeletes, bool withDependencies)
+    {
+        _byName = candidates.ToDictionary(one => one.Past.Name);
+        _byUid = candidates.ToLookup(one => ObjectGraph.UidOf(one.Past), StringComparer.Ordinal);
+        var roots = candidates.Where(one => one.IsSelected || (one.IsDependent && undeletes)).ToList();
+        _wanted = Reach(roots.Concat(candidates.Where(one => one.IsDependent && IsGone(one))), followsNeeds: true);
+        _chosen = withDependencies ? _wanted : Reach(roots, followsNeeds: false);
+    }
+
+    /// <returns>The candidates that the plan writes, compares or mentions.</returns>
+    public static IReadOnlyList<RestoreCandidate> Of(IReadOnlyList<RestoreCandidate> candidates, bool undeletes, bool withDependencies)
+    {
+        var choice = new RestoreChoice(candidates, undeletes, withDependencies);
+        return [.. candidates.Select(choice.Decide).OfType<RestoreCandidate>()];
+    }
+
+    private static bool IsGone(RestoreCandidate one) => one is { Live: null, Past.IsBeingDeleted: false };
+
+    /// <summary>Whether the cluster still has the very object of the backup, and not another of the same name.</summary>
+    private static bool HasSurvived(RestoreCandidate one) => one.Live is { } live && ObjectGraph.UidOf(live) == ObjectGraph.UidOf(one.Past);
+
+    private RestoreCandidate? Decide(RestoreCandidate one)
+    {
+        one = one with
+        {
+            LacksOwner = LacksOwner(one),
+            LeftBecause =
+                one.LeftBecause
+                ?? (
+                    one is { IsDependent: true, Past.IsBeingDeleted: true } ? "they were deleted earlier"
+                    : IsRemade(one, MaxDepth) ? RestoreExclusions.OfControllers
+                    : null
+                ),
+        };
+        if (_chosen.Contains(one.Past.Name))
+            return one with { IsSelected = one.IsSelected || (one.IsDependent && !HasSurvived(one)) };
+        if (one.LeftBecause is not null || one.Problem is not null)
+            return null;
+        if (_wanted.Contains(one.Past.Name) && IsGone(one))
+            return one with { IsSelected = true, LeftBecause = Missing };
+        return one is { IsDependent: true, LacksOwner: true } ? one : null;
+    }
+
+    /// <summary>The given objects with their foundations and, if asked, with all that they need and the cluster lacks.</summary>
+    private HashSet<ObjectName> Reach(IEnumerable<RestoreCandidate> roots, bool followsNeeds)
+    {
+        var (reached, open) = (new HashSet<ObjectName>(), new Stack<RestoreCandidate>(roots));
+        while (open.TryPop(out var one))
+        {
+            if (!reached.Add(one.Past.Name) || one.LeftBecause is not null)
+                continue;
+            foreach (var next in Known(ObjectGraph.Foundations(one.Past)).Concat(Known(one.Needs).Where(n => followsNeeds && IsGone(n))))
+                open.Push(next);
+        }
+
+        return reached;
+    }
+
+    private IEnumerable<RestoreCandidate> Known(IEnumerable<ObjectName> names) =>
+        names.Where(_byName.ContainsKey).Select(name => _byName[name]);
+
+    /// <summary>
+    /// Whether the live object lacks an owner that exists or is restored. If both objects survived, somebody removed the reference on
+    /// purpose. An object that another controller has adopted stays with it.
+    /// </summary>
+    private bool LacksOwner(RestoreCandidate one) =>
+        one.Live is { IsBeingDeleted: false } live
+        && ObjectGraph
+            .OwnerUids(one.Past)
+            .SelectMany(uid => _byUid[uid])
+            .Where(owner => !live.Owners.Any(other => (bool?)other["controller"] == true && (string?)other["name"] != owner.Past.Name.Name))
+            .Any(owner =>
+                owner.Live is { } now
+                    ? !now.IsBeingDeleted
+                        && !(HasSurvived(one) && HasSurvived(owner))
+                        && !ObjectGraph.OwnerUids(live).Contains(ObjectGraph.UidOf(now), StringComparer.Ordinal)
+                    : owner.LeftBecause is null && _chosen.Contains(owner.Past.Name)
+            );
+
+    /// <summary>Whether a controller that exists, or that the restore brings back, makes the object again.</summary>
+    private bool IsRemade(RestoreCandidate one, int depth) =>
+        depth > 0
+        && one.Past.Owners.Any(reference =>
+        {
+            var owner = _byUid[(string?)reference["uid"] ?? ""].FirstOrDefault();
+            var (exists, isReplaced) = (owner?.Live is not null, owner is null || IsRemade(owner, depth - 1));
+            var returns = exists || isReplaced || _chosen.Contains(owner!.Past.Name);
+            return (one.Past.Kind.Id, (string?)reference["kind"]) switch
+            {
+                // What a pod owns goes with that pod. A leader lock that came back without its pod would never be released.
+                (ObjectKind.Claims or "resourceclaims.resource.k8s.io", "Pod") => returns,
+                (_, "Pod") => isReplaced,
+                _ when (bool?)reference["controller"] != true => false,
+                ("pods", "ReplicaSet" or "StatefulSet" or "DaemonSet" or "Job" or "ReplicationController") => returns,
+                ("endpointslices.discovery.k8s.io", "Service" or "Endpoints") => returns,
+                ("replicasets.apps", "Deployment") when one.Past.Text("spec", "replicas") != "0" => returns,
+
+                // Old revisions and an operator's pods come back with their owner. An owner that exists has replaced them on purpose.
+                ("pods" or "replicasets.apps" or "controllerrevisions.apps", _) => exists && !one.IsNamed,
+                _ => false,
+            };
+        });
+}
