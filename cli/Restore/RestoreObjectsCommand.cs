@@ -20,11 +20,12 @@ internal static class RestoreObjectsCommand
             """
             The command reads the objects from the backup, shows the plan and the differences to existing objects, and asks. Then
             it creates the objects through the API of this node's cluster, together with their namespaces, definitions and retained
-            volumes. Existing objects stay unless you add --overwrite, and nothing is deleted. What controllers make is left to
-            them; cpctl's own objects, Nodes and Leases are never written. The contents of volumes are not in a backup.
-            Each refused object is listed with the reason. Correct it and run the command again.
-            Exit codes: 0 done, 1 objects were refused or the backup is damaged, 2 unreadable, no key given, nothing matches or not
-            on a control-plane node, 3 the backup's origin is not trusted or no space, 4 the cluster does not answer.
+            volumes. What else they own or need is named if it is missing. Existing objects stay unless you add --overwrite, and
+            nothing is deleted. What a controller makes again is left to it; cpctl's own objects, Nodes and Leases are never
+            written. The contents of volumes are not in a backup. Each refused object is listed with the reason.
+            Exit codes: 0 done, 1 objects were not restored or the backup is damaged, 2 unreadable, no key given, nothing matches or
+            not on a control-plane node, 3 the backup's origin is not trusted or no space, 4 the cluster does not answer, 5 a
+            restored object differs from the backup.
 
             Examples:
               cpctl restore objects --at 14:02 --identity recovery.key --namespace shop --dry-run

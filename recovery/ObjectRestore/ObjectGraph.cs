@@ -7,6 +7,9 @@ namespace Cpctl.Recovery.ObjectRestore;
 /// <param name="objects">Every object of the backup. Its metadata is enough.</param>
 internal sealed class ObjectGraph(IReadOnlyList<ObjectKind> kinds, IReadOnlyList<ApiObject> objects)
 {
+    /// <summary>The depth to which references are searched. A custom resource may nest its data thousands of levels deep.</summary>
+    private const int MaxDepth = 32;
+
     /// <summary>The kind that a field refers to, by the end of the field's name. The first match counts.</summary>
     private static readonly (string Field, string Kind)[] Fields =
     [
@@ -27,7 +30,7 @@ internal sealed class ObjectGraph(IReadOnlyList<ObjectKind> kinds, IReadOnlyList
 
     private readonly ILookup<ObjectName, ObjectName> _claimsByPrefix = objects
         .Where(obj => obj.Kind.Id == ObjectKind.Claims)
-        .ToLookup(obj => obj.Name with { Name = obj.Name.Name[..(obj.Name.Name.LastIndexOf('-') + 1)] }, obj => obj.Name);
+        .ToLookup(obj => obj.Name with { Name = obj.Name.Name.TrimEnd("0123456789".ToCharArray()) }, obj => obj.Name);
 
     public static string UidOf(ApiObject obj) => obj.Text("metadata", "uid") ?? "";
 
@@ -68,20 +71,20 @@ internal sealed class ObjectGraph(IReadOnlyList<ObjectKind> kinds, IReadOnlyList
 
     /// <summary>The object's owners, and the objects that its fields name. A guess counts only if the backup has such an object.</summary>
     public IEnumerable<ObjectName> Needs(ApiObject obj) =>
-        References("", obj.Json, obj.Name.Namespace)
+        References("", obj.Json, obj.Name.Namespace, MaxDepth)
             .Where(_names.Contains)
             .Concat(OwnerUids(obj).SelectMany(uid => _byUid[uid]))
             .Concat(Claims(obj))
             .Distinct();
 
     /// <summary>A reference is a name in a well-known field, or a mapping with a name whose kind it states or its field implies.</summary>
-    private IEnumerable<ObjectName> References(string field, JsonNode? node, string? ns) =>
+    private IEnumerable<ObjectName> References(string field, JsonNode? node, string? ns, int depth) =>
         node switch
         {
-            _ when field is "metadata" or "status" or "openAPIV3Schema" => [],
-            JsonArray items => items.SelectMany(item => References(field, item, ns)),
+            _ when depth == 0 || field is "metadata" or "status" or "openAPIV3Schema" => [],
+            JsonArray items => items.SelectMany(item => References(field, item, ns, depth - 1)),
             JsonObject map => Named(TextOf(map["kind"]), field, TextOf(map["namespace"]) ?? ns, TextOf(map["name"]))
-                .Concat(map.SelectMany(inner => References(inner.Key, inner.Value, ns))),
+                .Concat(map.SelectMany(inner => References(inner.Key, inner.Value, ns, depth - 1))),
             _ => Named(null, field, ns, TextOf(node)),
         };
 

@@ -91,7 +91,7 @@ internal static class ObjectRestorePlanText
         steps
             .Select(step => step.Past.Name)
             .GroupBy(name => name.Kind, name => $"{name.Namespace}/{name.Name}".TrimStart('/'), StringComparer.Ordinal)
-            .Select(kind => $"  {action, -10} {kind.Key} ({kind.Count()}): {NameList.Of(kind)}");
+            .Select(kind => $"  {action, -10} {kind.Key} {NameList.Of(kind)}");
 
     private static string Line(string action, ObjectRestoreStep step) =>
         $"  {action, -10} {step.Past.Name}{(step.Note is null ? "" : $": {step.Note}")}";

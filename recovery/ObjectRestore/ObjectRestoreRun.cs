@@ -56,10 +56,13 @@ public sealed class ObjectRestoreRun(
         using var client = connect();
         var writer = new RestoredObjectWriter(client, objects.Kinds, time) { KeepsStatus = arguments.KeepStatus, Report = dialog.Note };
         var observed = await ApiErrorTranslator.ExplainAsync(() => writer.ObserveAsync(objects.Candidates, cancellationToken));
-        var steps = ObjectRestorePlan.Of(observed, arguments.Overwrite);
+        var undeletes = arguments.Deletion is not null;
+        var steps = ObjectRestorePlan.Of(observed, arguments.Overwrite, undeletes, arguments.WithDependencies, arguments.AllowDataLoss);
+        List<string> unreadable = [.. objects.Unreadable.Union(undeletes || arguments.WithDependencies ? objects.UnreadableRelated : [])];
         var plan =
-            ObjectRestorePlanText.Diffs(steps, arguments.ShowCreated, arguments.ShowSecrets)
-            + ObjectRestorePlanText.Plan(moment.Display, moment.OtherCluster, steps, objects.Unreadable)
+            (arguments.Deletion is { } deletion ? $"{EscapedText.OfLine(deletion)}\n" : "")
+            + ObjectRestorePlanText.Diffs(steps, arguments.ShowCreated, arguments.ShowSecrets)
+            + ObjectRestorePlanText.Plan(moment.Display, moment.OtherCluster, steps, unreadable)
             + (objects.Unmatched is { } unmatched ? $"In the backup, {unmatched}.\n" : "");
         IReadOnlyList<string> differences = [];
         if (arguments.DryRun || !steps.Any(step => step.Writes))
@@ -80,10 +83,13 @@ public sealed class ObjectRestoreRun(
             (steps, differences) = (done, outcome.Differences);
         }
 
+        var found = observed.Where(one => one.IsNamed).Select(one => one.Past.Name.Name);
+        var names = arguments.Selection.Names.Where(name => arguments.Into is null || name != arguments.Selection.Namespaces[0]);
         var missing = steps
             .Where(step => step.Action == ObjectRestoreAction.Refuse)
             .Select(step => step.Past.Name.ToString())
-            .Concat(objects.Unreadable)
+            .Concat(unreadable)
+            .Concat(names.Except(found, StringComparer.Ordinal).Select(name => $"--name {name}, which matches nothing"))
             .ToList();
         if (missing.Count > 0 && !arguments.DryRun)
         {

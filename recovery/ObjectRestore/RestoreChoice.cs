@@ -37,11 +37,14 @@ internal sealed class RestoreChoice
     /// <summary>Whether the cluster still has the very object of the backup, and not another of the same name.</summary>
     private static bool HasSurvived(RestoreCandidate one) => one.Live is { } live && ObjectGraph.UidOf(live) == ObjectGraph.UidOf(one.Past);
 
+    private static IEnumerable<string> Controllers(ApiObject obj) =>
+        obj.Owners.Where(owner => (bool?)owner["controller"] == true).Select(owner => $"{owner["kind"]} {owner["name"]}");
+
     private RestoreCandidate? Decide(RestoreCandidate one)
     {
         one = one with
         {
-            LacksOwner = LacksOwner(one),
+            LacksOwner = (one.IsSelected || one.IsDependent) && LacksOwner(one),
             LeftBecause =
                 one.LeftBecause
                 ?? (
@@ -54,7 +57,7 @@ internal sealed class RestoreChoice
             return one with { IsSelected = one.IsSelected || (one.IsDependent && !HasSurvived(one)) };
         if (one.LeftBecause is not null || one.Problem is not null)
             return null;
-        if (_wanted.Contains(one.Past.Name) && IsGone(one))
+        if (_wanted.Contains(one.Past.Name) && IsGone(one) && one.Past.Kind.Id != ObjectKind.Volumes)
             return one with { IsSelected = true, LeftBecause = Missing };
         return one is { IsDependent: true, LacksOwner: true } ? one : null;
     }
@@ -83,10 +86,10 @@ internal sealed class RestoreChoice
     /// </summary>
     private bool LacksOwner(RestoreCandidate one) =>
         one.Live is { IsBeingDeleted: false } live
+        && !Controllers(live).Except(Controllers(one.Past), StringComparer.Ordinal).Any()
         && ObjectGraph
             .OwnerUids(one.Past)
             .SelectMany(uid => _byUid[uid])
-            .Where(owner => !live.Owners.Any(other => (bool?)other["controller"] == true && (string?)other["name"] != owner.Past.Name.Name))
             .Any(owner =>
                 owner.Live is { } now
                     ? !now.IsBeingDeleted
@@ -101,20 +104,24 @@ internal sealed class RestoreChoice
         && one.Past.Owners.Any(reference =>
         {
             var owner = _byUid[(string?)reference["uid"] ?? ""].FirstOrDefault();
-            var (exists, isReplaced) = (owner?.Live is not null, owner is null || IsRemade(owner, depth - 1));
-            var returns = exists || isReplaced || _chosen.Contains(owner!.Past.Name);
+            var isLeft = owner is not { LeftBecause: null, Problem: null } || IsRemade(owner, depth - 1);
+            var stays = isLeft || owner!.Live is not null;
+            var returns = stays || _chosen.Contains(owner!.Past.Name);
             return (one.Past.Kind.Id, (string?)reference["kind"]) switch
             {
                 // What a pod owns goes with that pod. A leader lock that came back without its pod would never be released.
                 (ObjectKind.Claims or "resourceclaims.resource.k8s.io", "Pod") => returns,
-                (_, "Pod") => isReplaced,
+                (_, "Pod") => isLeft || (returns && one.Past.Kind.IsCustom),
                 _ when (bool?)reference["controller"] != true => false,
                 ("pods", "ReplicaSet" or "StatefulSet" or "DaemonSet" or "Job" or "ReplicationController") => returns,
                 ("endpointslices.discovery.k8s.io", "Service" or "Endpoints") => returns,
-                ("replicasets.apps", "Deployment") when one.Past.Text("spec", "replicas") != "0" => returns,
+
+                // A paused Deployment creates no ReplicaSet, and no Deployment creates those of its earlier revisions.
+                ("replicasets.apps", "Deployment")
+                    when one.Past.Text("spec", "replicas") != "0" && owner?.Past.Text("spec", "paused") != "true" => returns,
 
                 // Old revisions and an operator's pods come back with their owner. An owner that exists has replaced them on purpose.
-                ("pods" or "replicasets.apps" or "controllerrevisions.apps", _) => exists && !one.IsNamed,
+                ("pods" or "replicasets.apps" or "controllerrevisions.apps", _) => stays && !one.IsNamed,
                 _ => false,
             };
         });

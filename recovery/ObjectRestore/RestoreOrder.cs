@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
 using Cpctl.Recovery.Objects;
 
 namespace Cpctl.Recovery.ObjectRestore;
@@ -13,8 +11,9 @@ internal static class RestoreOrder
     /// <summary>Sorts the steps into waves. Within a stage an owner follows what it owns, or its controller would make that anew.</summary>
     public static IEnumerable<ObjectRestoreStep> Of(IReadOnlyCollection<ObjectRestoreStep> steps)
     {
-        var graph = new ObjectGraph([], [.. steps.Where(step => step.Live is null).Select(step => step.Past)]);
-        var waves = steps.ToDictionary(step => step.Past.Name, step => Stage(step.Past) * WavesPerStage);
+        var absent = steps.Where(step => step.Live is not { IsBeingDeleted: false });
+        var graph = new ObjectGraph([], [.. absent.Select(step => step.Past)]);
+        var waves = steps.ToDictionary(step => step.Past.Name, step => Stage(step.Past.Kind) * WavesPerStage);
         for (var round = 1; round < WavesPerStage; round++)
         {
             var owners = steps.Where(step => graph.Owned(step.Past).Any(name => waves[name] == waves[step.Past.Name])).ToList();
@@ -42,8 +41,8 @@ internal static class RestoreOrder
             .ThenBy(step => step.Past.Name.ToString(), StringComparer.Ordinal);
     }
 
-    private static int Stage(ApiObject obj) =>
-        obj.Kind switch
+    private static int Stage(ObjectKind kind) =>
+        kind switch
         {
             { Id: ObjectKind.Definitions or ObjectKind.Namespaces } => 0,
 
@@ -51,7 +50,7 @@ internal static class RestoreOrder
             { Group: "admissionregistration.k8s.io" } => 7,
 
             // Limits follow the objects that they could keep out, and precede the workloads, whose pods they must hold back.
-            { Id: "resourcequotas" or "limitranges" } => IsOverCount(obj) ? 7 : 4,
+            { Id: "resourcequotas" or "limitranges" } => 4,
 
             // These follow the workloads that they refer to, or that serve their API or their webhooks.
             { IsCustom: true } or { Group: "autoscaling" or "policy" } => 6,
@@ -64,15 +63,4 @@ internal static class RestoreOrder
             { IsNamespaced: false } or { Id: "serviceaccounts" } => 1,
             _ => 2,
         };
-
-    /// <summary>Whether a quota allows fewer objects of an API group's kind, such as Deployments, than the namespace had.</summary>
-    private static bool IsOverCount(ApiObject quota) =>
-        ObjectJson.At(quota.Json, "spec", "hard") is JsonObject limits
-        && limits.Any(limit =>
-            limit.Key.StartsWith("count/", StringComparison.Ordinal)
-            && limit.Key.Contains('.', StringComparison.Ordinal)
-            && int.TryParse(limit.Value?.ToString(), CultureInfo.InvariantCulture, out var hard)
-            && int.TryParse(quota.Text("status", "used", limit.Key), CultureInfo.InvariantCulture, out var used)
-            && used > hard
-        );
 }

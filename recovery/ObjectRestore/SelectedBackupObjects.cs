@@ -51,9 +51,10 @@ internal sealed record SelectedBackupObjects(
         reader.Unreadable.Clear();
         var seen = objects.Select(obj => obj.Name).ToHashSet();
         var (selected, unmatched) = (objects.Count, selection.Unmatched(seen));
+        var hasContents = selection is { Kinds.Count: 0, Names.Count: 0, Selector: null };
         for (var index = 0; index < objects.Count; index++)
         {
-            if (ObjectGraph.Contents(objects[index]) is { } contents)
+            if (!(hasContents && index < selected) && ObjectGraph.Contents(objects[index]) is { } contents)
                 await reader.VisitAsync(contents, Add, cancellationToken);
             await FetchAsync(graph.Owned(objects[index]));
         }
