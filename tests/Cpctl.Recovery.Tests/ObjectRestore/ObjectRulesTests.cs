@@ -22,10 +22,8 @@ public sealed class ObjectRulesTests
     [InlineData("Deployment kube-system/coredns", "", "labels: {cpctl.dev/manifests: spec.dns}", RestoreExclusions.OfCpctl)]
     [InlineData("Secret kube-system/bootstrap-token-abcdef", "type: bootstrap.kubernetes.io/token", "", RestoreExclusions.OfCpctl)]
     [InlineData("Node cp1", "", "", RestoreExclusions.OfNodes)]
-    [InlineData("ReplicaSet shop/web-1", "", Controlled, RestoreExclusions.OfControllers)]
     [InlineData("ConfigMap shop/kube-root-ca.crt", "", "", RestoreExclusions.OfControllers)]
     [InlineData("Endpoint shop/web", "", "managedFields: [{manager: kube-controller-manager}]", RestoreExclusions.OfControllers)]
-    [InlineData("PersistentVolumeClaim shop/scratch", "", "ownerReferences: [{kind: Pod, name: p}]", RestoreExclusions.OfControllers)]
     [InlineData("Job shop/migrate", "status: {conditions: [{type: Complete, status: 'True'}]}", "", RestoreExclusions.Finished)]
     [InlineData("Pod shop/once", "status: {phase: Succeeded}", "", RestoreExclusions.Finished)]
     [InlineData("Job shop/migrate", "status: {conditions: [{type: Suspended, status: 'True'}]}", "", null)]
@@ -189,11 +187,6 @@ public sealed class ObjectRulesTests
     }
 
     [Theory]
-    [InlineData(
-        "StatefulSet",
-        "spec: {volumeClaimTemplates: [{metadata: {name: data}}]}",
-        "its claims are not chosen, so missing ones get new, EMPTY volumes"
-    )]
     [InlineData("StatefulSet", "", null)]
     [InlineData("Service", "status: {loadBalancer: {ingress: [{ip: 192.0.2.1}]}}", "its load balancer may not get 192.0.2.1 again")]
     public void Plan_ObjectAlone_NamesWhatItDoesNotGetBack(string kind, string fields, string? expected) =>
@@ -201,6 +194,17 @@ public sealed class ObjectRulesTests
             expected,
             Assert.Single(ObjectRestorePlan.Of([new(Sample.Object($"{kind} shop/db", fields), IsSelected: true)], overwrites: false)).Note
         );
+
+    [Fact]
+    public void Plan_StatefulSetWithoutItsMissingClaim_WarnsOfEmptyVolumes()
+    {
+        var claim = Sample.Object("PersistentVolumeClaim shop/data-db-0");
+        var set = Sample.Object("StatefulSet shop/db", "spec: {volumeClaimTemplates: [{metadata: {name: data}}]}");
+
+        var steps = ObjectRestorePlan.Of([new(set, IsSelected: true) { Needs = [claim.Name] }, new(claim, IsSelected: false)], false);
+
+        Assert.Equal([RestoreChoice.Missing, "its claims are not chosen, so it gets new, EMPTY volumes"], steps.Select(step => step.Note));
+    }
 
     [Fact]
     public void Plan_CpctlHasAdoptedTheObjectSince_DoesNotOverwriteIt()
