@@ -306,6 +306,9 @@ public sealed class ObjectRestoreTests : IDisposable
             The backup comes from ANOTHER cluster: blue:6443. Volumes that it names may still be in use there.
               create     namespaces copy
               create     secrets copy/password
+            The cluster lacks what these objects own or need; --with-dependencies adds it:
+              missing    customresourcedefinitions.apiextensions.k8s.io widgets.example.com
+              missing    widgets.example.com copy/w
             Left out, because {RestoreExclusions.OfHelm}: secrets (1)
 
             """,
