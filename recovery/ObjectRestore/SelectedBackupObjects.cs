@@ -64,7 +64,7 @@ internal sealed record SelectedBackupObjects(
         {
             var (obj, isNamed) = (objects[index], index < selected && selection.Names.Count > 0);
             var isCopied = into is not null && Target(obj.Name) != obj.Name;
-            var target = isCopied ? RestoreRequestBody.Into(obj, into!) : obj;
+            var target = isCopied ? RestoreRequestBody.Into(obj, into!, reader.Kinds) : obj;
             var why =
                 into is not null && !isCopied && index < dependents
                     ? RestoreExclusions.OutsideTheCopy
