@@ -15,7 +15,7 @@ internal static class PointInTimeOptions
     public static Option<string?> At() =>
         new("--at")
         {
-            Description = "Moment of a continuous backup: a time (14:02, \"10m ago\", RFC 3339), an etcd revision, or latest.",
+            Description = "Moment of a continuous backup: a time (14:02, 10m, a date, RFC 3339), an etcd revision, or latest.",
             HelpName = "MOMENT",
         };
 

@@ -83,7 +83,7 @@ internal static class PointInTimeReader
             ? source with
             {
                 At = at,
-                ResumesLatest = asked.Trim() == "latest",
+                ResumesLatest = PointInTime.IsLatest(asked),
             }
             : source;
 
