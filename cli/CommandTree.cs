@@ -34,6 +34,7 @@ using Cpctl.Cli.Services;
 using Cpctl.Cli.Status;
 using Cpctl.Cli.Support;
 using Cpctl.Cli.Token;
+using Cpctl.Cli.Undelete;
 using Cpctl.Cli.Upgrade;
 using Cpctl.Cli.Verify;
 
@@ -71,6 +72,7 @@ internal static class CommandTree
             ImagesCommand.Create(services),
             EtcdCommand.Create(services),
             BackupCommand.Create(services),
+            UndeleteCommand.Create(services),
             RestoreCommand.Create(services),
             RecoverCommand.Create(services),
             ArchiveCommand.Create(services),

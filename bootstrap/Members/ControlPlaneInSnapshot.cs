@@ -48,10 +48,14 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
 
     /// <exception cref="InvalidDataException">The snapshot is damaged, or cpctl did not create its cluster.</exception>
     /// <exception cref="IOException">The snapshot can't be read.</exception>
-    public static ControlPlaneInSnapshot Read(IByteSource snapshot, CancellationToken cancellationToken)
+    public static ControlPlaneInSnapshot Read(IByteSource snapshot, CancellationToken cancellationToken) =>
+        Read(snapshot, null, cancellationToken);
+
+    /// <param name="also">Receives each key too, which saves a second pass over the snapshot.</param>
+    public static ControlPlaneInSnapshot Read(IByteSource snapshot, KeyVisitor? also, CancellationToken cancellationToken)
     {
         var seen = new Seen();
-        SnapshotKeys.Visit(snapshot, seen.Add, cancellationToken);
+        SnapshotKeys.Visit(snapshot, new KeyVisitor(seen.Add) + also, cancellationToken);
         return seen.ToFacts();
     }
 

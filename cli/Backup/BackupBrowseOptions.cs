@@ -21,15 +21,21 @@ internal sealed class BackupBrowseOptions
         HelpName = "sha256:HEX",
     };
 
-    public BackupBrowseOptions(Command command)
+    private readonly Option<string?>? _from;
+
+    /// <param name="findsMoment">Whether the command finds the moment itself. It then takes the location as --from, and no --at.</param>
+    public BackupBrowseOptions(Command command, bool findsMoment = false)
     {
         _pin.Validators.Add(result =>
         {
             if (result.Tokens is [var token] && !AuthorityPin.TryParse(token.Value, out _))
                 result.AddError("--ca-cert-hash must be sha256: followed by 64 hexadecimal digits.");
         });
-        command.Add(_location);
-        foreach (var option in (Option[])[_at, _identity, _pin, _unsigned])
+        if (findsMoment)
+            _from = new("--from") { Description = _location.Description, HelpName = "LOCATION" };
+        else
+            command.Add(_location);
+        foreach (var option in (Option[])[_from ?? _at, _identity, _pin, _unsigned])
             command.Add(option);
     }
 
@@ -43,8 +49,8 @@ internal sealed class BackupBrowseOptions
 
     public async Task<BackupSource> SourceAsync(CliServices services, ParseResult parsed, CancellationToken cancellationToken)
     {
-        var at = parsed.GetValue(_at);
-        return new(await LocationAsync(services, parsed.GetValue(_location), at, cancellationToken), at, parsed.GetValue(_identity) ?? []);
+        var (given, at) = _from is null ? (parsed.GetValue(_location), parsed.GetValue(_at)) : (parsed.GetValue(_from), null);
+        return new(await LocationAsync(services, given, at, cancellationToken), at, parsed.GetValue(_identity) ?? []);
     }
 
     public BackupApiServer Cluster(CliServices services, ParseResult parsed) =>
@@ -54,5 +60,5 @@ internal sealed class BackupBrowseOptions
             services.Console.Error
         );
 
-    private static BackupOpenDependencies Access(CliServices services) => services.Backups with { Connect = Live(services) };
+    public static BackupOpenDependencies Access(CliServices services) => services.Backups with { Connect = Live(services) };
 }

@@ -4,6 +4,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
+using Cpctl.Recovery.Deletions;
 using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Cli.Backup;
@@ -41,14 +42,15 @@ internal sealed class BackupLogHandler(CliServices services)
                 services.Console.Out.WriteLine(Line("TIME", "REVISION", "CHANGE", "NAMESPACE", "OBJECT"));
 
             var revision = change.Revision.ToString(CultureInfo.InvariantCulture);
+            var what = change.BeginsDeletion ? "deleting" : change.Change;
             services.Console.Out.WriteLine(
-                Line(Rfc3339.Milliseconds(change.Time), revision, change.Change, change.Namespace ?? "-", $"{change.Type}/{change.Name}")
+                Line(Rfc3339.Milliseconds(change.Time), revision, what, change.Namespace ?? "-", $"{change.Type}/{change.Name}")
             );
         }
     }
 
     private static string Line(string time, string revision, string change, string ns, string name) =>
-        EscapedText.OfLine($"{time, -24}  {revision, -10}  {change, -7}  {ns, -16}  {name}");
+        EscapedText.OfLine($"{time, -24}  {revision, -10}  {change, -8}  {ns, -16}  {name}");
 
     private static JsonObject Json(ObjectChange change) =>
         new()
@@ -56,6 +58,7 @@ internal sealed class BackupLogHandler(CliServices services)
             ["time"] = Rfc3339.Milliseconds(change.Time),
             ["revision"] = change.Revision,
             ["change"] = change.Change,
+            ["beginsDeletion"] = change.BeginsDeletion,
             ["kind"] = change.Type,
             ["namespace"] = change.Namespace,
             ["name"] = change.Name,

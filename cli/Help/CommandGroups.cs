@@ -5,7 +5,7 @@ internal static class CommandGroups
 {
     public static IReadOnlyList<(string Title, string[] Commands)> All { get; } =
     [
-        ("Everyday commands", ["status", "ui", "diff", "apply", "rollout", "upgrade", "node", "backup", "kubeconfig"]),
+        ("Everyday commands", ["status", "ui", "diff", "apply", "rollout", "upgrade", "node", "backup", "undelete", "kubeconfig"]),
         ("Troubleshooting", ["doctor", "verify", "support"]),
         ("Recovery", ["recover", "restore", "archive"]),
         ("Maintenance", ["certs", "etcd", "endpoint", "images", "release"]),

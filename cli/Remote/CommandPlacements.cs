@@ -56,6 +56,7 @@ internal static class CommandPlacements
         ("backup verify", Past with { Inputs = ["file"], OnlyWith = ("--drill", CommandLocation.HereOrNode) }),
         ("backup open", Past with { Inputs = ["location"], HasTunnel = true }),
         ("backup diff", Past with { Inputs = ["location", "other"] }),
+        ("undelete", Past with { Inputs = ["--from"], Continues = true }),
         ("restore objects", Past with { Inputs = ["location"], Continues = true }),
         (
             "restore",

@@ -32,6 +32,10 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
 
     private bool ReadsBackup => parsed.CommandResult.Command.Options.Any(option => option.Name == Identity) && !Line.HasFlag("--abort");
 
+    private bool Undeletes => CommandPath.Of(parsed.CommandResult.Command) == "undelete";
+
+    private bool ListsDeletions => Undeletes && Line.Value("name") is null && Line.Value("kind")?.Split('/') is not [_, _];
+
     /// <summary>The reason why the user must name a node with --node; null if any control-plane node gives the same result.</summary>
     private string? WhyNodeMatters =>
         Line.HasFlag("--abort") ? "only the node that began the work can abort it"
@@ -83,9 +87,16 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
         };
         try
         {
-            return placement.HasTunnel
+            var code = placement.HasTunnel
                 ? await new BackupTunnel(command, transports, streams, services.Time).RunAsync(cancellationToken)
                 : await new RemoteCommandRunner(command, transports, streams, services.Time).RunAsync(cancellationToken);
+            if (code != FileKeyRequest.NeedsOlderKeys || command.Keys is not { } keys)
+                return code;
+
+            await console.Error.WriteLineAsync("the newest changes do not have the deletion: searching older backups too");
+            command = command with { Keys = () => keys() with { SearchedBundles = int.MaxValue, WaitsForBackup = false } };
+            code = await new RemoteCommandRunner(command, transports, streams, services.Time).RunAsync(cancellationToken);
+            return code == FileKeyRequest.NeedsOlderKeys ? (int)ExitCode.Failed : code;
         }
         catch (CpctlException e) when (hosts is null && e.InnerException is KubernetesTransportException)
         {
@@ -110,7 +121,7 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
             Preferred = backup?.Nodes ?? [],
             AllowsWorker = node is not null && placement.Place != CommandLocation.ControlPlane && !ReadsBackup,
             MakesNode = placement.Place == CommandLocation.NewHost,
-            Continues = placement.Continues && !Line.HasFlag("--dry-run"),
+            Continues = placement.Continues && !Line.HasFlag("--dry-run") && !ListsDeletions,
             Inputs = [.. placement.Inputs.SelectMany(Line.Tokens).Select(IndexOf)],
             ReadsClusterFile = placement.ReadsClusterFile,
             HasResult = placement.Output is not null,
@@ -154,11 +165,15 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
     {
         var (path, other, to) = (CommandPath.Of(parsed.CommandResult.Command), Line.Value("other"), Line.Value("--to"));
         var first = new BackupSource(location, At, [.. Line.Tokens(Identity).Select(token => token.Value)]);
+        if (Undeletes)
+            services.Console.Error.WriteLine(ContinuousBackupWait.Progress);
         return new FileKeyRequest((other ?? to) is null ? [first] : [first, first with { Location = other ?? location, At = to }])
         {
             Resumes = path == "restore",
             ListsChanges = path == "backup log",
-            Since = Line.Value("--since"),
+            Since = Line.Value("--since") ?? (ListsDeletions ? FileKeyRequest.Recent : null),
+            SearchedBundles = ListsDeletions ? int.MaxValue : (Undeletes ? 1 : 0),
+            WaitsForBackup = Undeletes,
             OpenBucket = access is null ? null : new OpenBucket(new BundleStoreOpener(access).OpenAsync),
         };
     }

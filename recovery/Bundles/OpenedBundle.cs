@@ -43,6 +43,9 @@ internal sealed class OpenedBundle : IDisposable
     /// <summary>The later point in time to which segments advanced this bundle's snapshot and keys; null if none were applied.</summary>
     public ReachedPointInTime? Moment { get; private set; }
 
+    /// <summary>The revisions at which segments show the start of a namespace's or definition's deletion, by etcd key.</summary>
+    public Dictionary<string, long> DeletionStarts { get; } = new(StringComparer.Ordinal);
+
     public long Revision => Moment?.Revision ?? Report.Manifest.Snapshot.Revision;
 
     public DateTimeOffset Time => Moment?.Time ?? Report.Manifest.CreatedAt;

@@ -35,6 +35,9 @@ internal enum HeaderQueryKind
 
     /// <summary>Requests the first bytes of the files that the query names.</summary>
     Starts,
+
+    /// <summary>Asks the node to answer once the continuous backup has stored the cluster's latest changes.</summary>
+    WaitForBackup,
 }
 
 /// <summary>The answer to a <see cref="BackupHeaderQuery"/>. The start of a file is its age header and its first chunk.</summary>
@@ -60,7 +63,7 @@ internal sealed record BackupHeaderReply
         {
             (HeaderQueryKind.UnfinishedRestore, null, null) or (HeaderQueryKind.BundleOrListing, not null, null) => true,
             (HeaderQueryKind.BundleOrListing, null, not null) => !query.Location.EndsWith(".age", StringComparison.Ordinal),
-            (HeaderQueryKind.Listing, null, not null) => true,
+            (HeaderQueryKind.Listing, null, not null) or (HeaderQueryKind.WaitForBackup, null, null) => true,
             (HeaderQueryKind.Starts, _, null) => (Bundle is null) == (query.Bundle is null),
             _ => false,
         };

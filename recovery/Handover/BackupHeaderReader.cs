@@ -23,8 +23,10 @@ public static class BackupHeaderReader
     public static async Task<string> AnswerAsync(BackupOpenDependencies access, string json, CancellationToken cancellationToken)
     {
         var (query, paths) = (JsonSerializer.Deserialize(json, FileKeyExportJson.Default.BackupHeaderQuery)!, access.Services.Paths);
+        if (query.Kind == HeaderQueryKind.WaitForBackup)
+            await ContinuousBackupWait.RunAsync(access, query.Location, cancellationToken);
         var answer =
-            query.Kind == HeaderQueryKind.UnfinishedRestore
+            query.Kind is HeaderQueryKind.UnfinishedRestore or HeaderQueryKind.WaitForBackup
                 ? new BackupHeaderReply
                 {
                     UnfinishedRestore = InPlaceRecord.TryLoad(paths)?.Backup ?? SavedBootstrapSettings.TryLoad(paths)?.Restored?.Backup,

@@ -9,7 +9,7 @@ using Cpctl.Recovery.Segments;
 namespace Cpctl.Recovery.Handover;
 
 /// <summary>
-/// Chooses the files of a backup in the order in which <see cref="PointInTimeReader"/> and <see cref="BackupChangeLog"/> try them, and
+/// Chooses the files of a backup in the order in which <see cref="PointInTimeReader"/>, the change log and undelete try them, and
 /// collects their file keys. A key is added only after the file's decrypted start has shown that it is the expected file.
 /// </summary>
 /// <param name="identities">The user's keys.</param>
@@ -98,6 +98,20 @@ internal sealed class FileKeyCollector(
                 if (await TryAddAsync(location, past, baseBackup, until, cancellationToken))
                     break;
             }
+        }
+    }
+
+    /// <summary>Collects the file keys for a search for deletions: those of the newest bundles, and of the segments after each.</summary>
+    public async Task AddNewestAsync(string location, BackupCatalog past, PointInTime since, int most, CancellationToken cancellationToken)
+    {
+        BaseBackup? newer = null;
+        foreach (var one in past.NewestFirst)
+        {
+            if (!await TryAddAsync(location, past, one, one.Until(newer), cancellationToken))
+                continue;
+            if (--most == 0 || one.IsBefore(since))
+                return;
+            newer = one;
         }
     }
 

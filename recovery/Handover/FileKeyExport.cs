@@ -65,6 +65,8 @@ public sealed class FileKeyExport
 
         var pointInTime = source.At is null ? PointInTime.Latest : selection.Pin(source.At);
         var since = _request.Since is null ? PointInTime.Oldest : selection.Pin(_request.Since);
+        if (_request.WaitsForBackup)
+            await AskNodeAsync(new BackupHeaderQuery(HeaderQueryKind.WaitForBackup, source.Location), cancellationToken);
         var kind = source.At is null && !_request.ListsChanges ? HeaderQueryKind.BundleOrListing : HeaderQueryKind.Listing;
         var answer = await AskFirstAsync(new BackupHeaderQuery(kind, source.Location), cancellationToken);
         if (answer.Listing is not { } listing)
@@ -75,7 +77,9 @@ public sealed class FileKeyExport
 
         _listings.TryAdd(source.Location, listing);
         var past = await selection.ReadAsync(source.Location, _listings[source.Location], cancellationToken);
-        if (_request.ListsChanges)
+        if (_request.SearchedBundles > 0)
+            await selection.AddNewestAsync(source.Location, past, since, _request.SearchedBundles, cancellationToken);
+        else if (_request.ListsChanges)
             await selection.AddChangesAsync(source.Location, past, since, pointInTime, cancellationToken);
         else
             await selection.AddPointInTimeAsync(source.Location, past, pointInTime, cancellationToken);
@@ -137,6 +141,21 @@ public sealed class FileKeyExport
 /// <param name="Sources">The backups, each with the user's key files on this machine.</param>
 public sealed record FileKeyRequest(IReadOnlyList<BackupSource> Sources)
 {
+    /// <summary>How far back <c>cpctl undelete</c> lists deletions by default.</summary>
+    public const string Recent = "24h";
+
+    /// <summary>
+    /// The exit code with which <c>cpctl undelete</c> on a node tells the workstation that the newest bundle and its segments were not
+    /// enough. The workstation then repeats the command with the keys of all bundles since <see cref="Since"/>.
+    /// </summary>
+    public const int NeedsOlderKeys = 75;
+
+    /// <summary>The most bundles that <c>cpctl undelete</c> may search, newest first; 0 for other commands.</summary>
+    public int SearchedBundles { get; init; }
+
+    /// <summary>Whether the files are chosen only after the continuous backup has stored the cluster's latest changes.</summary>
+    public bool WaitsForBackup { get; init; }
+
     /// <summary>Whether the command continues an unfinished restore of the node, as <c>cpctl restore</c> does.</summary>
     public bool Resumes { get; init; }
 

@@ -15,7 +15,7 @@ internal static class InPlacePlanText
         return TerminalLine.Of(
             $"""
             restore --in-place would return this cluster to
-            {backup.Display}:{RestorePlanText.PointInTimeOf(made)}
+            {backup.Display}:{RestorePlanText.PointInTimeOf(backup)}
               authority   {BundleSignerDescription.Of(backup.Bundle.Origin)}
               lost        whatever was created, changed or deleted in the {Age(
                 now - made.Time
@@ -51,7 +51,7 @@ internal static class InPlacePlanText
 
     private static string Names(IReadOnlyList<string> names) => names.Count == 0 ? "none" : string.Join(", ", names);
 
-    private static string Age(TimeSpan age) =>
+    public static string Age(TimeSpan age) =>
         age.TotalDays >= 2 ? $"{(int)age.TotalDays} days"
         : age.TotalHours >= 2 ? $"{(int)age.TotalHours} hours"
         : age.TotalMinutes >= 2 ? $"{(int)age.TotalMinutes} minutes"

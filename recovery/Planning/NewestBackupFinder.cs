@@ -30,7 +30,12 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
     /// <summary>Formats a point in time as an absolute value, which means the same later and in another time zone.</summary>
     /// <exception cref="CpctlException">Exit code 2: the text is not a point in time.</exception>
     public static string Pin(string at, TimeProvider time) =>
-        PointInTime.Parse(at, time).Time is { } exact ? Rfc3339.Milliseconds(exact) : at;
+        PointInTime.Parse(at, time).Time is { } exact ? Rfc3339.Milliseconds(exact)
+        : PointInTime.IsLatest(at) ? Latest
+        : at;
+
+    /// <summary>Whether a point in time is written as an age, such as "10m".</summary>
+    public static bool IsAge(string? at) => at is not null && PointInTime.IsRelative(at) && !PointInTime.IsLatest(at);
 
     /// <summary>Whether a path or URL ends in a name that cpctl gives to bundles.</summary>
     public static bool IsBundle(string location) => BundleMetadata.IsBundleName(Path.GetFileName(location));

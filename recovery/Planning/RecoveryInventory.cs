@@ -75,6 +75,9 @@ public sealed record InventoryBackup(string Location, string? At, LastWrite? Las
     /// <summary>The names and addresses of the backup's nodes; null whenever <see cref="Version"/> is null.</summary>
     public IReadOnlyList<NodeNaming>? Nodes { get; init; }
 
+    /// <summary>Names a deletion that is under way at the backup's moment; null if there is none, or the backup was not opened.</summary>
+    public string? Warning { get; init; }
+
     /// <summary>Whether the user asked for this backup by name.</summary>
     public bool IsAsked { get; init; }
 

@@ -15,6 +15,9 @@ internal sealed class BackupCatalog(IReadOnlyList<BaseBackup> baseBackups, IRead
 {
     public IReadOnlyList<BaseBackup> BaseBackups => baseBackups;
 
+    /// <summary>The order in which a search for deletions reads the bundles.</summary>
+    public IEnumerable<BaseBackup> NewestFirst => baseBackups.OrderByDescending(one => (one.Record.CreatedAt, one.Record.Revision));
+
     /// <summary>The segments of each etcd history (an etcd cluster between two restores), with or without a bundle.</summary>
     public IReadOnlyDictionary<EtcdLineage, SegmentChains> Segments { get; } =
         baseBackups
@@ -247,6 +250,9 @@ internal sealed record BaseBackup(BundleMetadata Record, SegmentChains Chains)
 
     public bool Reaches(PointInTime pointInTime) =>
         pointInTime.Revision == Record.Revision || (End is { } end && (pointInTime.IsReachedBy(end) || pointInTime.Time == end.Until));
+
+    /// <summary>The point in time up to which a search reads this bundle's segments, after it has read a newer bundle.</summary>
+    public PointInTime Until(BaseBackup? newer) => newer?.Etcd == Etcd ? new(null, newer.Record.Revision) : PointInTime.Latest;
 
     /// <summary>The segments that lead from the bundle to a point in time, or as far towards it as they go.</summary>
     public IEnumerable<StoredSegment> SegmentsTo(PointInTime pointInTime)

@@ -201,6 +201,10 @@ internal sealed class BackupRepository : IDisposable
             Past = Past.Without(unsigned.ContainsKey);
     }
 
+    /// <summary>Whether the workstation has neither sent a bundle's key nor rejected the bundle.</summary>
+    public bool LacksKeyOf(BaseBackup one) =>
+        FileKeys is { } keys && !keys.Chosen.Contains(one.Record.File) && !keys.Rejected.ContainsKey(one.Record.File);
+
     public string NameOf(BaseBackup baseBackup) => Past.NameOf(baseBackup);
 
     public void Dispose() => _store.Dispose();

@@ -4,6 +4,7 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.PointsInTime;
 
@@ -24,13 +25,19 @@ internal static class SegmentReplay
     )
     {
         var changes = bundle.Own(new PostSnapshotChanges(directory));
-        await chain.ReadAsync(pointInTime, change => changes.Add(change.Revision, change.IsDeletion, change.Pair), cancellationToken);
+        await chain.ReadAsync(pointInTime, Add, cancellationToken);
         var snapshot = new IndexedSnapshot(bundle.Snapshot, changes);
         var derivation =
             $"{asked}{(pointInTime.Time is null ? "" : $" is {pointInTime}, which")} is revision {chain.Revision}, "
             + $"written at {Rfc3339.Milliseconds(chain.Time)}: the bundle of {Rfc3339.Seconds(bundle.Time)} and {chain.Segments} "
             + (chain.Segments == 1 ? "segment" : "segments");
         bundle.Advance(snapshot, SignersFor(snapshot, chain.Signers, cancellationToken), new(chain.Revision, chain.Time, derivation));
+
+        void Add(SegmentChange change)
+        {
+            changes.Add(change.Revision, change.IsDeletion, change.Pair);
+            OngoingDeletions.Track(bundle.DeletionStarts, change, bundle.Time);
+        }
     }
 
     /// <summary>

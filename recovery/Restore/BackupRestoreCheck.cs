@@ -54,7 +54,7 @@ public static class BackupRestoreCheck
         try
         {
             var opened = await open();
-            return new(listed.Location, listed.At, opened.LastWrite) { Version = opened.Version };
+            return new(listed.Location, listed.At, opened.LastWrite) { Version = opened.Version, Warning = opened.Warning };
         }
         catch (CpctlException e)
         {
@@ -107,9 +107,10 @@ public static class BackupRestoreCheck
     {
         try
         {
-            var facts = ControlPlaneInSnapshot.Read(bundle.Snapshot, cancellationToken);
+            var deletions = new List<string>();
+            var facts = ControlPlaneInSnapshot.Read(bundle.Snapshot, OngoingDeletions.Collect(bundle, deletions), cancellationToken);
             NodeNaming[] nodes = [.. facts.Nodes.Select(node => new NodeNaming(node.Metadata.Name!, node.Spec.Ip))];
-            return backup with { Version = facts.ControlPlane.Spec.Version, Nodes = nodes };
+            return backup with { Version = facts.ControlPlane.Spec.Version, Nodes = nodes, Warning = deletions.FirstOrDefault() };
         }
         catch (InvalidDataException)
         {

@@ -39,6 +39,9 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
 
     public IReadOnlyList<RevisionFile> SourcedFiles { get; private init; } = [];
 
+    /// <summary>A warning for each namespace and definition that is being deleted at the restored moment.</summary>
+    public IReadOnlyList<string> Warnings { get; private init; } = [];
+
     public void Build(RestoredSpec spec, string directory, RestoredMember member, CancellationToken cancellationToken)
     {
         var bump = new RevisionBump(RestoredDirBuilder.Bump, Above: spec.HighestEtcdRevision);
@@ -115,8 +118,10 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
 
     private static OpenedBackup Read(OpenedBundle bundle, CancellationToken cancellationToken)
     {
-        var backup = new OpenedBackup(bundle, ControlPlaneInSnapshot.Read(bundle.Snapshot, cancellationToken));
-        return backup with { SourcedFiles = backup.Sourced(cancellationToken) };
+        var deletions = new List<string>();
+        var facts = ControlPlaneInSnapshot.Read(bundle.Snapshot, OngoingDeletions.Collect(bundle, deletions), cancellationToken);
+        var backup = new OpenedBackup(bundle, facts);
+        return backup with { SourcedFiles = backup.Sourced(cancellationToken), Warnings = deletions };
     }
 
     private IReadOnlyList<RevisionFile> Sourced(CancellationToken cancellationToken) =>

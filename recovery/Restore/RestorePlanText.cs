@@ -24,7 +24,7 @@ internal static class RestorePlanText
             restore would {(request.IsResumed ? "go on to make" : "make")} this machine node {record.NodeName} ({record.Addresses}), {(
                 record.Restored!.TakenOver is null ? "the only" : "the first"
             )} control-plane node of the cluster again, from
-            {backup.Display}:{PointInTimeOf(backup.Bundle)}
+            {backup.Display}:{PointInTimeOf(backup)}
               authority   {BundleSignerDescription.Of(backup.Bundle.Origin)}
               Kubernetes  {spec.Version}, etcd {spec.EtcdVersion}
               endpoint    {spec.ControlPlaneEndpoint}{(
@@ -44,9 +44,13 @@ internal static class RestorePlanText
         );
     }
 
-    /// <summary>The line of the restore plan that names the requested point in time; empty for a bundle without segments.</summary>
-    public static IndentedText PointInTimeOf(OpenedBundle bundle) =>
-        new(bundle.Moment is { } pointInTime ? $"\nmoment      {pointInTime.Derivation}" : "", 2);
+    /// <summary>The lines of the restore plan that name the requested point in time, and the deletions that are under way at it.</summary>
+    public static IndentedText PointInTimeOf(OpenedBackup backup) =>
+        new(
+            (backup.Bundle.Moment is { } pointInTime ? $"\nmoment      {pointInTime.Derivation}" : "")
+                + string.Concat(backup.Warnings.Select(warning => $"\nWARNING     {warning}")),
+            2
+        );
 
     private static string TakenOut(TakenOver? old, ControlPlaneInSnapshot facts) =>
         old is null

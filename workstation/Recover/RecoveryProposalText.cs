@@ -38,6 +38,8 @@ internal static class RecoveryProposalText
         {
             steps.Add($"Restore {option.Backup!.Location}{(option.Backup.At is { } at ? $" at {at}" : "")} on {option.Host}.");
             steps.Add(RecoveryOptionText.Loss(option, now));
+            if (option.Backup.Warning is { } warning)
+                steps.Add($"The {warning}.");
             if (Names(silent) is { Length: > 0 } off)
                 steps.Add($"{off} must stay off. If one can be switched on instead, less may be lost.");
         }

@@ -66,7 +66,8 @@ internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, Remo
         var request = new BackupRequest(backup.Location, backup.At, cluster, opening);
         var keys = await FileKeysAsync(backup.At, resumes: false, cancellationToken);
         var opened = await AskAsync("verifying the backup", request, keys, cancellationToken);
-        return backup with { LastWrite = opened[0].LastWrite, Version = opened[0].Version, Nodes = opened[0].Nodes };
+        var facts = opened[0];
+        return backup with { LastWrite = facts.LastWrite, Version = facts.Version, Nodes = facts.Nodes, Warning = facts.Warning };
     }
 
     public async Task RunAsync(ApplyAndRecoverSteps run, CancellationToken cancellationToken)
@@ -76,8 +77,7 @@ internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, Remo
             await host.DoAsync("copying the backup", run.Uploads.Copy(backup.Location, location, "600"), cancellationToken);
 
         // When resuming a restore, pass a relative time such as "10m ago" as written, so that it keeps its original point in time.
-        var at =
-            host.Facts!.IsBootstrapping && source.At?.TrimEnd().EndsWith(" ago", StringComparison.Ordinal) == true ? source.At : backup.At;
+        var at = host.Facts!.IsBootstrapping && NewestBackupFinder.IsAge(source.At) ? source.At : backup.At;
         var keys = await FileKeysAsync(at, resumes: true, cancellationToken);
         string[] arguments =
         [

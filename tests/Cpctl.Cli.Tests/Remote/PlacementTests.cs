@@ -89,6 +89,7 @@ public sealed class PlacementTests : IDisposable
 
     [Theory]
     [InlineData("restore objects b -i one -n shop --identity=two --node cp2 -y", "restore objects b -n shop -y", "2", null)]
+    [InlineData("undelete ns shop -i one --from b --node cp2", "undelete ns shop --from b", "4", null)]
     [InlineData("backup diff -i one --node=cp2 -- b c", "backup diff b c", "2 3", null)]
     [InlineData("restore b -i one --patch p --node cp2 --take-over", "restore b --patch p --take-over", "1 3", null)]
     [InlineData("backup create --node cp2 -o b", "backup create -o b", "", 3)]

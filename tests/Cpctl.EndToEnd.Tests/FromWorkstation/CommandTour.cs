@@ -107,6 +107,7 @@ internal static class CommandTour
     public static IReadOnlyList<TourStep> Undeletion { get; } =
     [
         new(NeedsApi, $"backup diff {Backup} -n default --kind configmaps --summary", "default/kept"),
+        new(NeedsApi, "undelete configmap kept --from api.tar.age -i recovery.key --dry-run", "Nothing was changed."),
         new(NeedsApi, $"restore objects {Backup} -n default --kind configmaps --name kept --yes", "Done: 1 created"),
         new(NeedsApi, $"restore {Backup} --in-place --dry-run", "Nothing was changed."),
     ];

@@ -7,6 +7,7 @@ using Cpctl.Api.Contract;
 using Cpctl.NodeLocal.Tests;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Deletions;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Handover;
 using Cpctl.Recovery.Inspection;
@@ -264,6 +265,22 @@ public sealed class FileKeyExportTests : IDisposable
             await log.ListAsync(new(chain.Place, null, [key]), null, new([], [], []), changes.Add, Cancellation);
             return changes;
         }
+    }
+
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(int.MaxValue, 4)]
+    public async Task Search_ForDeletions_ReadsTheBundlesWhoseKeysWereSent(int bundles, int deletions)
+    {
+        using var chain = await StoredChain.CreateAsync(isEncrypted: true);
+        var second = chain.History with { Epoch = 2, EtcdClusterId = "aa" };
+        await chain.AddBundleAsync(second, StoredChain.TimeOf(40));
+        chain.AddSegment(second, StoredChain.TimeOf(50));
+
+        var identity = await HandOverAsync(new([new BackupSource(chain.Place, null, [chain.KeyFile])]) { SearchedBundles = bundles });
+
+        var finder = new DeletionFinder(Access, new(chain.Place, null, [identity]), null, _ => { });
+        Assert.Equal(deletions, (await finder.ListAsync("cm", "shop", Cancellation)).Count);
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Deletions;
 using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Segments;
 using Cpctl.Recovery.Tests.Age;

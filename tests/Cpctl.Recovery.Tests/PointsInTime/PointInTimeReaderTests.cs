@@ -6,6 +6,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Deletions;
 using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Recovery.Tests.PointsInTime;
@@ -179,6 +180,19 @@ public sealed class PointInTimeReaderTests
         );
 
         Assert.Equal(expected, string.Join('|', lines));
+    }
+
+    [Fact]
+    public async Task Log_UnknownKind_IsRefusedWithTheNearestName()
+    {
+        using var chain = await StoredChain.CreateAsync();
+        var (log, source) = (new BackupChangeLog(StoredChain.Access, _ => { }), new BackupSource(chain.Place, null, [chain.KeyFile]));
+
+        var error = await Assert.ThrowsAsync<CpctlException>(() =>
+            log.ListAsync(source, null, new([], ["secrts"], []), _ => { }, Cancellation)
+        );
+
+        Assert.Equal((ExitCode.BadInput, "Did you mean secrets?"), (error.Code, error.Remedy));
     }
 
     [Fact]

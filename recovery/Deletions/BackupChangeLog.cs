@@ -1,4 +1,3 @@
-using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
@@ -6,13 +5,14 @@ using Cpctl.Etcd.Database;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Kinds;
+using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Segments;
 using Cpctl.StaticPods.Rendering;
 
-namespace Cpctl.Recovery.PointsInTime;
+namespace Cpctl.Recovery.Deletions;
 
 /// <summary>
-/// <c>cpctl backup log</c>: lists which object was created, changed or deleted when. It reads only the segments, and needs no cluster.
+/// <c>cpctl backup log</c>: lists which object was created, changed or deleted when. It needs no cluster.
 /// </summary>
 /// <param name="note">Receives remarks for the user, such as that no segments cover some period.</param>
 public sealed class BackupChangeLog(BackupOpenDependencies access, Action<string> note)
@@ -20,7 +20,7 @@ public sealed class BackupChangeLog(BackupOpenDependencies access, Action<string
     /// <param name="source">The backup; the list ends at its point in time.</param>
     /// <param name="since">A time or a revision; null for the oldest change that is stored.</param>
     /// <param name="show">Receives each change that the filter selects, oldest first.</param>
-    /// <exception cref="CpctlException">Exit code 2: there are no segments. Exit code 1: a bundle or a segment is damaged.</exception>
+    /// <exception cref="CpctlException">Exit code 2: there are no segments, or a kind is unknown. 1: a file is damaged.</exception>
     public async Task ListAsync(
         BackupSource source,
         string? since,
@@ -38,9 +38,11 @@ public sealed class BackupChangeLog(BackupOpenDependencies access, Action<string
         if (!location.Past.Spans.Any())
             throw NoChanges(source.Location);
 
+        var kinds = new List<KindNames>();
         foreach (var candidates in location.Past.BundlesBetween(from, until))
         {
             var (baseBackup, bundle, chain) = await OpenAnyAsync(location, candidates, cancellationToken);
+            var history = new ObjectHistory(chain.Signers);
             using (bundle)
             {
                 if (read is not null)
@@ -48,13 +50,18 @@ public sealed class BackupChangeLog(BackupOpenDependencies access, Action<string
 
                 await BackupErrorTranslator.ExplainAsync(location.NameOf(baseBackup), async () =>
                 {
-                    await chain.ReadAsync(until, Visit, cancellationToken);
+                    history.Load(bundle, cancellationToken);
+                    await chain.ReadAsync(until, change => Visit(history, history.Add(change)), cancellationToken);
                     return true;
                 });
             }
 
             read = chain.End ?? read;
+            kinds.AddRange(history.Kinds.Values);
         }
+
+        foreach (var type in filter.Types.Where(_ => kinds.Count > 0))
+            ObjectHistory.RequireKnown(type, kinds);
 
         if (location.Skipped.Text is { } skipped)
             note(skipped);
@@ -71,10 +78,10 @@ public sealed class BackupChangeLog(BackupOpenDependencies access, Action<string
                 note($"the changes after revision {end.Last} are not listed: no segment continues there, and the next one is {next}");
         }
 
-        void Visit(SegmentChange change)
+        void Visit(ObjectHistory history, ObjectChange change)
         {
-            if (!(change.Revision < from.Revision || change.Seen < from.Time) && Describe(change) is var found && filter.Selects(found))
-                show(found);
+            if (!(change.Revision < from.Revision || change.Time < from.Time) && filter.Selects(change, history))
+                show(change);
         }
     }
 
@@ -101,27 +108,20 @@ public sealed class BackupChangeLog(BackupOpenDependencies access, Action<string
             "no segment follows a bundle there",
             "Set spec.backup.continuous to store changes from now on. `cpctl backup diff` compares two bundles."
         );
-
-    private static ObjectChange Describe(SegmentChange change)
-    {
-        var pair = StoredKeyValue.Parse(change.Pair);
-        var (resource, key) = (ResourceKey.Parse(pair.Key), Encoding.UTF8.GetString(pair.Key));
-        return new ObjectChange(
-            change.Seen,
-            change.Revision,
-            change.IsDeletion ? ObjectChange.Deleted
-                : pair.IsFirst ? ObjectChange.Created
-                : ObjectChange.Changed,
-            resource.Type,
-            resource.Namespace,
-            resource.Type == ResourceKey.Other ? key : key[(key.LastIndexOf('/') + 1)..]
-        );
-    }
 }
 
 /// <param name="Type">The resource, such as "deployments" or "widgets.example.com".</param>
 /// <param name="Namespace">Null for a cluster-scoped object.</param>
-public sealed record ObjectChange(DateTimeOffset Time, long Revision, string Change, string Type, string? Namespace, string Name)
+/// <param name="BeginsDeletion">Whether this write set the object's deletionTimestamp.</param>
+public sealed record ObjectChange(
+    DateTimeOffset Time,
+    long Revision,
+    string Change,
+    string Type,
+    string? Namespace,
+    string Name,
+    bool BeginsDeletion
+)
 {
     public const string Created = "created";
     public const string Changed = "changed";
@@ -136,10 +136,10 @@ public sealed record ChangeFilter(IReadOnlyList<string> Namespaces, IReadOnlyLis
     /// Whether the filter selects a change. A namespace also selects its Namespace object. Status heartbeats, which are most changes, are
     /// selected only if their type is named.
     /// </summary>
-    internal bool Selects(ObjectChange change) =>
+    internal bool Selects(ObjectChange change, ObjectHistory history) =>
         (Namespaces.Count == 0 || Namespaces.Contains(change.Type == "namespaces" ? change.Name : change.Namespace, StringComparer.Ordinal))
         && (Names.Count == 0 || Names.Contains(change.Name, StringComparer.Ordinal))
-        && (Types.Count == 0 ? !IsHeartbeat(change) : Types.Any(KindNames.OfStored(change.Type).Include));
+        && (Types.Count == 0 ? !IsHeartbeat(change) : Types.Any(text => history.IsCalled(change.Type, text)));
 
     private static bool IsHeartbeat(ObjectChange change) =>
         change.Type == ResourceKey.Other

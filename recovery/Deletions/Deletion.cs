@@ -1,0 +1,65 @@
+using Cpctl.Api.Contract.Text;
+using Cpctl.Recovery.InPlace;
+using Cpctl.Recovery.Kinds;
+using Cpctl.Recovery.Objects;
+using Cpctl.Recovery.PointsInTime;
+
+namespace Cpctl.Recovery.Deletions;
+
+/// <summary>The start of an object's deletion: the write that set its deletionTimestamp, or else its removal from etcd.</summary>
+/// <param name="Before">The etcd revision before the start or, if the start was not seen, the closest stored one.</param>
+/// <param name="Time">When the deletion began or, if the start was not seen, the time of <paramref name="Before"/>.</param>
+/// <param name="Cause">The deletion of the namespace, definition or owner that took the object along.</param>
+internal sealed record Deletion(TrackedObject Target, long Before, DateTimeOffset Time, DeletionStart Start, Deletion? Cause)
+{
+    public ObjectName Name => Target.Name;
+
+    /// <summary>This deletion, its cause, the cause of that, and so on.</summary>
+    public IEnumerable<Deletion> Chain => Cause is null ? [this] : Cause.Chain.Prepend(this);
+
+    /// <summary>The first cause before which the object existed. The object is restored from the moment before that one.</summary>
+    public Deletion Origin => Chain.TakeWhile(one => Target.Created <= one.Before).LastOrDefault() ?? this;
+
+    public string Command =>
+        $"cpctl undelete {(KindNames.OfStored(Name.Kind) is { IsBuiltIn: true } kind ? kind.Plural : Name.Kind)} {Name.Name}"
+        + (Name.Namespace is null ? "" : $" -n {Name.Namespace}");
+
+    /// <summary>The line at the top of the plan.</summary>
+    public string Describe(DateTimeOffset now)
+    {
+        var (origin, time) = (Origin, $"{Rfc3339.Seconds(Origin.Time)}, {InPlacePlanText.Age(now - Origin.Time)} ago");
+        return origin.Start switch
+        {
+            DeletionStart.Later => $"The deletion of {Name} is not among the stored changes. The newest backup that has it is of {time}.",
+            DeletionStart.Earlier => $"The deletion of {origin.Name} began before the backup of {time}, which lacks what was gone by then.",
+            _ when origin.Name == Name => $"{Name} was deleted at {time}.",
+            _ => $"{Name} was deleted with {origin.Name} at {time}. `{origin.Command}` restores all of that.",
+        };
+    }
+}
+
+/// <summary>Where the start of a deletion lies in relation to one bundle and its segments.</summary>
+internal enum DeletionStart
+{
+    Seen,
+    Earlier,
+    Later,
+}
+
+/// <param name="Name">Its kind is the resource as etcd's keys name it.</param>
+/// <param name="Metadata">The uid is empty if no key of the backup decrypts the object, as with a KMS.</param>
+/// <param name="Created">The etcd revision that created the object; 0 if it is in the bundle.</param>
+internal sealed record TrackedObject(ObjectName Name, StoredMetadata Metadata, long Created);
+
+/// <summary>A deletion in the list of <c>cpctl undelete</c>.</summary>
+/// <param name="Cause">The object whose deletion caused this one, if the filter does not select it.</param>
+/// <param name="TookAlong">The number of objects that the deletion caused to be deleted, by kind.</param>
+/// <param name="ExistsAgain">Whether the backup's latest state has another object of that name.</param>
+public sealed record DeletionSummary(
+    ObjectName Name,
+    DateTimeOffset Time,
+    ObjectName? Cause,
+    IReadOnlyList<KeyValuePair<string, int>> TookAlong,
+    bool ExistsAgain,
+    string Command
+);

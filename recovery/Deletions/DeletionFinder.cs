@@ -1,0 +1,187 @@
+using System.Globalization;
+using System.Runtime.CompilerServices;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Text;
+using Cpctl.KubeClient;
+using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Objects;
+using Cpctl.Recovery.PointsInTime;
+using Cpctl.Recovery.Reading;
+
+namespace Cpctl.Recovery.Deletions;
+
+/// <summary>Searches a backup for deletions, for <c>cpctl undelete</c>. It reads the newest bundle and its segments first.</summary>
+/// <param name="since">The moment at which the search ends; null to search the whole backup.</param>
+/// <param name="note">Receives progress and remarks for the user.</param>
+public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource source, string? since, Action<string> note)
+{
+    private readonly PointInTime _since = since is null ? PointInTime.Oldest : source.PointInTimeOf(since, access.Services.Time);
+    private bool _lacksKeys;
+
+    /// <param name="kind">Null for all kinds.</param>
+    /// <exception cref="CpctlException">Exit code 2: the backup has no segments, or the kind is unknown.</exception>
+    public async Task<IReadOnlyList<DeletionSummary>> ListAsync(string? kind, string? ns, CancellationToken cancellationToken)
+    {
+        var parts = await ReadAsync(cancellationToken).ToListAsync(cancellationToken);
+        if (parts.TrueForAll(part => part.Revision == part.First))
+        {
+            const string remedy = "Name the object, as in `cpctl undelete namespace shop`, or compare with `cpctl backup diff`.";
+            throw new CpctlException(ExitCode.BadInput, "deletions can't be listed", "the backup has only bundles", remedy);
+        }
+
+        List<ObjectHistory> histories = [.. parts.Select(part => part.History)];
+        if (kind is not null)
+            ObjectHistory.RequireKnown(kind, histories.SelectMany(history => history.Kinds.Values));
+        return DeletionList.Of(histories, _since, kind, ns);
+    }
+
+    /// <summary>Finds the moment before an object's newest deletion, and waits until the cluster has finished that deletion.</summary>
+    /// <returns>Null if the search needs older files than the workstation has sent keys for.</returns>
+    /// <exception cref="CpctlException">Exit code 2: no deleted object matches, or several do. 3: the deletion does not end.</exception>
+    public async Task<FoundDeletion?> FindAsync(string kind, string name, string? ns, CancellationToken cancellationToken)
+    {
+        using var client = access.Connect();
+        var reader = await ApiErrorTranslator.ExplainAsync(() => ObjectReader.OpenAsync(client, null, cancellationToken));
+        var (cluster, now) = (new LiveObjects(reader, access.Services.Time), access.Services.Time.GetUtcNow());
+        var (live, deleted) = (new Dictionary<ObjectName, string?>(), new List<string>());
+        var kinds = reader.Kinds.Select(one => one.Names).ToList();
+        (Deletion Deletion, BackupPart Part)? best = null;
+        await foreach (var part in ReadAsync(cancellationToken))
+        {
+            var history = part.History;
+            var types = history.Kinds.Keys.Where(type => history.IsCalled(type, kind)).ToHashSet(StringComparer.Ordinal);
+            foreach (var one in history.Deletions.Select(one => one.Target).Concat(history.Alive).Select(one => one.Name))
+            {
+                if (one.Name == name && types.Contains(one.Kind) && (ns is null || (one.Namespace ?? ns) == ns) && !live.ContainsKey(one))
+                    live[one] = await cluster.UidAsync(one, cancellationToken);
+            }
+
+            kinds.AddRange(history.Kinds.Values);
+            deleted.AddRange(history.Deletions.Where(one => types.Contains(one.Name.Kind)).Select(one => one.Name.Name));
+            var found = history.Newest(live, part.Revision, part.Time);
+            found.RemoveAll(one => best is { Deletion.Target: var begun } && begun.Metadata.Uid != one.Target.Metadata.Uid);
+            if (found.Count > 1)
+                throw Ambiguous(kind, name, found);
+            if (found.Count == 1)
+                best = (found[0], part);
+
+            // A deletion that began before this bundle is followed into the bundle before it.
+            if (best is not null && found is not [{ Origin.Start: DeletionStart.Earlier }])
+                break;
+        }
+
+        if (_lacksKeys)
+            return null;
+        if (best is not var (deletion, holder))
+        {
+            ObjectHistory.RequireKnown(kind, kinds);
+            throw NotDeleted($"{kind} {name}", live.Count > 0, SpellingSuggestion.Closest(name, deleted));
+        }
+
+        await cluster.WaitUntilDeletedAsync(deletion.Name, note, cancellationToken);
+        var (revision, target) = (deletion.Origin.Before, deletion.Name);
+        return new(
+            source with
+            {
+                Location = holder.Bundle,
+                At = revision == holder.First ? null : revision.ToString(CultureInfo.InvariantCulture),
+            },
+            new(target.Namespace is null ? [] : [target.Namespace], [cluster.IdOf(target.Kind)], [name], null),
+            deletion.Describe(now) + (live[target] is null ? "" : " It was created again since: only --overwrite replaces it.")
+        );
+    }
+
+    private static CpctlException Ambiguous(string kind, string name, List<Deletion> found) =>
+        new(
+            ExitCode.BadInput,
+            $"{kind} {name} is ambiguous",
+            $"{found.Count} deleted objects have that name",
+            $"Run one of: {NameList.Of(found.Select(one => $"`{one.Command}`"))}."
+        );
+
+    private CpctlException NotDeleted(string what, bool exists, string? similar) =>
+        new(
+            ExitCode.BadInput,
+            $"no deletion of {what} was found{(since is null ? "" : $" since {_since}")}",
+            exists ? "the object exists, and the backup has no earlier one of that name" : "the backup has no such object",
+            exists
+                ? "To undo a change, find it with `cpctl backup log`, and use `cpctl restore objects --at MOMENT --overwrite`."
+                : $"{(similar is null ? "Check the name and -n." : $"Did you mean {similar}?")} `cpctl undelete` lists recent deletions."
+        );
+
+    /// <summary>Reads each bundle with the segments up to the next one, newest first.</summary>
+    private async IAsyncEnumerable<BackupPart> ReadAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        if (BackupRepository.IsBundle(source.Location))
+        {
+            using var only = await BackupFileOpener.OpenAsync(access, source.Location, source.Identities, cancellationToken);
+            yield return await FollowAsync(source.Location, only, null, PointInTime.Latest, cancellationToken);
+            yield break;
+        }
+
+        // A workstation has waited before it chose the files whose keys it sent.
+        if (AgeKeyReader.ReadAny(source.Identities) is not [FileKeyIdentity])
+        {
+            note(ContinuousBackupWait.Progress);
+            await ContinuousBackupWait.RunAsync(access, source.Location, cancellationToken);
+        }
+
+        using var location = await BackupRepository.OpenAsync(access, source, cancellationToken);
+        BaseBackup? newer = null;
+        foreach (var one in location.Past.NewestFirst)
+        {
+            _lacksKeys = location.LacksKeyOf(one);
+            if (_lacksKeys)
+                yield break;
+            if (await location.TryOpenAsync(one, cancellationToken) is not var (bundle, chain))
+            {
+                note(location.Skipped.Text!);
+                continue;
+            }
+
+            note($"searching the backup from {Rfc3339.Seconds(bundle.Time)} on");
+            using (bundle)
+                yield return await FollowAsync(location.NameOf(one), bundle, chain, one.Until(newer), cancellationToken);
+            if (one.Beyond is not null && !one.Reaches(one.Until(newer)))
+                note($"changes after {Rfc3339.Seconds(chain.Time)} are missing: no segment continues after revision {one.Last}");
+            if (one.IsBefore(_since))
+                yield break;
+            newer = one;
+        }
+
+        if (newer is null)
+            throw location.Failures[^1].Error;
+    }
+
+    private Task<BackupPart> FollowAsync(
+        string name,
+        OpenedBundle bundle,
+        SegmentChainReader? chain,
+        PointInTime until,
+        CancellationToken cancellationToken
+    ) => BackupErrorTranslator.ExplainAsync(name, async () =>
+        {
+            var history = new ObjectHistory(chain?.Signers ?? [bundle.Signers]);
+            history.Load(bundle, cancellationToken);
+            try
+            {
+                await (chain?.ReadAsync(until, change => history.Add(change), cancellationToken) ?? Task.CompletedTask);
+            }
+            catch (CpctlException e) when (e.Code == ExitCode.Failed)
+            {
+                note($"changes after {Rfc3339.Seconds(chain!.Time)} are missing: {e.Why}");
+            }
+
+            return new BackupPart(name, history, bundle.Revision, chain?.Revision ?? bundle.Revision, chain?.Time ?? bundle.Time);
+        });
+
+    /// <param name="First">The bundle's etcd revision.</param>
+    /// <param name="Revision">The last revision that was read, which was written at <paramref name="Time"/>.</param>
+    private sealed record BackupPart(string Bundle, ObjectHistory History, long First, long Revision, DateTimeOffset Time);
+}
+
+/// <param name="Source">The backup at the moment before the deletion began.</param>
+/// <param name="Text">Tells the user which deletion was found.</param>
+public sealed record FoundDeletion(BackupSource Source, ObjectSelection Selection, string Text);

@@ -1,0 +1,41 @@
+using System.Globalization;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient;
+using Cpctl.Recovery.Destinations;
+
+namespace Cpctl.Recovery.PointsInTime;
+
+/// <summary>Waits until the continuous backup has stored what has happened in the running cluster so far.</summary>
+public static class ContinuousBackupWait
+{
+    public static string Progress => "checking that the backup has the cluster's latest changes";
+
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan UploadTime = TimeSpan.FromSeconds(2);
+
+    /// <summary>
+    /// Returns when the backup has the cluster's present revision, or after one interval: changes that are not stored by then are
+    /// heartbeats, for which no segment is written.
+    /// </summary>
+    internal static async Task RunAsync(BackupOpenDependencies access, string location, CancellationToken cancellationToken)
+    {
+        var (opener, time) = (new BundleStoreOpener(access), access.Services.Time);
+        var cluster = BackupRepository.IsBundle(location) ? null : await opener.ConfiguredAsync(cancellationToken);
+        if (cluster?.Spec.Backup?.Continuous is not { } spec)
+            return;
+
+        _ = GoDuration.TryParse(spec.Interval, out var interval);
+        using var client = access.Connect();
+        var list = await ApiErrorTranslator.ExplainAsync(() => client.TryGetAsync("/api/v1/namespaces?limit=1", cancellationToken));
+        var present = long.Parse((string?)list?["metadata"]?["resourceVersion"] ?? "0", CultureInfo.InvariantCulture);
+        var start = time.GetTimestamp();
+        using var store = await opener.OpenAsync(location, cancellationToken);
+        while (await BackupErrorTranslator.ExplainAsync(location, IsBehindAsync) && time.GetElapsedTime(start) < interval + UploadTime)
+            await Task.Delay(Poll, time, cancellationToken);
+
+        async Task<bool> IsBehindAsync() =>
+            (await BackupCatalog.ReadAsync(store, await store.ListAsync(cancellationToken), cancellationToken))
+                .NewestFirst.FirstOrDefault()
+                ?.Last < present;
+    }
+}
