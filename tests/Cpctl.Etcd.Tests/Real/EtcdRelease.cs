@@ -10,19 +10,21 @@ internal sealed record EtcdRelease(string Directory, ReleaseVersion Version)
     private static readonly TimeSpan FetchTimeout = TimeSpan.FromMinutes(5);
     private static readonly ConcurrentDictionary<string, EtcdRelease> Found = new(StringComparer.Ordinal);
 
+    internal static string Cache =>
+        Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } xdg
+            ? Path.Combine(xdg, "cpctl")
+            : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache/cpctl");
+
+    /// <summary>Runs a script of tools/binaries, and returns its output.</summary>
+    internal static Task<string> RunScriptAsync(string name, params string[] arguments) =>
+        OutputAsync(Path.Combine(RepositoryRoot(), "tools/binaries", name), arguments);
+
     internal static async Task<EtcdRelease> OfSuiteAsync(string suite) =>
         Found.TryGetValue(suite, out var release) ? release : Found.GetOrAdd(suite, await FetchAsync(suite));
 
     private static async Task<EtcdRelease> FetchAsync(string suite)
     {
-        var cache = Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } xdg
-            ? xdg
-            : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache");
-        var directory = await OutputAsync(
-            Path.Combine(RepositoryRoot(), "tools/binaries/fetch-etcd.sh"),
-            suite,
-            Path.Combine(cache, "cpctl/etcd")
-        );
+        var directory = await RunScriptAsync("fetch-etcd.sh", suite, Path.Combine(Cache, "etcd"));
         var version = await OutputAsync(Path.Combine(directory, "etcd"), "--version");
         return new EtcdRelease(
             directory,
