@@ -250,9 +250,8 @@ public sealed class RealRestoreTests(RealCluster cluster) : IClassFixture<RealCl
         var pod = $"apiVersion: v1\nkind: Pod\nmetadata: {{name: probe}}\n{PodOfClass(tenant)}";
         await Eventually.TrueAsync("admission knows the class", RealCluster.Limit, async () =>
         {
-            JsonNode? admitted = null;
-            await Record.ExceptionAsync(async () => admitted = await cluster.Api.CreateAsync($"{tenant.PathOf("pods")}?dryRun=All", pod));
-            return (int?)admitted?["spec"]!["priority"] == value;
+            var admitted = cluster.Api.CreateAsync($"{tenant.PathOf("pods")}?dryRun=All", pod);
+            return await Record.ExceptionAsync(() => (Task)admitted) is null && (int?)(await admitted)["spec"]!["priority"] == value;
         });
     }
 

@@ -4,10 +4,11 @@ using Cpctl.Dev.Benchmarks.Backups;
 using Cpctl.Dev.Benchmarks.Measuring;
 using Cpctl.Dev.Benchmarks.Results;
 using Cpctl.Dev.Benchmarks.Suite;
+using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.Dev.Benchmarks.Continuous;
 
-/// <summary>Measures how soon a backup is open, and how soon a deleted namespace is back from it.</summary>
+/// <summary>Measures how soon a backup is open, and how soon one command from this machine undeletes a namespace.</summary>
 internal sealed class PastGroup(SuiteOptions options) : IBenchmarkGroup
 {
     private const int Objects = 500;
@@ -49,8 +50,8 @@ internal sealed class PastGroup(SuiteOptions options) : IBenchmarkGroup
 
     private readonly Row _open = new($"open-{options.Small}", $"`backup open` of {options.Small} MB", Unit.Seconds, Goal.AtMost(15));
     private readonly Row _objects = new(
-        $"objects-{options.Small}",
-        $"`restore objects` of a namespace with {Objects} objects from it",
+        $"undelete-{options.Small}",
+        $"`undelete` of a namespace with {Objects} objects, from the workstation",
         Unit.Seconds,
         Goal.AtMost(30)
     );
@@ -65,15 +66,34 @@ internal sealed class PastGroup(SuiteOptions options) : IBenchmarkGroup
         await BashAsync(Shop);
         await MeasuredCommand.RunAsync(filled.Node, filled.Create.Command, cancellationToken);
         for (var round = 0; round < options.Rounds; round++)
-        {
-            await shared.Progress.StepAsync("deleting the namespace", () => BashAsync($"{Kubectl} delete namespace shop"));
             measured.Add(_open, double.Parse(await BashAsync(Open), CultureInfo.InvariantCulture) / 1000);
-            string[] restore = ["cpctl", "restore", "objects", FilledCluster.Bundle, "-i", FilledCluster.Key, "-n", "shop", "--yes"];
-            measured.Add(_objects, (await MeasuredCommand.RunAsync(filled.Node, restore, cancellationToken)).Seconds);
-            await BashAsync($"test $({Kubectl} -n shop get cm,secret,sa,svc,deploy -o name | grep -c /app) = {Objects}");
+
+        var store = new ContinuousStore(filled);
+        await store.ScheduleAsync(cancellationToken);
+        await store.StartAsync(cancellationToken);
+        var folder = Directory.CreateTempSubdirectory("cpctl-bench-");
+        try
+        {
+            var (kubeconfig, key) = (Path.Combine(folder.FullName, "admin.conf"), Path.Combine(folder.FullName, "recovery.key"));
+            await filled.Node.CopyOutAsync("/etc/kubernetes/admin.conf", kubeconfig, cancellationToken);
+            await filled.Node.CopyOutAsync(FilledCluster.Key, key, cancellationToken);
+            string[] undelete = ["undelete", "namespace", "shop", "-i", key, "--kubeconfig", kubeconfig, "--yes"];
+            for (var round = 0; round < options.Rounds; round++)
+            {
+                await shared.Progress.StepAsync("deleting the namespace", () => BashAsync($"{Kubectl} delete namespace shop"));
+                await store.CatchUpAsync(cancellationToken);
+                var begun = TimeProvider.System.GetTimestamp();
+                (await new Command(shared.Toolchain.Cpctl!.Path, undelete).RunAsync(cancellationToken)).EnsureSuccess();
+                measured.Add(_objects, TimeProvider.System.GetElapsedTime(begun).TotalSeconds);
+                await BashAsync($"test $({Kubectl} -n shop get cm,secret,sa,svc,deploy -o name | grep -c /app) = {Objects}");
+            }
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
         }
 
-        await BashAsync($"rm {FilledCluster.Bundle}; {Kubectl} delete namespace shop");
+        shared.Forget();
 
         async Task<string> BashAsync(string script) =>
             (await filled.Node.ExecAsync(["bash", "-ec", script], cancellationToken: cancellationToken)).EnsureSuccess().Output;
