@@ -71,7 +71,8 @@ internal sealed class RandomTenant(Tenant tenant, Random random)
 
     private async Task AddRulesAsync()
     {
-        await tenant.CreateAsync("resourcequotas", "cap", "spec: {hard: {secrets: '0', services: '0'} }");
+        await tenant.CreateAsync("resourcequotas", "cap", "spec: {hard: {secrets: '0', services: '0', count/jobs.batch: '0'} }");
+        await tenant.UntilAsync("resourcequotas", "cap", quota => quota!["status"]?["used"]?["count/jobs.batch"] is not null);
         if (Chance(70))
             await tenant.CreateAsync("limitranges", "defaults", "spec: {limits: [{type: Container, default: {cpu: 100m} }]}");
         if (Chance(70))

@@ -105,8 +105,9 @@ public sealed class RealCluster : IAsyncLifetime
         var code = ExitCode.Done;
         try
         {
-            // The run gets a served backup and --yes, so it needs neither a node nor a dialog.
-            await new ObjectRestoreRun(null!, Api.Connect, null!, output, TimeProvider.System).RunAsync(
+            // The run gets a backup that is already served, so it needs no node to serve one.
+            var dialog = new WrittenDialog(TextWriter.Synchronized(output));
+            await new ObjectRestoreRun(null!, Api.Connect, dialog, output, TimeProvider.System).RunAsync(
                 new ServedBackup(backup, "the backup", OtherCluster: null),
                 arguments,
                 Cancellation

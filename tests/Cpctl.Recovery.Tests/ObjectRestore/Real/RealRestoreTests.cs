@@ -108,7 +108,7 @@ public sealed class RealRestoreTests(RealCluster cluster) : IClassFixture<RealCl
         var state = await TenantState.ReadAsync(tenant);
         await cluster.BackUpAsync();
         await tenant.DeleteAsync("churns", "butter");
-        await cluster.RestoreAsync(tenant.Choosing(["secret"]));
+        await RestoreAsync(tenant.Choosing(["secret"]));
         Assert.NotNull(await tenant.GetAsync("secrets", "login"));
         Assert.Null(await tenant.GetAsync("churns", "butter"));
 
@@ -186,14 +186,13 @@ public sealed class RealRestoreTests(RealCluster cluster) : IClassFixture<RealCl
         await tenant.CreateAsync("resourcequotas", "cap", "spec: {hard: {pods: '2'} }");
         await tenant.UntilAsync("resourcequotas", "cap", quota => quota!["status"]?["used"] is not null);
         await tenant.CreateAsync("deployments", "web", Tenant.Workload("web", 8));
-        await tenant.UntilPodsAsync(2);
+        await tenant.UntilAsync("deployments", "web", web => (int?)web!["status"]?["replicas"] == 2);
         await cluster.BackUpAsync();
         await tenant.DeleteAsync("deployments", "web");
         await tenant.DeleteAsync("resourcequotas", "cap");
 
-        var (code, output) = await cluster.RestoreAsync(tenant.Arguments);
+        await RestoreAsync(tenant.Arguments);
 
-        Assert.True(code is ExitCode.Done or ExitCode.Differs, output);
         await tenant.UntilAsync("deployments", "web", web => Has(web, "ReplicaFailure") || (int?)web!["status"]?["replicas"] > 2);
         await tenant.UntilPodsAsync(2);
     }

@@ -77,6 +77,7 @@ internal sealed class PastGroup(SuiteOptions options) : IBenchmarkGroup
             var (kubeconfig, key) = (Path.Combine(folder.FullName, "admin.conf"), Path.Combine(folder.FullName, "recovery.key"));
             await filled.Node.CopyOutAsync("/etc/kubernetes/admin.conf", kubeconfig, cancellationToken);
             await filled.Node.CopyOutAsync(FilledCluster.Key, key, cancellationToken);
+            File.SetUnixFileMode(key, UnixFileMode.UserRead);
             string[] undelete = ["undelete", "namespace", "shop", "-i", key, "--kubeconfig", kubeconfig, "--yes"];
             for (var round = 0; round < options.Rounds; round++)
             {
