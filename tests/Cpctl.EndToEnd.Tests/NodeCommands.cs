@@ -26,6 +26,17 @@ internal static class NodeCommands
 
     public static Task<JsonNode> ControlPlaneAsync(this Node node) => node.GetAsync("controlplanes", "cluster");
 
+    /// <summary>Has the cluster store a bundle at its destination now, and waits for that.</summary>
+    public static async Task BackUpNowAsync(this Node node, string name)
+    {
+        await node.ApplyAsync($"apiVersion: cpctl.dev/v1beta1\nkind: EtcdBackup\nmetadata: {{name: {name}}}");
+        await Eventually.HoldsAsync($"the backup {name} is stored", TimeSpan.FromMinutes(6), async () =>
+        {
+            var status = (await node.GetAsync("etcdbackups", name))["status"];
+            return (string?)status?["phase"] == "Succeeded" ? null : $"status: {status?.ToJsonString()}";
+        });
+    }
+
     public static async Task ApplyAsync(this Node node, string manifest) =>
         (
             await node.ExecAsync(

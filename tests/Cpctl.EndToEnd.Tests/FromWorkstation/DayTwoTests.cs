@@ -84,6 +84,7 @@ public sealed class DayTwoTests(FreshNodes fresh)
         var printed = await reader.FollowAsync(Page, "Undo a deletion");
 
         Assert.Contains("namespace \"shop\" deleted", printed, StringComparison.Ordinal);
+        Assert.Contains("The newest backup that has it is of", printed, StringComparison.Ordinal);
         Assert.Equal("blue", await node.KubectlAsync("-n shop get configmap settings -o jsonpath='{.data.colour}'"));
         Assert.Equal("1", await node.KubectlAsync("-n shop get deployment web -o jsonpath='{.status.availableReplicas}'"));
     }

@@ -44,7 +44,7 @@ public sealed class FirstHourTests(FreshNodes fresh)
             {
                 await Log.Progress.StepAsync($"first hour: installing {old}", () => InstallAsync(reader, hosts, old));
                 await Log.Progress.StepAsync($"first hour: upgrading to {next}", () => UpgradeAsync(reader, hosts, old, next));
-                await Log.Progress.StepAsync("first hour: the README's other commands", () => FollowTheReadmeAsync(reader));
+                await Log.Progress.StepAsync("first hour: the README's commands", () => FollowTheReadmeAsync(reader, hosts.Firewalld));
                 await Log.Progress.StepAsync("first hour: the hosts' own software", () => OwnSoftwareStillWorksAsync(hosts));
             }
             finally
@@ -105,10 +105,11 @@ public sealed class FirstHourTests(FreshNodes fresh)
     }
 
     /// <summary>Runs what the README has beyond the guide: it undoes a deletion, and recovers a cluster that needs nothing.</summary>
-    private static async Task FollowTheReadmeAsync(GuideReader reader)
+    private static async Task FollowTheReadmeAsync(GuideReader reader, Node node)
     {
         await reader.RunAsync("kubectl create namespace shop && kubectl -n shop create configmap settings --from-literal=colour=blue");
-        await reader.RunAsync("cpctl backup create -o shop.tar.age && kubectl delete namespace shop");
+        await node.BackUpNowAsync("with-shop");
+        await reader.RunAsync("kubectl delete namespace shop");
 
         await reader.FollowTheRestAsync("../README.md", "Run");
 
@@ -156,7 +157,7 @@ public sealed class FirstHourTests(FreshNodes fresh)
 
         // The pages name four hosts, and the test has no terminal on which to confirm.
         reader.Additions["cpctl config init"] = $"admin@{hosts.Ufw.Address}";
-        reader.Additions["cpctl restore objects"] = "--yes";
+        reader.Additions["cpctl undelete"] = "--yes";
         await reader.InstallAsync(Path.Combine(root, "usr/bin/cpctl"), fresh.Toolchain, spec =>
         {
             spec["version"] = version;

@@ -37,12 +37,15 @@ public sealed class PastObjectsTests(SharedCluster cluster)
         await shop.InstallAsync();
         var address = await shop.RunAsync(Address);
         await shop.RunAsync("kubectl delete namespace shop");
-        var source = $"{Shop.Backups} -i {Shop.Key} --at {await DeletionAsync(shop) - 1}";
+        var (began, ended) = await DeletionAsync(shop);
+        var source = $"{Shop.Backups} -i {Shop.Key} --at {began - 1}";
         var before = await ClusterObjects.ReadAsync(Node);
 
         await OpenAndCompareAsync(shop, source);
-        await shop.RunAsync($"cpctl restore objects {source} -n shop --yes");
+        var inside = await shop.RunAsync($"cpctl restore {Shop.Backups} -i {Shop.Key} --at {ended - 1} --in-place --dry-run 2>&1");
+        await shop.RunAsync($"cpctl undelete namespace shop -i {Shop.Key} --yes");
 
+        Assert.Matches($"namespace shop is being deleted at this moment.* use --at {began - 1}", inside);
         Assert.All(before.DifferencesTo(await ClusterObjects.ReadAsync(Node)), change =>
             Assert.Matches($"^([a-z]+ shop(/|:|-data:)|ipaddresses {address.Split(' ')[0]}:)", change)
         );
@@ -56,8 +59,58 @@ public sealed class PastObjectsTests(SharedCluster cluster)
         await shop.IsWholeAsync();
     }
 
-    /// <returns>The revision at which the namespace was marked for deletion.</returns>
-    private static async Task<long> DeletionAsync(Shop shop)
+    [Fact]
+    [Trait("Category", "Full")]
+    public async Task Undelete_OnlyBundlesAndAMovedConversionWebhook_TakesTheNewestBundleThatHasTheObject()
+    {
+        var gateway = Node.Address[..Node.Address.LastIndexOf('.')] + ".1";
+        await using var former = new WebhookServer(gateway);
+        await using var present = new WebhookServer(gateway);
+        await using var shop = new Shop(Node);
+        await Task.WhenAll(former.StartAsync(), present.StartAsync(), shop.ScheduleBackupsAsync());
+        await DefineTillsAsync(former, stored: "v1");
+        await shop.RunAsync("kubectl wait --for condition=Established crd/tills.shop.example.com");
+        await Node.ApplyAsync("apiVersion: shop.example.com/v1\nkind: Till\nmetadata: {name: front}\ncash: 7");
+
+        // The Till stays stored as v1, so the backup's API server needs the webhook to read it.
+        await DefineTillsAsync(former, stored: "v2");
+        await Node.BackUpNowAsync("with-till");
+        await shop.RunAsync("kubectl delete till front");
+        await DefineTillsAsync(present, stored: "v2");
+        former.IsLost = true;
+        await Node.BackUpNowAsync("without-till");
+
+        var result = await shop.RunAsync($"cpctl undelete till front -i {Shop.Key} --yes");
+
+        Assert.Contains("The newest backup that has it is of", result, StringComparison.Ordinal);
+        Assert.Equal("7", await shop.RunAsync("kubectl get till front -o jsonpath='{.cash}'"));
+
+        // Delete the definition while its webhook answers, or the deletion never ends.
+        await shop.RunAsync("kubectl delete crd tills.shop.example.com");
+    }
+
+    private Task DefineTillsAsync(WebhookServer webhook, string stored) =>
+        Node.ApplyAsync(
+            $$"""
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: {name: tills.shop.example.com}
+            spec:
+              group: shop.example.com
+              scope: Namespaced
+              names: {kind: Till, plural: tills}
+              conversion: {strategy: Webhook, webhook: {conversionReviewVersions: [v1], clientConfig: {{webhook.ClientConfig}} } }
+              versions:
+              - name: v1
+                served: true
+                storage: {{(stored == "v1" ? "true" : "false")}}
+                schema: &any {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true} }
+              - {name: v2, served: true, storage: {{(stored == "v2" ? "true" : "false")}}, schema: *any}
+            """
+        );
+
+    /// <returns>The revisions at which the namespace was marked for deletion, and removed.</returns>
+    private static async Task<(long Began, long Ended)> DeletionAsync(Shop shop)
     {
         var (command, log) = ($"cpctl backup log {Shop.Backups} -i {Shop.Key} --kind namespaces --name shop -o json", new JsonArray());
         await Eventually.HoldsAsync("the deletion is stored", TimeSpan.FromMinutes(2), async () =>
@@ -65,7 +118,7 @@ public sealed class PastObjectsTests(SharedCluster cluster)
             log = JsonNode.Parse(await shop.RunAsync(command))!["items"]!.AsArray();
             return log is [.., { } last] && (string?)last["change"] == "deleted" ? null : log.ToJsonString();
         });
-        return (long)log.First(change => (string?)change!["change"] == "changed")!["revision"]!;
+        return ((long)log.Last(change => (bool?)change!["beginsDeletion"] == true)!["revision"]!, (long)log[^1]!["revision"]!);
     }
 
     /// <summary>Reads the backup with kubectl and helm, compares it with the cluster meanwhile, and then hangs up.</summary>

@@ -37,16 +37,23 @@ internal sealed class Shop(Node node) : IAsyncDisposable
     /// <returns>The recipient of <see cref="Key"/>.</returns>
     public Task<string> CreateKeyAsync() => RunAsync($"cpctl backup keygen -o {Key}");
 
-    public async Task BackUpContinuouslyAsync()
+    /// <summary>Makes <see cref="Backups"/> the cluster's destination.</summary>
+    /// <param name="continuous">The fields of spec.backup.continuous; null for bundles only.</param>
+    public async Task ScheduleBackupsAsync(JsonObject? continuous = null)
     {
         var backup = new JsonObject
         {
             ["recipients"] = new JsonArray(await CreateKeyAsync()),
             ["destination"] = new JsonObject { ["directory"] = Backups },
-            ["continuous"] = new JsonObject(),
+            ["continuous"] = continuous,
         };
         _isBackedUp = true;
         await new ControlPlaneEdit(node).PatchAsync(new JsonObject { ["backup"] = backup }, Cancellation);
+    }
+
+    public async Task BackUpContinuouslyAsync()
+    {
+        await ScheduleBackupsAsync([]);
         await Eventually.HoldsAsync("changes are stored", TimeSpan.FromMinutes(6), async () =>
         {
             var status = (await node.ControlPlaneAsync())["status"]?["continuousBackup"];

@@ -9,7 +9,10 @@ using Microsoft.Extensions.Logging;
 
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
-/// <summary>An admission webhook that denies objects named <see cref="Forbidden"/>, and allows all others.</summary>
+/// <summary>
+/// An admission webhook that denies objects named <see cref="Forbidden"/>, and allows all others. It also converts custom resources,
+/// by changing only their apiVersion.
+/// </summary>
 internal sealed class WebhookServer : IAsyncDisposable
 {
     public const string Forbidden = "forbidden";
@@ -50,7 +53,20 @@ internal sealed class WebhookServer : IAsyncDisposable
     private static JsonObject Decide(JsonObject review)
     {
         var request = review["request"]!;
-        review["response"] = new JsonObject { ["uid"] = (string?)request["uid"], ["allowed"] = (string?)request["name"] != Forbidden };
+        var response = new JsonObject { ["uid"] = (string?)request["uid"] };
+        if (request["objects"]?.DeepClone() is JsonArray objects)
+        {
+            foreach (var one in objects)
+                one!["apiVersion"] = (string?)request["desiredAPIVersion"];
+            response["convertedObjects"] = objects;
+            response["result"] = new JsonObject { ["status"] = "Success" };
+        }
+        else
+        {
+            response["allowed"] = (string?)request["name"] != Forbidden;
+        }
+
+        review["response"] = response;
         review.Remove("request");
         return review;
     }
