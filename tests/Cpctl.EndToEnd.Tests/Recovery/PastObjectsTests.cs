@@ -45,7 +45,7 @@ public sealed class PastObjectsTests(SharedCluster cluster)
         var inside = await shop.RunAsync($"cpctl restore {Shop.Backups} -i {Shop.Key} --at {ended - 1} --in-place --dry-run 2>&1");
         await shop.RunAsync($"cpctl undelete namespace shop -i {Shop.Key} --yes");
 
-        Assert.Matches($"namespace shop is being deleted at this moment.* use --at {began - 1}", inside);
+        Assert.Matches($"namespace shop is being deleted at the restored moment.* use --at {began - 1}", inside);
         Assert.All(before.DifferencesTo(await ClusterObjects.ReadAsync(Node)), change =>
             Assert.Matches($"^([a-z]+ shop(/|:|-data:)|ipaddresses {address.Split(' ')[0]}:)", change)
         );
