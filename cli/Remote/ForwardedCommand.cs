@@ -94,7 +94,11 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
                 return code;
 
             await console.Error.WriteLineAsync("the newest changes do not have the deletion: searching older backups too");
-            command = command with { Keys = () => keys() with { SearchedBundles = int.MaxValue, WaitsForBackup = false } };
+            command = command with
+            {
+                IsRepeated = true,
+                Keys = () => keys() with { SearchedBundles = int.MaxValue, WaitsForBackup = false },
+            };
             code = await new RemoteCommandRunner(command, transports, streams, services.Time).RunAsync(cancellationToken);
             return code == FileKeyRequest.NeedsOlderKeys ? (int)ExitCode.Failed : code;
         }

@@ -28,6 +28,9 @@ public sealed record RemoteCommand(IReadOnlyList<string> Arguments)
     /// <summary>Whether the command continues when the connection is lost. Otherwise the node interrupts it.</summary>
     public bool Continues { get; init; }
 
+    /// <summary>Whether the command has just run on the node. It then gets another id, because its unit may still exist.</summary>
+    public bool IsRepeated { get; init; }
+
     /// <summary>The indexes of the arguments that name a file for the command to read.</summary>
     public IReadOnlyList<int> Inputs { get; init; } = [];
 
@@ -55,8 +58,9 @@ public sealed record RemoteCommand(IReadOnlyList<string> Arguments)
     /// <summary>
     /// Returns an id for this execution. A command that survives disconnection always gets the same id, so that a retry reattaches.
     /// </summary>
-    internal string NewId() =>
-        Continues
-            ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', Arguments))))[..RemoteJobPaths.IdLength]
-            : RandomNumberGenerator.GetHexString(RemoteJobPaths.IdLength, lowercase: true);
+    internal string NewId()
+    {
+        var line = Encoding.UTF8.GetBytes((IsRepeated ? "\0" : "") + string.Join('\0', Arguments));
+        return Convert.ToHexStringLower(Continues ? SHA256.HashData(line) : RandomNumberGenerator.GetBytes(32))[..RemoteJobPaths.IdLength];
+    }
 }

@@ -41,6 +41,15 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
             RemoteJobJson.Default.RemoteJobRequest
         );
 
+    [Fact]
+    public void Id_OfASecondRound_IsStable_AndNamesAnotherUnit()
+    {
+        var second = Continuing with { IsRepeated = true };
+
+        Assert.Equal(second.NewId(), second.NewId());
+        Assert.NotEqual(Continuing.NewId(), second.NewId(), StringComparer.Ordinal);
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _node.DisposeAsync();
