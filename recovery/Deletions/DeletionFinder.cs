@@ -141,7 +141,8 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
                 continue;
             }
 
-            note($"searching the backup from {Rfc3339.Seconds(bundle.Time)} on");
+            var end = one.SegmentsTo(one.Until(newer)).LastOrDefault()?.Name.Until ?? bundle.Time;
+            note($"searching the backup from {Rfc3339.Seconds(bundle.Time)} to {Rfc3339.Seconds(end)}");
             using (bundle)
                 yield return await FollowAsync(location.NameOf(one), bundle, chain, one.Until(newer), cancellationToken);
             if (one.Beyond is not null && !one.Reaches(one.Until(newer)))

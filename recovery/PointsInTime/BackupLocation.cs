@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 using Cpctl.KubeClient;
 using Cpctl.NodeLocal;
 using Cpctl.Recovery.Destinations;
@@ -14,6 +15,9 @@ namespace Cpctl.Recovery.PointsInTime;
 /// <param name="Nodes">The nodes that have the backup; empty if it is in a bucket, or the cluster does not know.</param>
 public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes)
 {
+    /// <summary>The ranges of changes that other nodes have written. Empty if the user gave a point in time.</summary>
+    internal IReadOnlyList<RestorableRangeStatus> Elsewhere { get; private init; } = [];
+
     /// <summary>Asks the cluster where a backup is.</summary>
     /// <param name="location">A bucket, or a directory or bundle on the nodes; null for spec.backup.destination.</param>
     /// <param name="at">The point in time; null for the latest, or for a bundle without its segments.</param>
@@ -61,7 +65,8 @@ public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes
         if (location is not null)
             return location;
 
-        var (own, nodes) = await FindAsync(access, null, at, isBundle, cancellationToken);
+        var found = await FindAsync(access, null, at, isBundle, cancellationToken);
+        var (own, nodes) = found;
         var node = access.Services.Host.IsRoot ? NodeIdentity.TryLoad(access.Services.Paths)?.Name : null;
         if (nodes.Count > 0 && !nodes.Contains(node ?? "", StringComparer.Ordinal) && !HostMounts.IsShare(own))
         {
@@ -74,6 +79,12 @@ public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes
         }
 
         await progress.WriteLineAsync($"using the cluster's backups: {own}");
+        foreach (var span in found.Elsewhere.Where(_ => !HostMounts.IsShare(own)))
+        {
+            var range = $"the changes from {Rfc3339.Seconds(span.From)} to {Rfc3339.Seconds(span.Until)}";
+            await progress.WriteLineAsync($"note: {range} are on {span.Node}: to read them, name that directory with --node {span.Node}");
+        }
+
         return own;
     }
 
@@ -103,7 +114,10 @@ public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes
         var directory = (named?.Location ?? place).TrimEnd('/');
         var spans = cluster.Status?.ContinuousBackup?.Destinations.FirstOrDefault(one => one.Location.TrimEnd('/') == directory)?.Spans;
         if (spans is { Count: > 0 } && (named is null || pointInTime is not null))
-            return new(place, [RangeOf(spans, wanted).Node]);
+        {
+            var writer = RangeOf(spans, wanted).Node;
+            return new(place, [writer]) { Elsewhere = [.. spans.Where(span => pointInTime is null && span.Node != writer)] };
+        }
 
         var bundle = named
             ?? stored.Find(one => one.Location!.TrimEnd('/') == directory && wanted.Includes(one.Revision ?? 0, one.StartedAt ?? default));

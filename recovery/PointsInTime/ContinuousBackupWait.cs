@@ -21,7 +21,7 @@ public static class ContinuousBackupWait
     {
         var (opener, time) = (new BundleStoreOpener(access), access.Services.Time);
         var cluster = BackupRepository.IsBundle(location) ? null : await opener.ConfiguredAsync(cancellationToken);
-        if (cluster?.Spec.Backup?.Continuous is not { } spec)
+        if (cluster?.Spec.Backup?.Continuous is not { } spec || PauseAnnotation.IsBackupPaused(cluster))
             return;
 
         _ = GoDuration.TryParse(spec.Interval, out var interval);

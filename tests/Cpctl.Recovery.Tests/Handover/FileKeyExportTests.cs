@@ -279,8 +279,10 @@ public sealed class FileKeyExportTests : IDisposable
 
         var identity = await HandOverAsync(new([new BackupSource(chain.Place, null, [chain.KeyFile])]) { SearchedBundles = bundles });
 
-        var finder = new DeletionFinder(Access, new(chain.Place, null, [identity]), null, _ => { });
+        var notes = new List<string>();
+        var finder = new DeletionFinder(Access, new(chain.Place, null, [identity]), null, notes.Add);
         Assert.Equal(deletions, (await finder.ListAsync("cm", "shop", Cancellation)).Count);
+        Assert.EndsWith(" to 2026-01-02T03:12:00Z", notes[0], StringComparison.Ordinal);
     }
 
     [Fact]

@@ -41,6 +41,7 @@ public sealed class BackupLocationTests
         );
 
         Assert.Equal(expected, $"{found.Location} on {string.Join(' ', found.Nodes)}");
+        Assert.Equal((location, at, isBundle) is (null, null, false) ? "cp1" : "", string.Concat(found.Elsewhere.Select(one => one.Node)));
     }
 
     [Theory]
