@@ -330,6 +330,16 @@ public sealed class ObjectRestoreTests : IDisposable
         Assert.Equal((ExitCode.BadInput, expected), (error.Code, error.What));
     }
 
+    [Fact]
+    public async Task Restore_SecretStillNamesItsDeletedOwner_NamesOnlyTheRestoredOne()
+    {
+        _live.Put(_secret);
+
+        await RestoreAsync();
+
+        Assert.Equal("new-w", (string?)Assert.Single(_live[_secret].Owners)["uid"]);
+    }
+
     private async Task<string> RestoreAsync(ObjectSelection? selection = null) => await RunAsync(await PlanAsync(selection));
 
     private async Task<IReadOnlyList<ObjectRestoreStep>> PlanAsync(
