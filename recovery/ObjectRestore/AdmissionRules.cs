@@ -7,6 +7,8 @@ namespace Cpctl.Recovery.ObjectRestore;
 /// <summary>Knows which restored rules would keep out older objects, and which refusals pass by themselves. Pure.</summary>
 internal static class AdmissionRules
 {
+    public const string Group = "admissionregistration.k8s.io";
+
     /// <summary>
     /// The texts of the refusals that end when something just restored becomes ready, each with the seconds to wait for that. A quota
     /// can't count the objects of a new definition until its controller has run discovery again, which it does every 30 seconds.
@@ -52,6 +54,9 @@ internal static class AdmissionRules
         foreach (var path in LateFields(past).Where(one => live.Text(one) is null))
             ObjectJson.Set(patch, path, ObjectJson.At(past.Json, path));
     }
+
+    /// <summary>Whether a webhook configuration or a policy owns the object.</summary>
+    public static bool Own(ApiObject obj) => obj.Owners.Any(owner => $"{owner["apiVersion"]}".StartsWith(Group, StringComparison.Ordinal));
 
     public static long? Number(string? text) => long.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

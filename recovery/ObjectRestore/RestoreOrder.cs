@@ -47,7 +47,7 @@ internal static class RestoreOrder
             { Id: ObjectKind.Definitions or ObjectKind.Namespaces } => 0,
 
             // Webhooks and policies come last: a webhook needs its server, and either may reject objects that are older than it is.
-            { Group: "admissionregistration.k8s.io" } => 7,
+            { Group: AdmissionRules.Group } => 7,
 
             // Limits follow the objects that they could keep out, and precede the workloads, whose pods they must hold back.
             { Id: "resourcequotas" or "limitranges" } => 4,

@@ -48,8 +48,13 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
     {
         var steps = new ConcurrentDictionary<ObjectName, ObjectRestoreStep>(plan.ToDictionary(step => step.Past.Name));
         var pods = plan.Where(step => step is { Action: ObjectRestoreAction.Create, Past.Kind.Id: "pods" }).ToList();
+        var unlinked = plan.Where(step => step.Action != ObjectRestoreAction.Bind).Select(step => step.Past.Name).ToHashSet();
+        var ruleWave = plan.FirstOrDefault(step => step.Past.Kind.Group == AdmissionRules.Group)?.Wave;
         foreach (var wave in plan.GroupBy(step => step.Wave))
         {
+            // Link before webhooks and policies return: they also judge patches, and may refuse objects that are older than they are.
+            if (wave.Key == ruleWave)
+                await LinkAllAsync(step => step.Wave < wave.Key && !AdmissionRules.Own(step.Past));
             var refused = Refused();
             foreach (var step in wave)
                 steps[step.Past.Name] = step.Unless(refused);
@@ -64,20 +69,25 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
             );
         }
 
-        // Read the owners and their dependents now: an owner may be in deletion, and a controller may have adopted a dependent.
-        var linked = steps.Values.Where(step => step.Writes && step.Action != ObjectRestoreAction.Bind).ToList();
-        var names =
-            from step in linked
-            where step.Past.Owners.Any()
-            from name in OwnershipPatch.OwnerNames(step.Past, kinds).OfType<ObjectName>().Append(step.Past.Name)
-            select (kinds.FirstOrDefault(kind => kind.Id == name.Kind) ?? step.Past.Kind, name);
-        var (live, missing) = (await _reader.ReadAsync(names, cancellationToken), Refused());
-        await StepsAsync(
-            linked,
-            (step, token) => LinkAsync(step, missing, live, token),
-            "it exists, but its owners and field managers were not set: "
-        );
+        await LinkAllAsync(_ => true);
         return [.. plan.Select(step => steps[step.Past.Name])];
+
+        // Read the owners and their dependents now: an owner may be in deletion, and a controller may have adopted a dependent.
+        async Task LinkAllAsync(Func<ObjectRestoreStep, bool> isDue)
+        {
+            var due = steps.Values.Where(step => step.Writes && isDue(step) && unlinked.Remove(step.Past.Name)).ToList();
+            var names =
+                from step in due
+                where step.Past.Owners.Any()
+                from name in OwnershipPatch.OwnerNames(step.Past, kinds).OfType<ObjectName>().Append(step.Past.Name)
+                select (kinds.FirstOrDefault(kind => kind.Id == name.Kind) ?? step.Past.Kind, name);
+            var (live, missing) = (await _reader.ReadAsync(names, cancellationToken), Refused());
+            await StepsAsync(
+                due,
+                (step, token) => LinkAsync(step, missing, live, token),
+                "it exists, but its owners and field managers were not set: "
+            );
+        }
 
         HashSet<ObjectName> Refused() =>
             [.. steps.Values.Where(step => step.Action == ObjectRestoreAction.Refuse).Select(step => step.Past.Name)];

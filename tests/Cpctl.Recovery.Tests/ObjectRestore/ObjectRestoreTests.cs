@@ -340,6 +340,21 @@ public sealed class ObjectRestoreTests : IDisposable
         Assert.Equal("new-w", (string?)Assert.Single(_live[_secret].Owners)["uid"]);
     }
 
+    [Fact]
+    public async Task Restore_PolicyRefusesOlderObjects_TheyAreLinkedBeforeItReturns()
+    {
+        var policy = _settings with { Kind = new(AdmissionRules.Group, "v1", "Policy", "policies", IsNamespaced: true) };
+        var plan = await PlanAsync();
+        var isInForce = false;
+        _live.Refuse = (_, path, _) =>
+            (isInForce |= path == policy.Kind.Path("shop")) ? (HttpStatusCode.UnprocessableEntity, "denied") : null;
+
+        await RunAsync([.. plan, new(ObjectRestoreAction.Create, policy, null, null) { Wave = plan[^1].Wave + 1 }]);
+
+        Assert.True(isInForce);
+        Assert.Equal("new-w", (string?)Assert.Single(_live[_secret].Owners)["uid"]);
+    }
+
     private async Task<string> RestoreAsync(ObjectSelection? selection = null) => await RunAsync(await PlanAsync(selection));
 
     private async Task<IReadOnlyList<ObjectRestoreStep>> PlanAsync(
