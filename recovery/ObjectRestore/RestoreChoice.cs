@@ -40,6 +40,9 @@ internal sealed class RestoreChoice
     private static IEnumerable<string> Controllers(ApiObject obj) =>
         obj.Owners.Where(owner => (bool?)owner["controller"] == true).Select(owner => $"{owner["kind"]} {owner["name"]}");
 
+    private static string? Revision(RestoreCandidate? one) =>
+        one?.Past.Text("metadata", "annotations", "deployment.kubernetes.io/revision");
+
     private RestoreCandidate? Decide(RestoreCandidate one)
     {
         one = one with
@@ -116,9 +119,14 @@ internal sealed class RestoreChoice
                 ("pods", "ReplicaSet" or "StatefulSet" or "DaemonSet" or "Job" or "ReplicationController") => returns,
                 ("endpointslices.discovery.k8s.io", "Service" or "Endpoints") => returns,
 
+                // cert-manager makes these when it needs a certificate. Restored ones would be issued again, in the restoring user's name.
+                ("certificaterequests.cert-manager.io" or "orders.acme.cert-manager.io" or "challenges.acme.cert-manager.io", _) => returns,
+
                 // A paused Deployment creates no ReplicaSet, and no Deployment creates those of its earlier revisions.
                 ("replicasets.apps", "Deployment")
-                    when one.Past.Text("spec", "replicas") != "0" && owner?.Past.Text("spec", "paused") != "true" => returns,
+                    when one.Past.Text("spec", "replicas") != "0"
+                        && owner?.Past.Text("spec", "paused") != "true"
+                        && Revision(owner) == Revision(one) => returns,
 
                 // Old revisions and an operator's pods come back with their owner. An owner that exists has replaced them on purpose.
                 ("pods" or "replicasets.apps" or "controllerrevisions.apps", _) => stays && !one.IsNamed,

@@ -13,7 +13,7 @@ internal static class RestoreExclusions
     public const string OutsideTheCopy = "they are outside the copy";
     public const string OfHelm = "Helm would change the original namespace through a copy of its records";
 
-    private static readonly string[] CompletionFields = ["completionTime", "completionTimestamp", "finishedAt"];
+    private static readonly string[] CompletionFields = ["completionTime", "completionTimestamp", "finishedAt", "stoppedAt"];
 
     /// <param name="isCopy">Whether the object goes into another namespace.</param>
     /// <param name="isNamed">Whether the user asked for the object by its name.</param>

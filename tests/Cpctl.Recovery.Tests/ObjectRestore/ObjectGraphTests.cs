@@ -199,6 +199,32 @@ public sealed class ObjectGraphTests
         );
     }
 
+    [Theory]
+    [InlineData("1", "Create b, Create a")]
+    [InlineData("2", "Leave b, Create a")]
+    public void Plan_RolloutWasStuck_RestoresTheEarlierReplicaSetThatServed(string revision, string expected)
+    {
+        var owner = Sample.Object("Deployment shop/a", metadata: "uid: a, annotations: {deployment.kubernetes.io/revision: '2'}");
+        var set = Owned("ReplicaSet shop/b", "Deployment a", "spec: {replicas: 3}");
+        ObjectJson.Set(set.Json, ["metadata", "annotations", "deployment.kubernetes.io/revision"], revision);
+
+        Assert.Equal(expected, Text(ObjectRestorePlan.Of([new(owner, IsSelected: true), new(set, IsSelected: true)], overwrites: false)));
+    }
+
+    [Fact]
+    public void Plan_CertificateRequest_IsLeftToCertManager()
+    {
+        var owner = Sample.Object("Widget shop/a", metadata: "uid: a");
+        var request = Owned("Widget shop/b", "Widget a") with
+        {
+            Kind = new("cert-manager.io", "v1", "CertificateRequest", "certificaterequests", IsNamespaced: true),
+        };
+
+        var steps = ObjectRestorePlan.Of([new(owner, IsSelected: true), new(request, IsSelected: true)], overwrites: false);
+
+        Assert.Equal("Leave b, Create a", Text(steps));
+    }
+
     /// <summary>Builds an object with a controller, such as "Widget w". The uid of each object is its name.</summary>
     private static ApiObject Owned(string name, string owner, string fields = "")
     {
