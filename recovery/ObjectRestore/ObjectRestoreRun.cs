@@ -101,11 +101,14 @@ public sealed class ObjectRestoreRun(
             );
         }
 
+        // A deletion is not undone while another object, such as one that a GitOps tool made meanwhile, stands in a deleted one's place.
+        var kept = steps.Where(step => undeletes && !arguments.DryRun && step is { Action: ObjectRestoreAction.Keep, Live: not null });
+        differences = [.. differences, .. kept.Select(step => $"{step.Past.Name}: {step.Note}")];
         if (differences.Count > 0)
         {
             throw new CpctlException(
                 ExitCode.Differs,
-                "every object was written, but the result differs from the backup",
+                "every object exists, but the result differs from the backup",
                 EscapedText.OfLine(differences[0]) + (differences.Count > 1 ? "; the other differences are listed above" : ""),
                 "If a difference matters, correct its cause, and repeat the command with --overwrite."
             );

@@ -27,6 +27,7 @@ internal sealed class RestoreVerifier(KubernetesClient client, TimeProvider time
         // An object that only got an owner back may have been edited since an earlier restore, so it is not compared.
         var written = done.Where(step =>
                 step.Action is ObjectRestoreAction.Create or ObjectRestoreAction.Overwrite
+                || step is { Action: ObjectRestoreAction.Keep, Live: null }
                 || (step.Action == ObjectRestoreAction.Link && step.Live!.IsWrittenBy(OwnershipPatch.Unlinked))
             )
             .ToList();
@@ -45,10 +46,10 @@ internal sealed class RestoreVerifier(KubernetesClient client, TimeProvider time
         {
             var (live, problem) = read[step.Past.Name];
             if (live is not { IsBeingDeleted: false })
-                return [problem ?? "it was deleted again after the restore"];
+                return problem is null && ObjectComparison.IsRemade(step.Past) ? [] : [problem ?? "it was deleted again after the restore"];
 
-            // The answer to an interrupted run's write is lost, so each of its differences counts as a later change.
-            var stored = step.Action == ObjectRestoreAction.Link ? step.Past : step.Live!;
+            // If an interrupted run or somebody else wrote the object, its answer is unknown, so each difference counts as a later change.
+            var stored = step.Action is ObjectRestoreAction.Link or ObjectRestoreAction.Keep ? step.Past : step.Live!;
             var fields = ObjectComparison.Unexplained(step.Past, stored, live, keepsStatus && HasCustomStatus(step.Past));
             return podless.GetValueOrDefault(live.Name) is { } why ? fields.Append($"its pods are not created: {why}") : fields;
         }

@@ -251,6 +251,9 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         CancellationToken cancellationToken
     )
     {
+        // A controller may have deleted the object already, which the comparison judges.
+        if (live.TryGetValue(step.Past.Name, out var own) && own is (null, null))
+            return Task.FromResult(step);
         var uids = new List<string?>();
         foreach (var (reference, name) in step.Past.Owners.Zip(OwnershipPatch.OwnerNames(step.Past, kinds)))
         {
@@ -267,7 +270,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         }
 
         // An object that an earlier restore completed keeps its field managers, and only gets the owners that have come back since.
-        var patch = OwnershipPatch.Patch(step.Past, live.GetValueOrDefault(step.Past.Name).Live ?? step.Live!, uids);
+        var patch = OwnershipPatch.Patch(step.Past, own.Live ?? step.Live!, uids);
         if (step.Action == ObjectRestoreAction.Link && !IsUnfinished(step))
             ObjectJson.Set(patch, ["metadata", "managedFields"], null);
         return PatchAsync(step, patch, OwnershipPatch.Manager, cancellationToken);

@@ -149,8 +149,9 @@ public sealed class ObjectRestoreTests : IDisposable
         _live.Put(Sample.Object("ServiceAccount shop/default"));
         _live.Put(Sample.Object("ConfigMap shop/settings", "data: {colour: red}"));
 
-        await RunAsync(plan);
+        var result = await RunAsync(plan);
 
+        Assert.StartsWith("  differs    configmaps shop/settings: data.colour", result, StringComparison.Ordinal);
         Assert.NotNull(_live[account].Json["imagePullSecrets"]);
         Assert.Equal("red", _live[_settings].Text("data", "colour"));
     }
@@ -353,6 +354,15 @@ public sealed class ObjectRestoreTests : IDisposable
 
         Assert.True(isInForce);
         Assert.Equal("new-w", (string?)Assert.Single(_live[_secret].Owners)["uid"]);
+    }
+
+    [Fact]
+    public async Task Restore_OperatorReplacesItsRestoredPod_IsNoDifference()
+    {
+        var pod = Sample.Object("Pod shop/db-1", metadata: "ownerReferences: [{apiVersion: example.com/v1, kind: Widget, name: w}]");
+        _live.Refuse = (_, path, _) => path == pod.Path ? (HttpStatusCode.NotFound, "not found") : null;
+
+        Assert.Equal("Done: 1 created.\n", await RunAsync([new(ObjectRestoreAction.Create, pod, null, null)]));
     }
 
     private async Task<string> RestoreAsync(ObjectSelection? selection = null) => await RunAsync(await PlanAsync(selection));
