@@ -61,12 +61,19 @@ internal sealed class LiveObjectReader(KubernetesClient client)
 
     /// <summary>Runs the work for one object, and returns why it failed; null if it succeeded.</summary>
     /// <exception cref="KubernetesTransportException">The cluster does not answer other requests either.</exception>
-    public async Task<string?> FailureOfAsync(Func<Task> work, CancellationToken cancellationToken)
+    public Task<string?> FailureOfAsync(Func<Task> work, CancellationToken cancellationToken) =>
+        FailureOfAsync(work, needsAccess: false, cancellationToken);
+
+    public async Task<string?> FailureOfAsync(Func<Task> work, bool needsAccess, CancellationToken cancellationToken)
     {
         try
         {
             await work();
             return null;
+        }
+        catch (KubernetesApiException e) when (needsAccess && e.Status == HttpStatusCode.Forbidden)
+        {
+            throw;
         }
         catch (Exception e) when (e is not (OperationCanceledException or KubernetesApiException { Status: HttpStatusCode.Unauthorized }))
         {

@@ -34,6 +34,11 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
     {
         var wanted = candidates.Where(one => one.LeftBecause is null).Select(one => (one.Past.Kind, one.Past.Name));
         var live = await _reader.ReadAsync(wanted, cancellationToken);
+
+        // Ask once more for a selected object that can't be read, because a lack of permission for one ends the command before any write.
+        var unread = candidates.Where(one => one.IsSelected && live.GetValueOrDefault(one.Past.Name).Problem is not null);
+        foreach (var past in unread.Select(one => one.Past).DistinctBy(obj => obj.Kind.Path(obj.Name.Namespace), StringComparer.Ordinal))
+            await _reader.FailureOfAsync(() => client.TryGetAsync(past.Path, cancellationToken), needsAccess: true, cancellationToken);
         return
         [
             .. candidates.Select(one =>

@@ -1,6 +1,7 @@
 using System.Net;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.KubeClient;
 using Cpctl.Recovery.Browsing;
 using Cpctl.Recovery.ObjectRestore;
 using Cpctl.Recovery.Objects;
@@ -363,6 +364,16 @@ public sealed class ObjectRestoreTests : IDisposable
         _live.Refuse = (_, path, _) => path == pod.Path ? (HttpStatusCode.NotFound, "not found") : null;
 
         Assert.Equal("Done: 1 created.\n", await RunAsync([new(ObjectRestoreAction.Create, pod, null, null)]));
+    }
+
+    [Fact]
+    public async Task Plan_UserMayNotReadASelectedObject_IsRefusedBeforeAnyWrite()
+    {
+        _live.Refuse = (_, path, _) => path == _secret.Path ? (HttpStatusCode.Forbidden, "forbidden") : null;
+
+        var error = await Assert.ThrowsAsync<CpctlException>(() => ApiErrorTranslator.ExplainAsync(() => PlanAsync()));
+
+        Assert.Equal(ExitCode.Refused, error.Code);
     }
 
     private async Task<string> RestoreAsync(ObjectSelection? selection = null) => await RunAsync(await PlanAsync(selection));
