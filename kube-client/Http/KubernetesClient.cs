@@ -128,7 +128,7 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
         _calls.SendAsync<JsonObject>(
             method,
             $"{path}?fieldManager={Uri.EscapeDataString(fieldManager)}",
-            Body(body),
+            GoJson.ToUtf8(body),
             method == HttpMethod.Patch ? MergePatch : ApiRequestSender.Json,
             ApiJson.Default,
             cancellationToken
