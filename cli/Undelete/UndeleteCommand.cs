@@ -83,7 +83,10 @@ internal static class UndeleteCommand
         foreach (var one in deletions)
         {
             var counts = one.TookAlong.Select(count => $"{count.Value} {count.Key}");
-            var note = one.ExistsAgain ? "exists again" : one.Cause is { } cause ? $"with {cause}" : null;
+            var note =
+                one.ExistsAgain ? "exists again"
+                : one.Cause is { } cause ? $"with {cause}"
+                : null;
             table.Add(Rfc3339.Seconds(one.Time), one.Name.ToString(), NameList.Of(counts), note, one.Command);
         }
 

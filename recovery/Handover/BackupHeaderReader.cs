@@ -25,13 +25,12 @@ public static class BackupHeaderReader
         var (query, paths) = (JsonSerializer.Deserialize(json, FileKeyExportJson.Default.BackupHeaderQuery)!, access.Services.Paths);
         if (query.Kind == HeaderQueryKind.WaitForBackup)
             await ContinuousBackupWait.RunAsync(access, query.Location, cancellationToken);
-        var answer =
-            query.Kind is HeaderQueryKind.UnfinishedRestore or HeaderQueryKind.WaitForBackup
-                ? new BackupHeaderReply
-                {
-                    UnfinishedRestore = InPlaceRecord.TryLoad(paths)?.Backup ?? SavedBootstrapSettings.TryLoad(paths)?.Restored?.Backup,
-                }
-                : await ReadAsync(query, new BundleStoreOpener(access).OpenAsync, cancellationToken);
+        var answer = query.Kind is HeaderQueryKind.UnfinishedRestore or HeaderQueryKind.WaitForBackup
+            ? new BackupHeaderReply
+            {
+                UnfinishedRestore = InPlaceRecord.TryLoad(paths)?.Backup ?? SavedBootstrapSettings.TryLoad(paths)?.Restored?.Backup,
+            }
+            : await ReadAsync(query, new BundleStoreOpener(access).OpenAsync, cancellationToken);
         return JsonSerializer.Serialize(answer, FileKeyExportJson.Default.BackupHeaderReply);
     }
 

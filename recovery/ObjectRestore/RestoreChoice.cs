@@ -48,8 +48,7 @@ internal sealed class RestoreChoice
         one = one with
         {
             LacksOwner = (one.IsSelected || one.IsDependent) && LacksOwner(one),
-            LeftBecause =
-                one.LeftBecause
+            LeftBecause = one.LeftBecause
                 ?? (
                     one is { IsDependent: true, Past.IsBeingDeleted: true } ? "they were deleted earlier"
                     : IsRemade(one, MaxDepth) ? RestoreExclusions.OfControllers

@@ -240,10 +240,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
                 throw;
 
             // Remove the address from the expected object too, because the note explains this difference.
-            step = step.WithNote($"its {taken} is not free, so it has a new one") with
-            {
-                Past = step.Past.Copy(),
-            };
+            step = step.WithNote($"its {taken} is not free, so it has a new one") with { Past = step.Past.Copy() };
             ServiceAddresses.ReleaseTaken(step.Past.Json, e.ServerMessage);
             return await SendAsync(step, method, path, body, cancellationToken);
         }

@@ -24,7 +24,8 @@ internal static class WorkloadPods
             .Where(condition => (string?)condition["type"] == "ReplicaFailure")
             .Concat(failures.Where(failure => (string?)ObjectJson.At(failure, "involvedObject", "uid") == live.Text("metadata", "uid")))
             .Select(one => (string?)one["message"])
-            .LastOrDefault() ?? (live.Text("spec", "paused") == "true" ? "it is paused" : null);
+            .LastOrDefault()
+        ?? (live.Text("spec", "paused") == "true" ? "it is paused" : null);
 
     private static long Made(ApiObject obj) =>
         obj.Kind.Id switch

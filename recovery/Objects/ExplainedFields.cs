@@ -34,10 +34,8 @@ internal static class ExplainedFields
             // The API server gives each new object its identity and history.
             .. Below(["metadata"], "uid", "resourceVersion", "generation", "creationTimestamp", "selfLink"),
             .. Below(["metadata"], "deletionTimestamp", "deletionGracePeriodSeconds"),
-
             // A restore sets owners and field managers later, when the owners have their new uids.
             .. Below(["metadata"], "managedFields", "ownerReferences"),
-
             // Controllers write the status.
             .. obj.Kind.HasStatus ? Below([], "status") : [],
             .. AssignedOfKind(obj),

@@ -145,13 +145,9 @@ public sealed class ProposalTests : IDisposable
             new("newest", null, new(Now, "a", 1)),
         ];
 
-        var found = await BackupSearch.OpenNewestAsync(
-            listed,
-            backup =>
-                backup.Location != "newest" ? Task.FromResult(backup)
-                : minutes is { } age ? Task.FromResult(backup with { LastWrite = new(Now.AddMinutes(age)) })
-                : throw new CpctlException(ExitCode.Failed, "it can't be opened", "it is cut short", "Use another.")
-        );
+        var found = await BackupSearch.OpenNewestAsync(listed, backup => backup.Location != "newest" ? Task.FromResult(backup)
+            : minutes is { } age ? Task.FromResult(backup with { LastWrite = new(Now.AddMinutes(age)) })
+            : throw new CpctlException(ExitCode.Failed, "it can't be opened", "it is cut short", "Use another."));
 
         var decision = RecoveryPlanner.Judge(new([HostInventoryBuilder.Of(Host("cp1", 1), null)], found));
         Assert.Equal(chosen, decision.Chosen!.Backup!.Location);

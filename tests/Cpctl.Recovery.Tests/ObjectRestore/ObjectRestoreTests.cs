@@ -216,8 +216,7 @@ public sealed class ObjectRestoreTests : IDisposable
         _past.Put(Sample.Object("Pod shop/old"));
         _past.Put(Sample.Object("Deployment shop/web"));
         var levels = new Dictionary<string, string?>(StringComparer.Ordinal);
-        _live.Admit = obj =>
-            levels[obj.Name.Name] = obj.Kind.IsNamespaced ? _live[_strict].Text("metadata", "labels", Enforce) : null;
+        _live.Admit = obj => levels[obj.Name.Name] = obj.Kind.IsNamespaced ? _live[_strict].Text("metadata", "labels", Enforce) : null;
 
         Assert.Equal("Done: 7 created.\n", await RestoreAsync());
 

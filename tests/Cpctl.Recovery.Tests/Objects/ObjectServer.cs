@@ -49,9 +49,7 @@ internal sealed class ObjectServer : HttpMessageHandler
 
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        var body = request.Content is null
-            ? null
-            : StrictJson.ParseObject(await request.Content.ReadAsByteArrayAsync(cancellationToken));
+        var body = request.Content is null ? null : StrictJson.ParseObject(await request.Content.ReadAsByteArrayAsync(cancellationToken));
         var (method, path) = (request.Method.Method, request.RequestUri!.AbsolutePath);
         var query = HttpUtility.ParseQueryString(request.RequestUri.Query);
         var only = query["fieldSelector"]?.Split('=') is ["metadata.name", var chosen] ? chosen : null;

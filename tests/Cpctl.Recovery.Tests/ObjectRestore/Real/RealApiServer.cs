@@ -63,8 +63,7 @@ internal sealed class RealApiServer : IAsyncDisposable
         return new(process, port, await File.ReadAllTextAsync(certificates.Authority, Cancellation));
     }
 
-    public Task ReadyAsync() =>
-        Eventually.TrueAsync("the API server is ready", RealCluster.Limit, async () =>
+    public Task ReadyAsync() => Eventually.TrueAsync("the API server is ready", RealCluster.Limit, async () =>
         {
             _process.AssertRuns();
             try

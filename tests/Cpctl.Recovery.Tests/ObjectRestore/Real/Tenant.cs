@@ -51,11 +51,11 @@ internal sealed class Tenant(RealApiServer api, string ns)
     /// <summary>Returns the spec of a Deployment or a StatefulSet, as YAML.</summary>
     public static string Workload(string name, int replicas, string pod = Containers) =>
         $$"""
-        spec:
-          replicas: {{replicas}}
-          selector: {matchLabels: {app: {{name}} } }
-          template: {metadata: {labels: {app: {{name}} } }, spec: { {{pod}} } }
-        """;
+            spec:
+              replicas: {{replicas}}
+              selector: {matchLabels: {app: {{name}} } }
+              template: {metadata: {labels: {app: {{name}} } }, spec: { {{pod}} } }
+            """;
 
     /// <summary>Returns an owner reference, as YAML.</summary>
     public static string Reference(JsonNode owner, bool controls = false, bool blocks = false) =>
