@@ -101,8 +101,9 @@ public sealed class ObjectRestoreRun(
             );
         }
 
-        // A deletion is not undone while another object, such as one that a GitOps tool made meanwhile, stands in a deleted one's place.
-        var kept = steps.Where(step => undeletes && !arguments.DryRun && step is { Action: ObjectRestoreAction.Keep, Live: not null });
+        // A deleted or named object is not restored while a different one, such as a GitOps tool's, stands in its place.
+        var mustMatch = !arguments.DryRun && (undeletes || arguments.Selection.Names.Count > 0);
+        var kept = steps.Where(step => mustMatch && step is { Action: ObjectRestoreAction.Keep, Live: not null });
         differences = [.. differences, .. kept.Select(step => $"{step.Past.Name}: {step.Note}")];
         if (differences.Count > 0)
         {

@@ -78,7 +78,15 @@ internal static class RestoreRequestBody
     }
 
     /// <summary>Returns the object without the fields that the cluster assigns, such as its uid or a pod's nodeName.</summary>
-    public static ApiObject ToCreate(ApiObject past) => ExplainedFields.Align(past, null);
+    public static ApiObject ToCreate(ApiObject past)
+    {
+        // A Job without labels gets those of its pods from the API server, including the ones with its new uid.
+        var body = ExplainedFields.Align(past, null);
+        var podLabels = ObjectJson.At(past.Json, "spec", "template", "metadata", "labels");
+        if (past.Kind.Id == "jobs.batch" && JsonNode.DeepEquals(past.Metadata["labels"], podLabels))
+            body.Metadata.Remove("labels");
+        return body;
+    }
 
     /// <summary>Returns the backup's object with the live object's values in all cluster-assigned and immutable fields.</summary>
     public static ApiObject ToReplace(ApiObject past, ApiObject live) => ExplainedFields.Align(past, live);
