@@ -1625,6 +1625,26 @@ spec:
                     default: 24h
                     pattern: ^(0|([0-9]+(\.[0-9]+)?(ms|s|m|h))+)$
                     maxLength: 64
+              upgrade:
+                type: object
+                description: Precautions for upgrades of Kubernetes.
+                properties:
+                  rehearse:
+                    type: boolean
+                    description: If true, an edit of `spec.version` is first rehearsed on a copy of the data, and waits if that finds harm.
+                    default: false
+                  trial:
+                    type: object
+                    description: >-
+                      If present, a minor upgrade begins with a trial that can be undone: the new control plane emulates the previous
+                      minor version, an alpha feature of Kubernetes, while kubelets, add-ons and etcd stay.
+                    properties:
+                      duration:
+                        type: string
+                        description: How long a trial runs before the operator commits it, if the cluster is healthy.
+                        default: 24h
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        maxLength: 64
           status:
             type: object
             description: What the operator observes.
@@ -2413,6 +2433,86 @@ spec:
                           type: string
                           format: date-time
                           description: When it is tried again, if an image or package may only have been missing.
+              upgrade:
+                type: object
+                description: The latest rehearsal and trial of an upgrade.
+                properties:
+                  rehearsal:
+                    type: object
+                    description: The latest rehearsal on a copy of the data.
+                    properties:
+                      version:
+                        type: string
+                        description: Release that was rehearsed.
+                      from:
+                        type: string
+                        description: Release that it was compared with.
+                      specHash:
+                        type: string
+                        description: Identifies the rehearsed settings.
+                      phase:
+                        type: string
+                        description: Running, Passed, Harmful, or Failed if it could not be done.
+                      node:
+                        type: string
+                        description: Node that ran it.
+                      startedAt:
+                        type: string
+                        format: date-time
+                        description: When it began.
+                      finishedAt:
+                        type: string
+                        format: date-time
+                        description: When it ended.
+                      message:
+                        type: string
+                        description: The result in words.
+                      findings:
+                        type: array
+                        description: The first differences.
+                        items:
+                          type: object
+                          description: A difference.
+                          properties:
+                            kind:
+                              type: string
+                              description: Kind of difference.
+                            harmful:
+                              type: boolean
+                              description: Whether it holds the upgrade.
+                            object:
+                              type: string
+                              description: What it affects.
+                            message:
+                              type: string
+                              description: What would happen.
+                  trial:
+                    type: object
+                    description: The latest trial of a minor version.
+                    properties:
+                      version:
+                        type: string
+                        description: Release on trial.
+                      from:
+                        type: string
+                        description: Release to which an undo returns.
+                      emulatedVersion:
+                        type: string
+                        description: Minor version that is emulated.
+                      phase:
+                        type: string
+                        description: RollingOut, Running, Committing, Committed, Undoing or Undone.
+                      startedAt:
+                        type: string
+                        format: date-time
+                        description: When it began.
+                      endsAt:
+                        type: string
+                        format: date-time
+                        description: When the operator commits it, if the cluster is healthy.
+                      message:
+                        type: string
+                        description: What it waits for, or why it ended.
   # Stored, and requested by cpctl itself; docs/decisions/api-versions.md says why.
   - name: v1alpha1
     served: true

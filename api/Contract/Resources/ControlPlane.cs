@@ -31,6 +31,7 @@ public sealed record ControlPlane : IKubeObject
 public sealed record ControlPlaneSpec
 {
     private string? _kubeletTag;
+    private string? _trialVersion;
 
     /// <summary>Kubernetes version, vX.Y.Z. The only field without a default.</summary>
     public string Version { get; set; } = "";
@@ -97,6 +98,17 @@ public sealed record ControlPlaneSpec
 
     /// <summary>Settings of automatic updates. Null disables checking for releases; nodes then run the versions of this spec.</summary>
     public UpdatesSpec? Updates { get; set; }
+
+    /// <summary>The precautions of upgrades; null for none.</summary>
+    public UpgradeSpec? Upgrade { get; set; }
+
+    /// <summary>
+    /// Returns the release that API server, controller manager and scheduler run in a trial; null outside one. In a trial, an effective
+    /// spec and a revision keep the previous release in <see cref="Version"/>, so kubelets, add-ons, etcd and all rules go by that one.
+    /// </summary>
+    public string? TrialVersion() => _trialVersion;
+
+    public ControlPlaneSpec WithTrialVersion(string? version) => this with { _trialVersion = version };
 
     /// <summary>
     /// Returns the version, with an optional <c>@digest</c>, that an automatic update has chosen for cpctl-managed kubelets; null means

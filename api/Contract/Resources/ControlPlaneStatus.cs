@@ -89,6 +89,9 @@ public sealed record ControlPlaneStatus
     /// <summary>The state of automatic updates; null without spec.updates.</summary>
     public UpdatesStatus? Updates { get; set; }
 
+    /// <summary>The latest rehearsal and trial of an upgrade; null before the first.</summary>
+    public UpgradeStatus? Upgrade { get; set; }
+
     /// <summary>The state of spare workers and of nodes that change their role; null if there are none.</summary>
     public SparesAndPromotionsStatus? ControlPlane { get; set; }
 }

@@ -1,0 +1,89 @@
+namespace Cpctl.Api.Contract.Resources;
+
+/// <summary>The latest rehearsal and the latest trial of an upgrade. Each has one writer.</summary>
+public sealed record UpgradeStatus
+{
+    public RehearsalStatus? Rehearsal { get; set; }
+
+    public TrialStatus? Trial { get; set; }
+}
+
+/// <summary>The result of running a new release on a copy of the cluster's data.</summary>
+public sealed record RehearsalStatus
+{
+    public string Version { get; set; } = "";
+
+    public string From { get; set; } = "";
+
+    /// <summary>Identifies the settings that were rehearsed.</summary>
+    public string? SpecHash { get; set; }
+
+    /// <summary>One of <see cref="RehearsalPhases"/>.</summary>
+    public string Phase { get; set; } = "";
+
+    public string? Node { get; set; }
+
+    public DateTimeOffset? StartedAt { get; set; }
+
+    public DateTimeOffset? FinishedAt { get; set; }
+
+    public string? Message { get; set; }
+
+    public IReadOnlyList<RehearsalFinding> Findings { get; set; } = [];
+}
+
+/// <summary>One way in which the new release treats the cluster differently from the present one.</summary>
+public sealed record RehearsalFinding
+{
+    public string Kind { get; set; } = "";
+
+    public bool Harmful { get; set; }
+
+    [System.Diagnostics.CodeAnalysis.SuppressMessage("Naming", "CA1720", Justification = "The API field has this name.")]
+    public string Object { get; set; } = "";
+
+    public string Message { get; set; } = "";
+}
+
+public static class RehearsalPhases
+{
+    public const string Running = "Running";
+    public const string Passed = "Passed";
+    public const string Harmful = "Harmful";
+
+    /// <summary>The rehearsal could not be done, so it says nothing about the release.</summary>
+    public const string Failed = "Failed";
+}
+
+/// <summary>A minor upgrade whose control plane first emulates the previous minor version.</summary>
+public sealed record TrialStatus
+{
+    /// <summary>The release on trial, in the format of spec.version.</summary>
+    public string Version { get; set; } = "";
+
+    /// <summary>The release to which an undo returns, in the format of spec.version.</summary>
+    public string From { get; set; } = "";
+
+    /// <summary>The minor version of <see cref="From"/>, such as 1.33.</summary>
+    public string EmulatedVersion { get; set; } = "";
+
+    /// <summary>One of <see cref="TrialPhases"/>.</summary>
+    public string Phase { get; set; } = "";
+
+    public DateTimeOffset? StartedAt { get; set; }
+
+    /// <summary>When the operator commits the trial if the cluster is healthy; null if it waits for a person.</summary>
+    public DateTimeOffset? EndsAt { get; set; }
+
+    public string? Message { get; set; }
+}
+
+public static class TrialPhases
+{
+    public const string RollingOut = "RollingOut";
+    public const string Running = "Running";
+    public const string Committing = "Committing";
+    public const string Committed = "Committed";
+    public const string Undoing = "Undoing";
+    public const string Undone = "Undone";
+}
