@@ -4,11 +4,13 @@ using Cpctl.Dev.Benchmarks.Backups;
 using Cpctl.Dev.Benchmarks.Measuring;
 using Cpctl.Dev.Benchmarks.Results;
 using Cpctl.Dev.Benchmarks.Suite;
+using Cpctl.DevCluster.Images;
 using Cpctl.DevCluster.Processes;
+using Cpctl.DevCluster.Releases;
 
 namespace Cpctl.Dev.Benchmarks.Continuous;
 
-/// <summary>Measures how soon a backup is open, and how soon one command from this machine undeletes a namespace.</summary>
+/// <summary>Measures the commands that work on a copy of the data: opening a backup, rehearsing an upgrade, and undeleting.</summary>
 internal sealed class PastGroup(SuiteOptions options) : IBenchmarkGroup
 {
     private const int Objects = 500;
@@ -49,6 +51,12 @@ internal sealed class PastGroup(SuiteOptions options) : IBenchmarkGroup
         """;
 
     private readonly Row _open = new($"open-{options.Small}", $"`backup open` of {options.Small} MB", Unit.Seconds, Goal.AtMost(15));
+    private readonly Row _rehearsal = new(
+        $"rehearse-{options.Small}",
+        $"an upgrade rehearsed on {options.Small} MB",
+        Unit.Seconds,
+        Goal.AtMost(90)
+    );
     private readonly Row _objects = new(
         $"undelete-{options.Small}",
         $"`undelete` of a namespace with {Objects} objects, from the workstation",
@@ -58,7 +66,7 @@ internal sealed class PastGroup(SuiteOptions options) : IBenchmarkGroup
 
     public string Name => "past";
 
-    public IReadOnlyList<Row> Rows => [_open, _objects];
+    public IReadOnlyList<Row> Rows => [_open, _objects, _rehearsal];
 
     public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
     {
@@ -93,6 +101,15 @@ internal sealed class PastGroup(SuiteOptions options) : IBenchmarkGroup
         {
             folder.Delete(recursive: true);
         }
+
+        // The next patch release is the present programs under other tags, so the rehearsal finds no harm and exits with 0.
+        var present = shared.Toolchain.Kubernetes.Version;
+        var next = KubernetesRelease.NextPatch(present);
+        foreach (var program in ImageNames.KubernetesComponents)
+            await BashAsync($"ctr -n k8s.io images tag {ImageNames.Kubernetes(program, present)} {ImageNames.Kubernetes(program, next)}");
+        string[] rehearse = ["cpctl", "upgrade", "rehearse", "--version", next];
+        for (var round = 0; round < options.Rounds; round++)
+            measured.Add(_rehearsal, (await MeasuredCommand.RunAsync(filled.Node, rehearse, cancellationToken)).Seconds);
 
         shared.Forget();
 
