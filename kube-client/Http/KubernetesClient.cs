@@ -127,7 +127,7 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
     ) =>
         _calls.SendAsync<JsonObject>(
             method,
-            $"{path}?fieldManager={Uri.EscapeDataString(fieldManager)}",
+            $"{path}{(path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}fieldManager={Uri.EscapeDataString(fieldManager)}",
             GoJson.ToUtf8(body),
             method == HttpMethod.Patch ? MergePatch : ApiRequestSender.Json,
             ApiJson.Default,

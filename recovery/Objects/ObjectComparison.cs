@@ -55,7 +55,8 @@ internal static class ObjectComparison
     private static IEnumerable<(string Path, JsonNode? Past, JsonNode? Live)> Fields(ApiObject past, ApiObject live) =>
         Walk("", ExplainedFields.Align(past, live).Json, ExplainedFields.Align(live, live).Json);
 
-    private static IEnumerable<(string Path, JsonNode? Past, JsonNode? Live)> Walk(string path, JsonNode? past, JsonNode? live)
+    /// <summary>Returns the fields below a path that differ. A null counts as an absent field.</summary>
+    public static IEnumerable<(string Path, JsonNode? Past, JsonNode? Live)> Walk(string path, JsonNode? past, JsonNode? live)
     {
         if (JsonNode.DeepEquals(past, live))
             return [];
@@ -72,7 +73,8 @@ internal static class ObjectComparison
             .SelectMany(key => Walk(path.Length == 0 ? key : $"{path}.{key}", left[key], right[key]));
     }
 
-    private static string Show(ApiObject obj, JsonNode? value)
+    /// <summary>Shortens a value for a message, and hides the values of a Secret.</summary>
+    public static string Show(ApiObject obj, JsonNode? value)
     {
         if (value is null || obj.Kind.Id == ObjectKind.Secrets)
             return value is null ? "absent" : SensitiveValues.Hidden;

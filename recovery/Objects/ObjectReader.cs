@@ -43,6 +43,9 @@ internal sealed class ObjectReader
 
     public IReadOnlyList<ObjectKind> Kinds { get; private set; } = [];
 
+    /// <summary>The built-in kinds, once for each version that the API server serves.</summary>
+    public IReadOnlyList<ObjectKind> BuiltInVersions { get; private set; } = [];
+
     /// <summary>The kinds that could not be listed, by id, and the objects that could not be read, by name, each with the reason.</summary>
     public SortedDictionary<string, string> Unreadable { get; } = new(StringComparer.Ordinal);
 
@@ -64,12 +67,14 @@ internal sealed class ObjectReader
             services.Select(service => service["spec"]!).OrderByDescending(spec => (int?)spec["versionPriority"]).Select(DiscoverAsync)
         );
 
+        reader.BuiltInVersions = [.. builtIn.SelectMany(some => some)];
+
         // Built-in groups are discovered through their APIServices. The APIService group itself has none, so it is added here.
         var kinds = custom
             .Select(definition => ObjectKind.OfDefinition(definition, LiveDefinitions.Undo(definition)))
             .OfType<ObjectKind>()
             .Prepend(apiServices with { HasStatus = true })
-            .Concat(builtIn.SelectMany(some => some))
+            .Concat(reader.BuiltInVersions)
             .DistinctBy(kind => kind.Id)
             .Where(kind => !Unread.Contains(kind.Id, StringComparer.Ordinal))
             .ToList();
