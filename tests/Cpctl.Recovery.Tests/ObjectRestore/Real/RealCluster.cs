@@ -20,7 +20,7 @@ public sealed class RealCluster : IAsyncLifetime
     private const int Tenants = 20;
 
     private const string Controllers =
-        "garbagecollector,namespace,resourcequota,serviceaccount,root-ca-cert-publisher,deployment,replicaset,statefulset,job,"
+        "garbagecollector,namespace,resourcequota,serviceaccount,root-ca-cert-publisher,deployment,replicaset,statefulset,daemonset,job,"
         + "endpoint,endpointslice,persistentvolume-binder,pvc-protection,pv-protection";
 
     /// <summary>The resources that Kubernetes writes all the time, or for any Service.</summary>
