@@ -125,6 +125,9 @@ public sealed class NodePaths
     /// <summary>Like <see cref="DrillDirectory"/>, the working directory for a backup whose objects a command reads.</summary>
     public string ReadBackupDirectory => At("var/lib/cpctl/drill-read");
 
+    /// <summary>Like <see cref="DrillDirectory"/>, the working directory for the copies on which an upgrade is rehearsed.</summary>
+    public string RehearsalDirectory => At("var/lib/cpctl/drill-rehearsal");
+
     /// <summary>The working directory of a quorum recovery or an in-place restore; 0700, removed afterwards.</summary>
     public string RecoveryDirectory => At("var/lib/cpctl/recovery");
 

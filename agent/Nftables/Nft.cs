@@ -11,7 +11,7 @@ namespace Cpctl.Agent.Nftables;
 /// a newer nft has made: the host's, a network plugin's. From release 1.0.1 on, it loads only the table that a script's last command lists.
 /// </summary>
 /// <param name="program">The program and the arguments before ours: tests run nft inside a network namespace.</param>
-internal sealed partial class Nft(IReadOnlyList<string> program, TimeProvider time)
+public sealed partial class Nft(IReadOnlyList<string> program, TimeProvider time)
 {
     /// <summary>The exit code of a process that a signal has ended is this plus the signal's number.</summary>
     private const int Signaled = 128;
@@ -20,11 +20,11 @@ internal sealed partial class Nft(IReadOnlyList<string> program, TimeProvider ti
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
 
     /// <param name="script">Changes one table of the family inet, in one transaction.</param>
-    internal Task ApplyAsync(string script, CancellationToken cancellationToken) =>
+    public Task ApplyAsync(string script, CancellationToken cancellationToken) =>
         ChangeAsync($"{script}\nlist {FirstTable().Match(script).Value}\n", script, cancellationToken);
 
     /// <summary>Deletes the table if it exists.</summary>
-    internal async Task DeleteAsync(string table, CancellationToken cancellationToken)
+    public async Task DeleteAsync(string table, CancellationToken cancellationToken)
     {
         if (await ListAsync(table, cancellationToken) is not { } listing)
             return;
@@ -38,7 +38,7 @@ internal sealed partial class Nft(IReadOnlyList<string> program, TimeProvider ti
     }
 
     /// <summary>The table as nft prints it, or null when there is none.</summary>
-    internal async Task<string?> ListAsync(string table, CancellationToken cancellationToken)
+    public async Task<string?> ListAsync(string table, CancellationToken cancellationToken)
     {
         var (exitCode, output, error) = await RunAsync(["-a", "list", "table", "inet", table], input: null, cancellationToken);
         return exitCode == 0 ? output

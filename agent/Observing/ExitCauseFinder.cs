@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Agent.Observing;
 
 /// <summary>Picks the one line that says why a container exited. Pure.</summary>
-internal static partial class ExitCauseFinder
+public static partial class ExitCauseFinder
 {
     private const int MaxLength = 300;
 

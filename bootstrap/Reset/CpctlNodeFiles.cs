@@ -32,6 +32,7 @@ public static class CpctlNodeFiles
             paths.DrillDirectory,
             paths.OpenBackupDirectory,
             paths.ReadBackupDirectory,
+            paths.RehearsalDirectory,
             paths.RecoveryDirectory,
             paths.KubeadmFilesDirectory,
             new RecoveryFiles(paths).Finished,

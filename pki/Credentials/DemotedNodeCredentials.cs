@@ -39,6 +39,7 @@ public static class DemotedNodeCredentials
             paths.DrillDirectory,
             paths.OpenBackupDirectory,
             paths.ReadBackupDirectory,
+            paths.RehearsalDirectory,
         ];
         foreach (var secret in secrets)
             FileShredder.Destroy(secret);

@@ -34,7 +34,25 @@ internal sealed class Drill(
     private readonly DrillFiles _files = new(paths, use);
     private readonly DrillPods _pods = new(paths, new DrillFiles(paths, use), cri, time);
 
-    private string NotNow => use == DrillPurpose.Test ? "a drill can't run now" : "the backup can't be opened now";
+    private string Noun => use == DrillPurpose.Rehearsal ? "rehearsal" : "drill";
+
+    private bool IsServing => use is DrillPurpose.Open or DrillPurpose.Read;
+
+    private string NotNow => IsServing ? "the backup can't be opened now" : $"a {Noun} can't run now";
+
+    private int Pods => use == DrillPurpose.Rehearsal ? 8 : 2;
+
+    /// <summary>Whether the exception comes from the node, its files or a temporary component, and not from a bug.</summary>
+    public static bool IsFailure(Exception e) =>
+        e
+            is EtcdException
+                or KubernetesApiException
+                or KubernetesTransportException
+                or IOException
+                or UnauthorizedAccessException
+                or InvalidDataException
+                or CryptographicException
+                or CriException;
 
     /// <summary>Test-restores a backup bundle that is already open.</summary>
     /// <param name="bundle">A verified bundle.</param>
@@ -125,17 +143,7 @@ internal sealed class Drill(
         {
             return await work(new DrillRun(bundle, token, ports, _files, _pods, node.Ip, time, logger));
         }
-        catch (Exception e)
-            when (e
-                    is EtcdException
-                        or KubernetesApiException
-                        or KubernetesTransportException
-                        or IOException
-                        or UnauthorizedAccessException
-                        or InvalidDataException
-                        or CryptographicException
-                        or CriException
-            )
+        catch (Exception e) when (IsFailure(e))
         {
             throw new CpctlException(
                 ExitCode.Failed,
@@ -177,7 +185,8 @@ internal sealed class Drill(
     {
         try
         {
-            return await NodeCapacity.ReadAsync(paths, node.Name, _ => false, time, cancellationToken) is { Free.Pods: < 2 };
+            return await NodeCapacity.ReadAsync(paths, node.Name, _ => false, time, cancellationToken) is { } capacity
+                && capacity.Free.Pods < Pods;
         }
         catch (IOException)
         {
@@ -186,13 +195,15 @@ internal sealed class Drill(
         }
     }
 
-    private async Task<T> WithinAsync<T>(long size, Func<DrillPorts, Task<T>> work, CancellationToken cancellationToken)
+    /// <summary>Runs <paramref name="work"/> with the lock, an empty directory and free ports, and then removes what it made.</summary>
+    /// <param name="size">The disk space that the data needs.</param>
+    public async Task<T> WithinAsync<T>(long size, Func<DrillPorts, Task<T>> work, CancellationToken cancellationToken)
     {
         using var only = FileLock.TryAcquire(_files.Lock)
             ?? throw new CpctlException(
                 ExitCode.Refused,
                 NotNow,
-                use == DrillPurpose.Test ? "another one is running on this node" : "another command has one open on this node",
+                IsServing ? "another command has one open on this node" : "another one is running on this node",
                 "Wait for it, or run the command on another control-plane node."
             );
         await ClearLeftAsync(cancellationToken);
@@ -204,9 +215,9 @@ internal sealed class Drill(
             {
                 throw new CpctlException(
                     ExitCode.Refused,
-                    $"there is not enough space for a drill in {_files.Directory}",
+                    $"there is not enough space for a {Noun} in {_files.Directory}",
                     missing,
-                    "Free space, or run the drill on another control-plane node."
+                    $"Free space, or run the {Noun} on another control-plane node."
                 );
             }
 
@@ -215,8 +226,8 @@ internal sealed class Drill(
                 throw new CpctlException(
                     ExitCode.Refused,
                     NotNow,
-                    "the node is at its limit of pods, and the kubelet would evict others for the drill's two",
-                    "Move pods away from the node, or run the drill on another control-plane node."
+                    $"the node is at its limit of pods, and the kubelet would evict others for the {Noun}'s {Pods}",
+                    $"Move pods away from the node, or run the {Noun} on another control-plane node."
                 );
             }
 
@@ -239,11 +250,13 @@ internal sealed class Drill(
     private async Task ClearLeftAsync(CancellationToken cancellationToken)
     {
         await _pods.ClearAsync(cancellationToken);
+        if (use == DrillPurpose.Rehearsal)
+            await new DrillFirewall(paths, time).RemoveAsync(cancellationToken);
         if (Directory.Exists(_files.Directory))
             Directory.Delete(_files.Directory, recursive: true);
     }
 
-    private static bool IsFree(int port)
+    public static bool IsFree(int port)
     {
         try
         {

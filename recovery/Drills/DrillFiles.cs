@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.NodeLocal;
 
 namespace Cpctl.Recovery.Drills;
@@ -10,14 +11,15 @@ internal sealed class DrillFiles(NodePaths paths, DrillPurpose use = DrillPurpos
         {
             DrillPurpose.Open => paths.OpenBackupDirectory,
             DrillPurpose.Read => paths.ReadBackupDirectory,
+            DrillPurpose.Rehearsal => paths.RehearsalDirectory,
             _ => paths.DrillDirectory,
         };
 
     public string Lock => Path.Combine(Path.GetDirectoryName(paths.DrillLock)!, $"{Name}.lock");
 
-    public string EtcdContainer => $"{Name}-etcd";
+    public string EtcdContainer => Container(ComponentNames.Etcd);
 
-    public string ApiServerContainer => $"{Name}-kube-apiserver";
+    public string ApiServerContainer => Container(ComponentNames.ApiServer);
 
     /// <summary>A directory tree laid out like a node's, which holds the backup's keys and the certificates issued from them.</summary>
     public NodePaths Node => new(Path.Combine(Directory, "node"));
@@ -32,6 +34,8 @@ internal sealed class DrillFiles(NodePaths paths, DrillPurpose use = DrillPurpos
     public string Access => Path.Combine(Directory, "access");
 
     private string Name => Path.GetFileName(Directory);
+
+    public string Container(string component) => $"{Name}-{component}";
 
     /// <summary>Converts a path as this process sees it to the path on the host.</summary>
     public string OnNode(string path) => paths.OnNode(path);
@@ -48,4 +52,7 @@ internal enum DrillPurpose
 
     /// <summary>A cpctl command reads objects from a backup.</summary>
     Read,
+
+    /// <summary>An upgrade is rehearsed on two copies of the running cluster's data.</summary>
+    Rehearsal,
 }

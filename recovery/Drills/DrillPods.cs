@@ -1,5 +1,6 @@
 using System.Globalization;
 using Cpctl.Api.Contract;
+using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.KubeClient.Resilience;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Cri;
@@ -14,7 +15,7 @@ internal sealed class DrillPods(NodePaths paths, DrillFiles files, ICri cri, Tim
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan GoneWithin = TimeSpan.FromMinutes(2);
 
-    private readonly string[] _containers = [files.ApiServerContainer, files.EtcdContainer];
+    private readonly string[] _containers = [.. ComponentPod.Components.Reverse().Select(files.Container)];
 
     public void Start(string podName, string manifest) => AtomicFile.Write(paths.Manifest(podName), manifest, FileModes.Secret);
 
@@ -43,7 +44,7 @@ internal sealed class DrillPods(NodePaths paths, DrillFiles files, ICri cri, Tim
         }
     }
 
-    /// <summary>Removes all manifests and containers of a test restore, the API server's first because it depends on etcd.</summary>
+    /// <summary>Removes all manifests and containers of a test restore, etcd's last because the others depend on it.</summary>
     /// <exception cref="CpctlException">Exit code 1: a container does not stop.</exception>
     public async Task ClearAsync(CancellationToken cancellationToken)
     {
@@ -68,6 +69,27 @@ internal sealed class DrillPods(NodePaths paths, DrillFiles files, ICri cri, Tim
                 "Check containerd's log; stop the containers with `crictl stop`."
             );
         }
+    }
+
+    /// <summary>Lists the exited containers of the pods whose names contain <paramref name="token"/>.</summary>
+    /// <exception cref="CriException">The container runtime does not answer.</exception>
+    public async Task<IReadOnlyList<CriContainerStatus>> ExitedAsync(string token, CancellationToken cancellationToken)
+    {
+        var exited = new List<CriContainerStatus>();
+        foreach (var container in await cri.ListContainersAsync(null, null, cancellationToken))
+        {
+            if (
+                container.State == CriContainerState.Exited
+                && container.Labels.TryGetValue(CriLabels.PodName, out var pod)
+                && pod.Contains(token, StringComparison.Ordinal)
+                && await cri.TryGetContainerAsync(container.Id, cancellationToken) is { } status
+            )
+            {
+                exited.Add(status);
+            }
+        }
+
+        return exited;
     }
 
     private static CpctlException NotStarted(string what, string why) =>

@@ -4,7 +4,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Rehearsal;
 
-/// <summary>The input of the static method <c>UpgradeRehearsal.RunAsync(request, progress, cancellationToken)</c>.</summary>
+/// <summary>The input of <see cref="UpgradeRehearsal"/>.</summary>
 /// <param name="Services">The control-plane node on which the copies run, as root. The control has the settings that it runs with.</param>
 /// <param name="Version">The candidate's Kubernetes release, such as v1.34.3.</param>
 public sealed record RehearsalRequest(NodeServices Services, string Version)

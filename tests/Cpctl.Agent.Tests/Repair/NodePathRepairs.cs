@@ -52,7 +52,7 @@ internal static class NodePathRepairs
                 "BootstrapJournal JoinJournal BreakGlassJournal RepairJournal RecoveryJournal MachineJournal",
             ["exists only while some work is under way"] =
                 "BootstrapEtcdEndpointFile BootstrapEtcdDataDirectory BackupDirectory DrillDirectory RecoveryDirectory BootstrapLock "
-                + "OpenBackupDirectory ReadBackupDirectory "
+                + "OpenBackupDirectory ReadBackupDirectory RehearsalDirectory "
                 + "BackupLock DrillLock FirstMachineFile KubeletProvedDirectory KubeletRestartFile KubeletTrialFile KubeletPutBackFile "
                 + "LeftMarker KubeadmFilesDirectory NodeTaskDirectory NextRoleDirectory",
             ["written anew by each run of its writer"] = "AgentSocket KubeletStartedFile MachineReportFile MachineRunFile RepairReportFile",

@@ -1,0 +1,89 @@
+using Cpctl.Agent.Nftables;
+using Cpctl.Api.Contract;
+using Cpctl.NodeLocal;
+
+namespace Cpctl.Recovery.Drills;
+
+/// <summary>
+/// The nftables table that confines the processes of one group id to a few loopback ports, and keeps all but root away from those ports.
+/// The processes have no capability with which they could change their group or bypass the rules.
+/// </summary>
+internal sealed class DrillFirewall(NodePaths paths, TimeProvider time)
+{
+    /// <summary>The group id of confined processes, from the range of <c>ComponentUserIds</c>.</summary>
+    public const int Group = 60903;
+
+    private const string Table = "cpctl-rehearsal";
+
+    private readonly Nft _nft = new(["nft"], time);
+
+    /// <summary>
+    /// A directory that every confined pod mounts. A reboot removes it along with the rules, so the kubelet can't start the pods again.
+    /// </summary>
+    public string Marker => Path.Combine(paths.RunDirectory, "rehearsal");
+
+    /// <summary>The rules. They run before NAT, so they see the address that a process asked for.</summary>
+    public static string Script(IEnumerable<DrillPorts> copies)
+    {
+        var ports = $"{{ {string.Join(", ", copies.SelectMany(copy => new[] { copy.EtcdClient, copy.EtcdPeer, copy.ApiServer }))} }}";
+        return $$"""
+            add table inet {{Table}}
+            add chain inet {{Table}} output { type filter hook output priority -150; }
+            add rule inet {{Table}} output meta skgid {{Group}} ip daddr 127.0.0.1 tcp dport {{ports}} accept
+            add rule inet {{Table}} output meta skgid {{Group}} ip daddr 127.0.0.1 tcp sport {{ports}} accept
+            add rule inet {{Table}} output meta skgid {{Group}} meta l4proto tcp counter reject with tcp reset
+            add rule inet {{Table}} output meta skgid {{Group}} counter drop
+            add rule inet {{Table}} output meta skuid != 0 ip daddr 127.0.0.1 tcp dport {{ports}} reject with tcp reset
+            add chain inet {{Table}} input { type filter hook input priority -150; }
+            add rule inet {{Table}} input iifname != "lo" ip daddr 127.0.0.1 tcp dport {{ports}} drop
+            """;
+    }
+
+    /// <exception cref="CpctlException">Exit code 1: the rules are not in force.</exception>
+    public async Task ApplyAsync(IEnumerable<DrillPorts> copies, CancellationToken cancellationToken)
+    {
+        await ExplainAsync(async () =>
+        {
+            // Run nft before creating the marker, so that a node without nft is left with nothing that only nft can remove.
+            await _nft.DeleteAsync(Table, cancellationToken);
+            NodeDirectory.Ensure(Marker, FileModes.SecretDirectory);
+            await _nft.ApplyAsync(Script(copies), cancellationToken);
+        });
+        await CheckAsync(cancellationToken);
+    }
+
+    /// <exception cref="CpctlException">Exit code 1: the rules are not in force.</exception>
+    public Task CheckAsync(CancellationToken cancellationToken) =>
+        ExplainAsync(async () =>
+        {
+            if ((await _nft.ListAsync(Table, cancellationToken))?.Contains("skgid", StringComparison.Ordinal) != true)
+                throw new NftablesException($"another program has removed the rules of table inet {Table}");
+        });
+
+    /// <summary>Removes the rules. Call it only after the confined processes have stopped.</summary>
+    public async Task RemoveAsync(CancellationToken cancellationToken)
+    {
+        if (!Directory.Exists(Marker))
+            return;
+        await ExplainAsync(() => _nft.DeleteAsync(Table, cancellationToken));
+        Directory.Delete(Marker);
+    }
+
+    private static async Task ExplainAsync(Func<Task> work)
+    {
+        try
+        {
+            await work();
+        }
+        catch (NftablesException e)
+        {
+            throw new CpctlException(
+                ExitCode.Failed,
+                "the packet filter that isolates a rehearsal does not work",
+                e.Message,
+                "Correct the cause, and do not reload the node's firewall during a rehearsal. No copy runs without these rules.",
+                e
+            );
+        }
+    }
+}
