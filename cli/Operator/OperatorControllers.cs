@@ -222,6 +222,7 @@ internal sealed class OperatorControllers(
             )
         );
         manifests.Applied = addOnWaves.Refresh;
+        var updates = UpdateDependencies.Of(new ReleaseIndexFetcher(client, time).ReadAsync, work => administrate("updates", work), time);
         return
         [
             new ClusterHealthWatch(outcomes, new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes), time),
@@ -281,11 +282,12 @@ internal sealed class OperatorControllers(
                     recorder,
                     new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools, caches.RevisionSecrets, caches.Revisions),
                     progress,
-                    UpdateDependencies.Of(new ReleaseIndexFetcher(client, time).ReadAsync, work => administrate("updates", work), time),
+                    updates,
                     time,
                     Log<UpdateController>()
                 )
             ),
+            Owned(new TrialController(client, caches.ForSpec, updates.Verify, time, Log<TrialController>())),
             Owned(
                 new NodePoolController(
                     client,

@@ -34,6 +34,7 @@ internal static class CommandPlacements
         ("token create, token list, token delete, node describe, node pool, node userdata", Api),
         ("node remove, node replace, node promote, node demote, node restart, node reboot", Api),
         ("rollout status, rollout history, rollout diff, rollout pause, rollout resume, rollout retry", Api),
+        ("upgrade commit, upgrade undo", Api),
         ("images list", Images),
         ("images pull", Images with { Inputs = ["--filename", "--registry-credentials"] }),
         ("images save", Images with { Inputs = ["--filename", "--with"], Output = "file" }),

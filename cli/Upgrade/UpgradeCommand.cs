@@ -7,7 +7,13 @@ namespace Cpctl.Cli.Upgrade;
 
 internal static class UpgradeCommand
 {
-    public static Command Create(CliServices services) => new("upgrade", "Check an upgrade before you start it.") { CreatePlan(services) };
+    public static Command Create(CliServices services) =>
+        new("upgrade", "Check an upgrade before you start it, and end its trial.")
+        {
+            CreatePlan(services),
+            TrialCommands.Commit(services),
+            TrialCommands.Undo(services),
+        };
 
     private static CommandWithLongHelp CreatePlan(CliServices services)
     {

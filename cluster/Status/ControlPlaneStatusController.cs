@@ -172,6 +172,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
                     Backup = null,
                     ContinuousBackup = null,
                     Updates = null,
+                    Upgrade = null,
                     ControlPlane = null,
                     RenewedAt = null,
                     RenewedBy = null,

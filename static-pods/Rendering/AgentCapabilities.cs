@@ -47,6 +47,9 @@ public static class AgentCapabilities
     /// <summary>The capability of an agent to start a pod only if the kubelet can admit it without evicting another.</summary>
     public const string RoomCheck = "room-check";
 
+    /// <summary>The capability of an agent, and of the operator beside it, to keep the emulated version of a trial.</summary>
+    public const string UpgradeTrial = "upgrade-trial";
+
     /// <summary>The agent capabilities of this cpctl release, sorted.</summary>
     public static IReadOnlyList<string> All { get; } =
     [
@@ -59,6 +62,7 @@ public static class AgentCapabilities
         PlainLoaderName,
         PortRewrite,
         RoomCheck,
+        UpgradeTrial,
     ];
 
     /// <summary>The capabilities that an agent of this cpctl release reports for its node, sorted.</summary>

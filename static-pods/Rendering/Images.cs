@@ -63,5 +63,6 @@ public static class Images
                 .Distinct(StringComparer.Ordinal),
         ];
 
-    private static string Kubernetes(ControlPlaneSpec spec, string component) => $"{spec.ImageRepository}/{component}:{spec.Version}";
+    private static string Kubernetes(ControlPlaneSpec spec, string component) =>
+        $"{spec.ImageRepository}/{component}:{spec.BinaryVersion}";
 }

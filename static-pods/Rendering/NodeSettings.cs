@@ -13,6 +13,9 @@ namespace Cpctl.StaticPods.Rendering;
 /// </summary>
 public static class NodeSettings
 {
+    /// <summary>The prefix of the comment line that records <see cref="ControlPlaneSpec.TrialVersion"/>.</summary>
+    private const string TrialMark = "# Release on trial: ";
+
     /// <summary>Caches parsed settings, because every heartbeat makes several controllers read the same few revisions.</summary>
     private static readonly ConditionalWeakTable<Revision, ControlPlaneSpec> Parsed = [];
 
@@ -42,7 +45,8 @@ public static class NodeSettings
         settings["rollout"]!.AsObject().Remove("maxUnavailable");
         settings["certificates"]!.AsObject().Remove("rotateEvery");
         settings["encryption"]!.AsObject().Remove("resources");
-        return new(FilePath, ComponentNames.Settings, Yaml.Write(settings));
+        var trial = spec.TrialVersion() is { } version ? $"{TrialMark}{version}\n" : "";
+        return new(FilePath, ComponentNames.Settings, Yaml.Write(settings) + trial);
     }
 
     private static JsonObject Signer(JsonObject apiServer)
@@ -88,7 +92,8 @@ public static class NodeSettings
     {
         try
         {
-            return Yaml.Read(text)?.Deserialize(ApiJson.Default.ControlPlaneSpec)
+            var trial = new RevisionFile(FilePath, ComponentNames.Settings, text).ValueAfter(TrialMark);
+            return Yaml.Read(text)?.Deserialize(ApiJson.Default.ControlPlaneSpec)?.WithTrialVersion(trial)
                 ?? throw new InvalidDataException($"{FilePath} holds no settings");
         }
         catch (Exception e) when (e is YamlFormatException or JsonException)

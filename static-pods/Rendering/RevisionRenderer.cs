@@ -74,7 +74,7 @@ public static class RevisionRenderer
         string? settings = null
     )
     {
-        var file = NodeSettings.Render(spec, facts);
+        var file = NodeSettings.Render(spec.WithTrialVersion(null), facts);
         return RevisionContent.Of([
             .. KubeletConfigRenderer.Render(spec, NodeRole.Worker, facts, pool),
             file with

@@ -101,6 +101,9 @@ public sealed partial class RevisionController : ControlPlaneController
         if (isNewest && !isCurrent && AgentUpgradeBarrier.Holds(controlPlane, latest!, content, _caches.Nodes.List(), Time.GetUtcNow()))
             return ReconcileResult.After(TimeSpan.FromSeconds(5));
 
+        if (latest is not null && TrialRule.Holds(controlPlane, NodeSettings.Of(latest)))
+            return ReconcileResult.After(TimeSpan.FromSeconds(1));
+
         var made = isCurrent ? null : await CreateAsync(controlPlane, latest, content, cancellationToken);
 
         // Include the new revision explicitly: the cache may not have it yet, and the next reconciliation may be a long way off.
@@ -120,6 +123,9 @@ public sealed partial class RevisionController : ControlPlaneController
             return true;
 
         if (change.Previous.Status?.Updates?.Target?.SetAt != change.Object.Status?.Updates?.Target?.SetAt)
+            return true;
+
+        if (change.Previous.Status?.Upgrade?.Trial?.Phase != change.Object.Status?.Upgrade?.Trial?.Phase)
             return true;
 
         // Ignore the remaining status-only updates, which are frequent and do not affect revisions.

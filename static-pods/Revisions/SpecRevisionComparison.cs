@@ -16,6 +16,7 @@ public sealed class SpecRevisionComparison(ClusterRenderInputs facts, Func<IRead
 
     private readonly Lock _gate = new();
     private (string? Uid, long? Generation, DateTimeOffset? Target, long? Keys, string Capabilities, string Pools, string? Endpoint)? _key;
+    private (string Version, string? OnTrial) _versions;
     private IReadOnlyList<RevisionFile> _files = [];
     private RevisionContent? _content;
     private volatile string? _refusal;
@@ -55,9 +56,11 @@ public sealed class SpecRevisionComparison(ClusterRenderInputs facts, Func<IRead
             given,
             spec.ControlPlaneEndpoint
         );
+        var versions = (spec.Version, spec.TrialVersion());
         lock (_gate)
         {
-            if (_content is null || _key != key || controlPlane.Metadata.Generation is null || !_files.SequenceEqual(files))
+            var isSame = _key == key && _versions == versions && _files.SequenceEqual(files);
+            if (_content is null || !isSame || controlPlane.Metadata.Generation is null)
             {
                 _content = RevisionRenderer.Render(
                     spec,
@@ -70,7 +73,7 @@ public sealed class SpecRevisionComparison(ClusterRenderInputs facts, Func<IRead
                         SourcedFiles = files,
                     }
                 );
-                (_key, _files) = (key, files);
+                (_key, _versions, _files) = (key, versions, files);
             }
 
             return _content;

@@ -57,7 +57,7 @@ public static class AutoUpdateThrottle
     /// </summary>
     public static UpdateTarget? UnderWay(ControlPlane controlPlane) =>
         controlPlane is { Spec.Updates: not null, Status.Updates.Target: { FinishedAt: null } target }
-        && !EffectiveSpec.IsLater(controlPlane.Spec.Version, target.Kubernetes)
+        && !EffectiveSpec.IsLater(controlPlane.Spec.BinaryVersion, target.Kubernetes)
             ? target
             : null;
 

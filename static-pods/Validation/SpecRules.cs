@@ -29,6 +29,7 @@ public static class SpecRules
             .. ControlPlaneRules.Check(spec),
             .. PlaceholderRule.Check(spec),
             .. FeatureGateRule.Check(spec, kubelets),
+            .. TrialRule.Check(spec, before),
             .. before is null ? [] : ControlPlaneRules.CheckChange(before, spec),
             // Check the token settings against every running revision: during a rollout, pods hold tokens from old and new API servers.
             .. running.Skip(1).SelectMany(one => ControlPlaneRules.CheckTokens(one, spec)),
@@ -48,14 +49,17 @@ public static class SpecRules
     {
         var nodes = caches.Nodes.List();
         var running = caches.Revisions.Running(nodes);
+        var latest = caches.Revisions.Latest();
+        var trial = caches.ControlPlanes.Get(null, ControlPlane.OnlyName)?.Status?.Upgrade?.Trial;
         IReadOnlyList<ConfigProblem> problems =
         [
             .. Check(spec, [.. running.Select(NodeSettings.Of)], NodeKubeletInfo.Of(caches.KubeNodes.List(), nodes)),
             .. ControlPlaneRules.CheckVirtualAddress(spec, nodes.Select(node => node.Spec.Ip)),
+            .. latest is null ? [] : TrialRule.CheckInCluster(spec, trial, latest, nodes),
         ];
 
         // Also validate against the newest revision's API endpoint, which is in use even before any node runs that revision.
-        return caches.Revisions.Latest() is { } latest && running.All(revision => revision.Number != latest.Number)
+        return latest is not null && running.All(revision => revision.Number != latest.Number)
             ? [.. problems.Union(ControlPlaneRules.CheckEndpoint(NodeSettings.Of(latest), spec))]
             : problems;
     }

@@ -30,7 +30,7 @@ public sealed class DryRunTests : IDisposable
         etcd repair, images build-kubelet, images load, images pull, images save, join, kubeconfig revoke, kubeconfig user, node demote,
         node pool, node promote, node reboot, node remove, node replace, node restart, node userdata, preflight, recover, recover quorum,
         release build, release publish, release sign, reset, restore, restore objects, rollout pause, rollout resume, rollout retry,
-        rollout undo, token create, token delete, undelete, verify
+        rollout undo, token create, token delete, undelete, upgrade commit, upgrade undo, verify
         """;
 
     private readonly TemporaryNode _node = new();

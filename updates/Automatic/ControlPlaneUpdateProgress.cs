@@ -65,7 +65,7 @@ internal sealed record ControlPlaneUpdateProgress
 
     private static bool HasVersions(Revision revision, ControlPlaneSpec spec) =>
         NodeSettings.Of(revision) is var settings
-        && (settings.Version, settings.EtcdVersion) == (spec.Version, spec.EtcdVersion)
+        && (settings.Version, settings.TrialVersion(), settings.EtcdVersion) == (spec.Version, spec.TrialVersion(), spec.EtcdVersion)
         && (spec.Images.Cpctl is null || spec.Images.Cpctl == Images.OfAgent(revision));
 }
 

@@ -55,6 +55,7 @@ internal static class RunningUpdateDecision
 
         return target switch
         {
+            { CompletedAt: null } when TrialOf(situation) is { IsCommitted: false } => status with { Blocked = Obstacle(situation) },
             { CompletedAt: null } when situation.Outcome.IsInstalled && target.Verified is not null => status with
             {
                 Target = target with { CompletedAt = now, Verified = situation.Kubelets.Changed },
@@ -71,8 +72,17 @@ internal static class RunningUpdateDecision
     private static ReleaseFailure? FailureOf(UpdateDecisionInput situation) =>
         situation.Index?.Releases.FirstOrDefault(release => release.Name == situation.Status.Target?.Name)?.Withdrawn is { } why
             ? new($"its publisher has withdrawn it: {why}")
+        : TrialOf(situation) is { Rejected: true } trial ? new($"its trial was undone: {trial.Message}")
         : situation.Status.Target?.CompletedAt is null ? situation.Outcome.Failure
         : situation.Kubelets.Failure;
+
+    /// <summary>The trial of the update's release; null if the update has none.</summary>
+    private static TrialStatus? TrialOf(UpdateDecisionInput situation) =>
+        (situation.ControlPlane.Status?.Upgrade?.Trial, situation.Status.Target) is ({ } trial, { } target)
+        && trial.Version == target.Kubernetes
+        && (trial.IsOpen || trial.StartedAt >= target.SetAt)
+            ? trial
+            : null;
 
     private static UpdateObstacle? Obstacle(UpdateDecisionInput situation) =>
         AutoUpdateThrottle.Pause(situation.ControlPlane.Spec, situation.Now)
@@ -153,7 +163,11 @@ internal static class RunningUpdateDecision
         if (before is null)
             return (null, "nodes return to the versions of the spec");
 
-        var isEverywhere = target.CompletedAt is not null || situation.Outcome.IsEverywhere;
+        var trial = TrialOf(situation);
+        if (trial is { IsCommitted: false })
+            return (before, $"nodes return to {before.Name}");
+
+        var isEverywhere = target.CompletedAt is not null || situation.Outcome.IsEverywhere || trial is not null;
         var isOfKubelet = target.CompletedAt is not null && situation.Kubelets.Failure is not null;
         if (isOfKubelet || (isEverywhere && ReleaseSelector.IsOtherMinor(target.Kubernetes, before.Kubernetes)))
         {

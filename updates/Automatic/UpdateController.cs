@@ -189,14 +189,8 @@ public sealed partial class UpdateController : ControlPlaneController
         LogVerified(Logger, target.Name, step.Changed, found);
     }
 
-    /// <summary>Whether to ignore a node's problems: the node is offline or gone, or it joined after the update began.</summary>
     private bool IsExcused(string name, UpdateTarget target) =>
-        (_caches.KubeNodes.Get(null, name), _caches.Nodes.Get(null, name)) switch
-        {
-            (null, _) => true,
-            ({ } node, _) when node.Metadata.CreationTimestamp > target.SetAt => true,
-            ({ } node, var member) => !node.IsReady() && (member is null || AgentLiveness.IsSilent(member, Time.GetUtcNow())),
-        };
+        UpdateVerifier.IsExcused(_caches.KubeNodes.Get(null, name), _caches.Nodes.Get(null, name), target.SetAt, Time.GetUtcNow());
 
     [LoggerMessage(4201, LogLevel.Information, "Update to {Release}, verified with {Changed} changed: {Result}")]
     private static partial void LogVerified(ILogger logger, string release, int changed, string result);

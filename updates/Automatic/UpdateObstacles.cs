@@ -41,6 +41,9 @@ internal static class UpdateObstacles
             yield return Of(ConditionReasons.ReleaseFailed, $"release {failed.Name} failed in this cluster and {again}: {failed.Message}");
         }
 
+        if (controlPlane.Status?.Upgrade?.Trial is { } trial && (trial.IsOpen || trial.Rejected))
+            yield return Of(ConditionReasons.UpdatesHeld, $"the upgrade to {trial.Version} is neither committed nor taken out of the spec");
+
         if (updates.Hold)
             yield return AutoUpdateThrottle.Held;
 

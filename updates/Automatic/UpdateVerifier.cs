@@ -2,6 +2,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Checks;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
+using Cpctl.StaticPods.NodeObjects;
 using Cpctl.Updates.Verification;
 
 namespace Cpctl.Updates.Automatic;
@@ -12,6 +13,12 @@ namespace Cpctl.Updates.Automatic;
 internal sealed class UpdateVerifier(Func<CancellationToken, Task<IReadOnlyList<CheckResult>>> verify, TimeProvider time)
 {
     private (VerificationStep Step, long Began, VerificationResult Result)? _last;
+
+    /// <summary>Whether to ignore a node's problems: the node is offline or gone, or it joined after the change began.</summary>
+    public static bool IsExcused(KubeNode? node, ControlPlaneNode? member, DateTimeOffset? began, DateTimeOffset now) =>
+        node is null
+        || node.Metadata.CreationTimestamp > began
+        || (!node.IsReady() && (member is null || AgentLiveness.IsSilent(member, now)));
 
     /// <summary>The last result of the given verification; null when it has not run.</summary>
     public VerificationResult? ResultOf(VerificationStep step) => _last is { } last && last.Step == step ? last.Result : null;

@@ -2513,6 +2513,21 @@ spec:
                       message:
                         type: string
                         description: What it waits for, or why it ended.
+                      etcd:
+                        type: string
+                        description: Version of etcd before the trial.
+                      runningSince:
+                        type: string
+                        format: date-time
+                        description: Since when every control-plane node runs the release.
+                      knownProblems:
+                        type: array
+                        description: Checks of `cpctl verify` that failed before the trial.
+                        items:
+                          type: string
+                      rejected:
+                        type: boolean
+                        description: If true, the release was undone and is not tried again until another version has been asked for.
   # Stored, and requested by cpctl itself; docs/decisions/api-versions.md says why.
   - name: v1alpha1
     served: true

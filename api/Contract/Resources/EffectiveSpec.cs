@@ -6,9 +6,10 @@ namespace Cpctl.Api.Contract.Resources;
 /// </summary>
 public static class EffectiveSpec
 {
-    /// <summary>Returns the ControlPlane with the versions of its automatic update; the same instance if none applies.</summary>
+    /// <summary>Returns the ControlPlane with the versions of its automatic update and trial; the same instance without them.</summary>
     public static ControlPlane Of(ControlPlane controlPlane) =>
-        Of(controlPlane.Spec, controlPlane.Status?.Updates?.Target) is var spec && ReferenceEquals(spec, controlPlane.Spec)
+        TrialVersions.Apply(controlPlane, Of(controlPlane.Spec, controlPlane.Status?.Updates?.Target)) is var spec
+        && ReferenceEquals(spec, controlPlane.Spec)
             ? controlPlane
             : controlPlane with
             {

@@ -12,6 +12,75 @@ public static class TrialVersions
         public string? EmulatedVersion => spec.TrialVersion() is null ? null : MinorOf(spec.Version);
     }
 
+    extension(TrialStatus trial)
+    {
+        /// <summary>Whether the trial has been neither committed nor undone.</summary>
+        public bool IsOpen => trial.Phase is TrialPhases.RollingOut or TrialPhases.Running;
+
+        public bool IsCommitted => trial.Phase is TrialPhases.Committing or TrialPhases.Committed;
+    }
+
+    /// <summary>Whether the first version has a later minor version than the second; false if either text is not a version.</summary>
+    public static bool IsNewerMinor(string? version, string? than) => ReleaseVersion.IfNewerMinor(version, than) is not null;
+
+    /// <summary>Keeps the release from before a trial, while the trial is open or its release is rejected.</summary>
+    /// <param name="wanted">The spec with the versions of its automatic update.</param>
+    internal static ControlPlaneSpec Apply(ControlPlane controlPlane, ControlPlaneSpec wanted)
+    {
+        if (
+            controlPlane.Status?.Upgrade?.Trial is not { } trial
+            || !IsNewerMinor(wanted.Version, trial.From)
+            || !(trial.IsOpen || (trial.Rejected && wanted.Version == trial.Version))
+        )
+        {
+            return wanted;
+        }
+
+        // If an automatic update began the trial, the release before it still has its pinned images.
+        var previous = EffectiveSpec.Of(controlPlane.Spec, controlPlane.Status.Updates?.Previous);
+        var kept = previous.Version == trial.From ? previous : Before(wanted, trial);
+        if (!trial.IsOpen)
+            return kept;
+        return kept.WithTrialVersion(wanted.Version) with
+        {
+            Images = kept.Images with
+            {
+                ApiServer = wanted.Images.ApiServer,
+                ControllerManager = wanted.Images.ControllerManager,
+                Scheduler = wanted.Images.Scheduler,
+                Cpctl = wanted.Images.Cpctl,
+            },
+        };
+    }
+
+    /// <summary>Puts the versions from before the trial into the spec, also into the tags of the images that it names.</summary>
+    private static ControlPlaneSpec Before(ControlPlaneSpec spec, TrialStatus trial)
+    {
+        var etcd = IsNewerMinor(spec.EtcdVersion, trial.Etcd) ? trial.Etcd! : spec.EtcdVersion;
+        return spec.WithKubeletTag(null) with
+        {
+            Version = trial.From,
+            Etcd = spec.Etcd.WithVersionOfUpdate(etcd),
+            Kubelet = spec.Kubelet is { Source: { } source } kubelet
+                ? kubelet with
+                {
+                    Source = source with { Image = Tagged(source.Image, trial.From) },
+                }
+                : spec.Kubelet,
+            Images = spec.Images with
+            {
+                ApiServer = Tagged(spec.Images.ApiServer, trial.From),
+                ControllerManager = Tagged(spec.Images.ControllerManager, trial.From),
+                Scheduler = Tagged(spec.Images.Scheduler, trial.From),
+                KubeProxy = Tagged(spec.Images.KubeProxy, trial.From),
+                Etcd = Tagged(spec.Images.Etcd, etcd),
+            },
+        };
+
+        static string? Tagged(string? image, string version) =>
+            image is not null && IsNewerMinor(ImageTag.Of(image), version) ? $"{ImageTag.Repository(image)}:{version}" : image;
+    }
+
     /// <summary>Turns v1.33.4 into 1.33.</summary>
     public static string MinorOf(string version) => string.Join('.', version.TrimStart('v').Split('.').Take(2));
 }

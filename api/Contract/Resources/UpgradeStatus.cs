@@ -76,6 +76,18 @@ public sealed record TrialStatus
     public DateTimeOffset? EndsAt { get; set; }
 
     public string? Message { get; set; }
+
+    /// <summary>The etcd version from before the trial. Its minor version stays until the commit.</summary>
+    public string? Etcd { get; set; }
+
+    /// <summary>Since when every control-plane node runs <see cref="Version"/>; null until then.</summary>
+    public DateTimeOffset? RunningSince { get; set; }
+
+    /// <summary>The checks that failed before the trial, as in <see cref="UpdateTarget.KnownProblems"/>; null until they ran.</summary>
+    public IReadOnlyList<string>? KnownProblems { get; set; }
+
+    /// <summary>Whether nodes stay at <see cref="From"/> after an undo, although <see cref="Version"/> is still asked for.</summary>
+    public bool Rejected { get; set; }
 }
 
 public static class TrialPhases

@@ -34,6 +34,7 @@ public static class ControlPlaneRules
         RegistryRules.Check,
         BackupRules.Check,
         AutoUpdateRules.Check,
+        TrialSettingRules.Check,
         ArchiveRetentionRules.Check,
         ControlPlaneSizeRules.Check,
         ManifestRules.Check,

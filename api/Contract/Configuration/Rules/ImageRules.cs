@@ -13,14 +13,15 @@ internal static class ImageRules
         // Skip the image checks if spec.version is invalid; another rule reports that.
         if (ReleaseVersion.TryParse(spec.Version) is not { } version)
             return [];
-        (string Field, string? Image)[] images =
+        var binary = ReleaseVersion.TryParse(spec.BinaryVersion) ?? version;
+        (string Field, string? Image, ReleaseVersion Version)[] images =
         [
-            ("apiServer", spec.Images.ApiServer),
-            ("controllerManager", spec.Images.ControllerManager),
-            ("scheduler", spec.Images.Scheduler),
-            ("kubeProxy", spec.Images.KubeProxy),
+            ("apiServer", spec.Images.ApiServer, binary),
+            ("controllerManager", spec.Images.ControllerManager, binary),
+            ("scheduler", spec.Images.Scheduler, binary),
+            ("kubeProxy", spec.Images.KubeProxy, version),
         ];
-        return [.. images.Select(image => OfKubernetes(image.Field, image.Image, version)).OfType<ConfigProblem>(), .. OfEtcd(spec)];
+        return [.. images.Select(image => OfKubernetes(image.Field, image.Image, image.Version)).OfType<ConfigProblem>(), .. OfEtcd(spec)];
     }
 
     private static ConfigProblem? OfKubernetes(string field, string? image, ReleaseVersion version) =>

@@ -1,0 +1,124 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Cli.Rollout;
+using Cpctl.Cli.Terminal;
+using Cpctl.KubeClient;
+using Cpctl.KubeClient.Resilience;
+using Cpctl.StaticPods.Validation;
+
+namespace Cpctl.Cli.Upgrade;
+
+/// <summary><c>cpctl upgrade commit</c> and <c>undo</c>: ask the operator to end the trial, and follow the rollout.</summary>
+internal sealed class TrialEndHandler(IKubernetesClient api, CliConsole console, TimeProvider time)
+{
+    /// <summary>How long the operator may take to answer. It first finishes a verification that is under way.</summary>
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromMinutes(15);
+
+    /// <param name="action"><see cref="TrialRequest.Commit"/> or <see cref="TrialRequest.Undo"/>.</param>
+    public async Task<int> RunAsync(string action, bool dryRun, bool wait, CancellationToken cancellationToken)
+    {
+        var isCommit = action == TrialRequest.Commit;
+        var stored = await api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+        var trial = TrialToEnd(stored, isCommit);
+        var outcome = isCommit ? $"{trial.Version} without emulation, which can't be undone" : $"{trial.From} again";
+        await console.Out.WriteLineAsync($"The cluster {(dryRun ? "would" : "is to")} run {outcome}.");
+        if (dryRun)
+            return (int)ExitCode.Done;
+
+        if (trial.IsOpen)
+        {
+            var patch = Request(stored, action, trial);
+            await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
+        }
+
+        if (!isCommit && TrialVersions.IsNewerMinor(stored.Spec.Version, trial.From))
+            await console.Out.WriteLineAsync($"Write version {trial.From} into your file too.");
+        if (!wait)
+            return (int)ExitCode.Done;
+
+        // Until the next revision exists, the rollout's report is about the trial's own revision.
+        var end = isCommit ? TrialPhases.Committed : TrialPhases.Undone;
+        if (trial.IsOpen && !PauseAnnotation.IsRolloutPaused(stored))
+            await UntilAsync(status => status.LatestRevision > stored.Status!.LatestRevision || HasEnded(status), cancellationToken);
+        var code = await new RolloutStatusHandler(api, console, time).WatchAsync(OutputFormat.Table, null, cancellationToken);
+        if (code == (int)ExitCode.Done)
+            await UntilAsync(HasEnded, cancellationToken);
+        return code;
+
+        bool HasEnded(ControlPlaneStatus status) => status.Upgrade?.Trial?.Phase == end;
+    }
+
+    /// <exception cref="CpctlException">There is no trial, it has ended the other way, or the spec is invalid.</exception>
+    private static TrialStatus TrialToEnd(ControlPlane stored, bool isCommit) =>
+        stored.Status?.Upgrade?.Trial switch
+        {
+            null => throw Refusal("there is no trial", "only a minor upgrade has one", "Set spec.upgrade.trial before an upgrade."),
+            { IsCommitted: true } trial when !isCommit => throw Refusal(
+                $"the trial of {trial.Version} has been committed",
+                $"the cluster may have stored data that {trial.From} can't read",
+                TrialRule.WayBack
+            ),
+            { IsOpen: false, IsCommitted: false } trial when isCommit => throw Refusal(
+                $"the trial of {trial.Version} has been undone",
+                trial.Message ?? "",
+                $"For another trial, set spec.version to {trial.From}, and then raise it again."
+            ),
+            { IsOpen: true } when isCommit && IsInvalid(stored.Status) => throw Refusal(
+                "the trial can't be committed",
+                "the operator refuses the spec",
+                "Correct what `cpctl status` names."
+            ),
+            var trial => trial,
+        };
+
+    private static bool IsInvalid(ControlPlaneStatus? status) =>
+        status?.Conditions.Any(condition => condition is { Type: ConditionTypes.SpecValid, Status: ConditionStatus.False }) == true;
+
+    private static CpctlException Refusal(string what, string why, string remedy) => new(ExitCode.Refused, what, why, remedy);
+
+    /// <summary>
+    /// Builds the patch of the request. An undo also takes spec.version back, unless other fields may name the new release: the operator
+    /// then keeps the old one in spite of the spec.
+    /// </summary>
+    private static JsonObject Request(ControlPlane stored, string action, TrialStatus trial)
+    {
+        var annotations = new JsonObject { [TrialRequest.Annotation] = TrialRequest.Of(action, trial) };
+        var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
+        if (
+            action == TrialRequest.Undo
+            && stored.Spec is { Images: { ApiServer: null, ControllerManager: null, Scheduler: null, KubeProxy: null, Etcd: null } } spec
+            && spec.Kubelet?.Source?.Image is null
+            && TrialVersions.IsNewerMinor(spec.Version, trial.From)
+            && !TrialVersions.IsNewerMinor((spec with { Version = trial.From }).EtcdVersion, trial.Etcd)
+        )
+        {
+            patch["spec"] = new JsonObject { ["version"] = trial.From };
+        }
+
+        return patch;
+    }
+
+    private async Task UntilAsync(Func<ControlPlaneStatus, bool> isDone, CancellationToken cancellationToken)
+    {
+        var started = time.GetTimestamp();
+        while (time.GetElapsedTime(started) < AnswerTimeout)
+        {
+            try
+            {
+                var stored = await api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+                if (stored.Status is { } status && isDone(status))
+                    return;
+            }
+            catch (Exception e) when (TransientApiFailure.Is(e))
+            {
+                await console.Error.WriteLineAsync("the API server does not answer at the moment");
+            }
+
+            await Task.Delay(TimeSpan.FromSeconds(1), time, cancellationToken);
+        }
+
+        throw new CpctlException(ExitCode.Failed, "the trial has not ended", "the operator has not acted on it", "Run `cpctl status`.");
+    }
+}

@@ -1,0 +1,91 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.StaticPods.Validation;
+
+/// <summary>Decides which version changes a trial allows, and which of them must wait for the trial's controller. Pure.</summary>
+public static class TrialRule
+{
+    /// <summary>Explains what is left after a commit.</summary>
+    public const string WayBack = "To go back, restore the backup from before the commit: `cpctl restore --in-place`.";
+
+    private const string Field = "spec.version";
+
+    /// <summary>The first minor version whose API server, controller manager and scheduler can emulate the one before.</summary>
+    private const int SinceMinor = 32;
+
+    /// <summary>
+    /// Whether the next revision waits. A revision leaves the old minor version only after a recorded commit, so a lost or late status
+    /// commits nothing. A trial's first revision waits until the cluster has been verified without it.
+    /// </summary>
+    /// <param name="controlPlane">Must carry the effective spec.</param>
+    /// <param name="latest">The settings of the newest revision.</param>
+    public static bool Holds(ControlPlane controlPlane, ControlPlaneSpec latest)
+    {
+        var (spec, trial) = (controlPlane.Spec, controlPlane.Status?.Upgrade?.Trial);
+        var isUnverified = latest.TrialVersion() is null && trial?.KnownProblems is null;
+        if (spec.TrialVersion() is not null)
+            return isUnverified || TrialVersions.IsNewerMinor(latest.Version, spec.Version);
+        return IsDue(spec, latest)
+            && (trial is not { Phase: TrialPhases.Committing } || TrialVersions.IsNewerMinor(spec.Version, trial.Version));
+    }
+
+    /// <summary>Whether the step from the newest revision's settings to the wanted spec goes through a trial.</summary>
+    public static bool IsDue(ControlPlaneSpec wanted, ControlPlaneSpec latest) =>
+        TrialVersions.IsNewerMinor(wanted.Version, latest.Version)
+        && (wanted.Upgrade?.Trial is not null || latest.TrialVersion() is not null);
+
+    /// <param name="before">The settings that nodes run; null before the first revision.</param>
+    internal static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec, ControlPlaneSpec? before)
+    {
+        if (ReleaseVersion.TryParse(spec.BinaryVersion) is not { } binary)
+            return [];
+        if (before is not null && IsDue(spec, before) && binary.Minor < SinceMinor)
+        {
+            var why = $"Kubernetes emulates the previous minor version only from v1.{SinceMinor} on";
+            return [new(Field, $"{spec.Version} can't be put on trial", why, "Remove spec.upgrade.trial to upgrade without one.")];
+        }
+
+        if (spec.TrialVersion() is null)
+            return [];
+        if (binary.Minor > ReleaseVersion.TryParse(spec.Version)?.Minor + 1)
+        {
+            const string Remedy = "Write the version on trial again, and run `cpctl upgrade commit` first.";
+            return [new(Field, $"can't be {spec.BinaryVersion} during a trial", $"{spec.EmulatedVersion} is still emulated", Remedy)];
+        }
+
+        // The other rules go by the emulated version. The new binaries must know the flags and feature gates too.
+        var binaries = spec with { Version = spec.BinaryVersion };
+        return [.. FeatureGateRule.Check(binaries, []), .. ComponentFlagRule.Check(binaries)];
+    }
+
+    /// <summary>Rejects a trial with agents of an earlier release, and a return to the old minor version after a commit.</summary>
+    internal static IEnumerable<ConfigProblem> CheckInCluster(
+        ControlPlaneSpec spec,
+        TrialStatus? trial,
+        Revision latest,
+        IReadOnlyList<ControlPlaneNode> nodes
+    )
+    {
+        var settings = NodeSettings.Of(latest);
+        if (IsDue(spec, settings) && !AgentCapabilities.Of(nodes, latest).Contains(AgentCapabilities.UpgradeTrial, StringComparer.Ordinal))
+        {
+            yield return new(
+                Field,
+                $"{spec.Version} can't be put on trial yet",
+                "a control-plane node runs an earlier cpctl, which would drop the emulation",
+                "Upgrade cpctl first, with the previous version in the spec."
+            );
+        }
+
+        if (
+            trial is { IsCommitted: true }
+            && TrialVersions.IsNewerMinor(trial.Version, spec.Version)
+            && (trial.Phase == TrialPhases.Committing || TrialVersions.IsNewerMinor(settings.Version, spec.Version))
+        )
+        {
+            yield return new(Field, $"can't return to {spec.Version}", $"the trial of {trial.Version} has been committed", WayBack);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+using Cpctl.Api.Contract.Checks;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.StaticPods.Validation;
+
+namespace Cpctl.Updates.Automatic;
+
+/// <summary>
+/// Decides the next status.upgrade.trial. Invariants: where status and revisions disagree, the revisions are right; a commit is final; a
+/// release is blamed only for problems that the cluster did not have before. Pure.
+/// </summary>
+internal static class TrialDecision
+{
+    private const int MostProblemsNamed = 3;
+
+    /// <summary>The shortest interval between passed verifications. Each of them starts a pod on every node.</summary>
+    private static readonly TimeSpan VerifyInterval = TimeSpan.FromMinutes(30);
+
+    public static TrialStatus? Next(TrialInput input)
+    {
+        var (wanted, latest, trial) = (input.ControlPlane.Spec, input.Settings, input.Trial);
+        if (trial is { IsOpen: true })
+            return Advance(trial, input);
+
+        if (trial is { Phase: TrialPhases.Committing })
+        {
+            return input.Everywhere(settings => TrialVersions.IsNewerMinor(settings.Version, trial.From))
+                ? trial with
+                {
+                    Phase = TrialPhases.Committed,
+                }
+                : trial;
+        }
+
+        var isRejected = trial is { Rejected: true } && trial.Version == wanted.Version;
+        if (!isRejected && TrialRule.IsDue(wanted, latest) && (input.IsAccepted || latest.TrialVersion() is not null))
+        {
+            return new TrialStatus
+            {
+                Version = latest.TrialVersion() ?? wanted.Version,
+                From = latest.Version,
+                EmulatedVersion = TrialVersions.MinorOf(latest.Version),
+                Etcd = latest.EtcdVersion,
+                Phase = TrialPhases.RollingOut,
+                StartedAt = Rfc3339.WholeSecond(input.Now),
+            };
+        }
+
+        if (trial is null)
+            return null;
+        var isUndone = trial.Phase == TrialPhases.Undoing && input.Everywhere(settings => settings.TrialVersion() is null);
+        return trial with { Phase = isUndone ? TrialPhases.Undone : trial.Phase, Rejected = isRejected };
+    }
+
+    /// <summary>
+    /// The verification that the trial needs now; null for none. The cluster is verified before the trial, at intervals, at the end of its
+    /// time, and when a node that answers is not ready.
+    /// </summary>
+    public static VerificationStep? DueVerification(TrialInput input)
+    {
+        if (input.Trial is not { IsOpen: true } trial)
+            return null;
+        if (trial.KnownProblems is null)
+            return new(trial.StartedAt, null, -1);
+        if (trial.RunningSince is not { } since || input.Nodes.Any(node => node is { IsBusy: true, Reachable: true }))
+            return null;
+
+        // An interval must be long enough for a problem to outlast spec.rollout.verifyTimeout.
+        var round = (int)((input.Now - since) / (VerifyInterval + (3 * Timeout(input))));
+        var isAiling = input.Nodes.Any(node => node is { Reachable: true, Ready: false });
+        return new(since, input.Now >= trial.EndsAt ? trial.EndsAt : null, (2 * round) + (isAiling ? 1 : 0));
+    }
+
+    /// <summary>The problems that speak against the release. A check that could not run always does.</summary>
+    public static IReadOnlyList<Finding> Problems(TrialStatus trial, VerificationResult result) =>
+        [.. result.Problems.Where(problem => problem.Severity == Severity.Unchecked || IsNew(problem, trial))];
+
+    private static TrialStatus Advance(TrialStatus trial, TrialInput input)
+    {
+        var wanted = input.ControlPlane.Spec;
+        if (TrialVersions.IsNewerMinor(input.Settings.Version, trial.From))
+            return Commit(trial, "a revision without emulation exists");
+        if (!TrialVersions.IsNewerMinor(wanted.Version, trial.From))
+            return Undo(trial, $"{wanted.Version} is asked for again") with { Rejected = false };
+        if (TrialRequest.IsMade(input.ControlPlane, TrialRequest.Undo, trial))
+            return Undo(trial, "`cpctl upgrade undo` asked for it");
+
+        // The operator refuses a further minor version, and the trial waits for the spec to be corrected.
+        if (TrialVersions.IsNewerMinor(wanted.Version, trial.Version))
+            return trial;
+        if (wanted.Version != trial.Version)
+            return trial with { Version = wanted.Version, Phase = TrialPhases.RollingOut, RunningSince = null, EndsAt = null };
+        if (input.IsAccepted && TrialRequest.IsMade(input.ControlPlane, TrialRequest.Commit, trial))
+            return Commit(trial, "`cpctl upgrade commit` asked for it");
+        if (trial.KnownProblems is null)
+            return trial with { KnownProblems = input.Verification?.Problems.Select(VerificationResult.Key).ToList() };
+        if (trial.RunningSince is { } since)
+            return Judge(trial, since, input);
+
+        // A missing image is no fault of the release: the rollout stops, and `cpctl rollout retry` goes on.
+        var failed = input.Nodes.FirstOrDefault(node => node.Failed == input.Latest && node.MissingImage is null);
+        if (failed is not null && input.Settings.TrialVersion() == trial.Version)
+            return Undo(trial, $"revision {input.Latest} failed on {failed.Name}: {failed.FailureReason}");
+        return input.Everywhere(settings => settings.TrialVersion() == trial.Version)
+            ? Judge(trial with { Phase = TrialPhases.Running }, Rfc3339.WholeSecond(input.Now), input)
+            : trial;
+    }
+
+    /// <summary>Undoes a running trial whose problems last, and commits a healthy one whose time is over.</summary>
+    private static TrialStatus Judge(TrialStatus trial, DateTimeOffset since, TrialInput input)
+    {
+        // Without spec.upgrade.trial the trial has no end: removing the field must not commit it.
+        DateTimeOffset? end = GoDuration.TryParse(input.ControlPlane.Spec.Upgrade?.Trial?.Duration, out var time) ? since + time : null;
+        var next = trial with { RunningSince = since, EndsAt = end is { } at ? Rfc3339.WholeSecond(at) : null };
+        if (next.EndsAt != trial.EndsAt || input.Verification is not { } result)
+            return next;
+
+        var problems = Problems(trial, result);
+        if (problems.Count > 0)
+        {
+            var named = string.Join("; ", problems.Take(MostProblemsNamed).Select(VerificationResult.Text));
+            var why = $"the cluster fails its verification: {named}";
+            var isWorse = problems.Any(problem => IsNew(problem, trial)) && result.Attempts >= 2 && result.Elapsed >= Timeout(input);
+            return isWorse ? Undo(next, why) : next with { Message = why };
+        }
+
+        var obstacle =
+            end is null ? "spec.upgrade.trial is absent, so only `cpctl upgrade commit` or `cpctl upgrade undo` ends the trial"
+            : !input.IsAccepted ? "the commit waits: the operator would refuse the spec; see `cpctl upgrade plan`"
+            : PauseAnnotation.IsRolloutPaused(input.ControlPlane) ? "the commit waits: the rollout is paused"
+            : input.Nodes.FirstOrDefault(node => !node.Ready || !node.Reachable || node.LastGood != input.Latest) is { } behind
+                ? $"the commit waits: {behind.Name} is not ready with revision {input.Latest}"
+            : null;
+        return obstacle is null && input.Now >= next.EndsAt
+            ? Commit(next, "its time is over, and the cluster passed its verification")
+            : next with
+            {
+                Message = obstacle,
+            };
+    }
+
+    private static bool IsNew(Finding problem, TrialStatus trial) =>
+        !problem.IsIgnored && trial.KnownProblems?.Contains(VerificationResult.Key(problem), StringComparer.Ordinal) == false;
+
+    private static TimeSpan Timeout(TrialInput input) => GoDuration.Parse(input.Settings.Rollout.VerifyTimeout);
+
+    private static TrialStatus Commit(TrialStatus trial, string why) =>
+        trial with
+        {
+            Phase = TrialPhases.Committing,
+            EndsAt = null,
+            Message = why,
+        };
+
+    private static TrialStatus Undo(TrialStatus trial, string why) =>
+        trial with
+        {
+            Phase = TrialPhases.Undoing,
+            EndsAt = null,
+            Message = why,
+            Rejected = true,
+        };
+}
