@@ -88,7 +88,7 @@ internal static class KubeProxyManifests
     /// version's image.
     /// </summary>
     private static string Image(ControlPlaneSpec spec, KubeProxyRenderInputs facts, string version) =>
-        version != spec.Version && version == facts.Running && facts.RunningImage is { } running
+        (version != spec.Version || spec.TrialVersion() is not null) && version == facts.Running && facts.RunningImage is { } running
             ? running
             : Images.KubeProxy(spec, version);
 }

@@ -35,12 +35,16 @@ internal static class TrialDecision
         var isRejected = trial is { Rejected: true } && trial.Version == wanted.Version;
         if (!isRejected && TrialRule.IsDue(wanted, latest) && (input.IsAccepted || latest.TrialVersion() is not null))
         {
+            // Prefer a patch release that has run to one that only the newest revision has, which may have failed.
+            var good = input.Nodes.Max(node => node.LastGood) is { } number ? input.SettingsOf(number) : null;
+            var emulated = TrialVersions.MinorOf(latest.Version);
+            var old = good is not null && latest.TrialVersion() is null && TrialVersions.MinorOf(good.Version) == emulated ? good : latest;
             return new TrialStatus
             {
                 Version = latest.TrialVersion() ?? wanted.Version,
-                From = latest.Version,
-                EmulatedVersion = TrialVersions.MinorOf(latest.Version),
-                Etcd = latest.EtcdVersion,
+                From = old.Version,
+                EmulatedVersion = emulated,
+                Etcd = old.EtcdVersion,
                 Phase = TrialPhases.RollingOut,
                 StartedAt = Rfc3339.WholeSecond(input.Now),
             };

@@ -74,6 +74,8 @@ internal static class CommandTour
         new(NeedsApi, "verify --dry-run", "The tests would run"),
         new(NeedsApi, "upgrade plan"),
         new(NeedsApi, "rollout status"),
+        new(NeedsApi, "upgrade commit --dry-run", "there is no trial", 3),
+        new(NeedsApi, "upgrade undo --dry-run", "there is no trial", 3),
         new(NeedsApi, "rollout history", "RUNS ON"),
         new(NeedsApi, "rollout diff 1 1", "have the same content"),
         new(NeedsApi, "rollout pause --dry-run"),
