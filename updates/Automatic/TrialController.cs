@@ -44,7 +44,7 @@ public sealed partial class TrialController : ControlPlaneController
     public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "trials",
-            Reads: ["ControlPlane", "ControlPlaneNode", "Node", "Secret"],
+            Reads: ["ControlPlane", "ControlPlaneNode", "Node", "Secret", "ConfigMap"],
             Writes: [new(["ControlPlane"], "cluster", ["status.upgrade.trial"], "the trial of a minor version")]
         );
 

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
@@ -11,7 +13,7 @@ public static class TrialRequest
 
     /// <param name="action"><see cref="Commit"/> or <see cref="Undo"/>.</param>
     public static string Of(string action, TrialStatus trial) =>
-        FormattableString.Invariant($"{action} {trial.Version} {trial.StartedAt?.ToUnixTimeSeconds()}");
+        string.Create(CultureInfo.InvariantCulture, $"{action} {trial.Version} {trial.StartedAt?.ToUnixTimeSeconds()}");
 
     public static bool IsMade(ControlPlane controlPlane, string action, TrialStatus trial) =>
         controlPlane.Metadata.Annotations?.GetValueOrDefault(Annotation) == Of(action, trial);

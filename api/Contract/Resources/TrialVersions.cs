@@ -12,14 +12,6 @@ public static class TrialVersions
         public string? EmulatedVersion => spec.TrialVersion() is null ? null : MinorOf(spec.Version);
     }
 
-    extension(TrialStatus trial)
-    {
-        /// <summary>Whether the trial has been neither committed nor undone.</summary>
-        public bool IsOpen => trial.Phase is TrialPhases.RollingOut or TrialPhases.Running;
-
-        public bool IsCommitted => trial.Phase is TrialPhases.Committing or TrialPhases.Committed;
-    }
-
     /// <summary>Whether the first version has a later minor version than the second; false if either text is not a version.</summary>
     public static bool IsNewerMinor(string? version, string? than) => ReleaseVersion.IfNewerMinor(version, than) is not null;
 

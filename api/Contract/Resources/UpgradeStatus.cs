@@ -98,4 +98,12 @@ public static class TrialPhases
     public const string Committed = "Committed";
     public const string Undoing = "Undoing";
     public const string Undone = "Undone";
+
+    extension(TrialStatus trial)
+    {
+        /// <summary>Whether the trial has been neither committed nor undone.</summary>
+        public bool IsOpen => trial.Phase is TrialPhases.RollingOut or TrialPhases.Running;
+
+        public bool IsCommitted => trial.Phase is TrialPhases.Committing or TrialPhases.Committed;
+    }
 }
