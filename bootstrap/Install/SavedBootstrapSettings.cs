@@ -54,7 +54,7 @@ public sealed record SavedBootstrapSettings(
                 json["nodeName"]!.GetValue<string>(),
                 json["nodeIp"]!.GetValue<string>(),
                 Read(json["given"]),
-                Read(json["controlPlane"]),
+                Read(json["controlPlane"], json["trialVersion"]?.GetValue<string>()),
                 json["restored"] is { } restored ? RestoreOrigin.FromJson(restored) : null
             )
             {
@@ -82,6 +82,8 @@ public sealed record SavedBootstrapSettings(
         };
         if (SecondIp is not null)
             json["secondIp"] = SecondIp;
+        if (ControlPlane.Spec.TrialVersion() is { } trial)
+            json["trialVersion"] = trial;
         if (Restored is not null)
             json["restored"] = Restored.ToJson();
         if (Authorities.Count > 0)
@@ -136,6 +138,11 @@ public sealed record SavedBootstrapSettings(
 
     private static JsonNode ToJson(ControlPlane value) => JsonSerializer.SerializeToNode(value, ApiJson.Default.ControlPlane)!;
 
-    private static ControlPlane Read(JsonNode? json) =>
-        json?.Deserialize(ApiJson.Default.ControlPlane) ?? throw new JsonException("a configuration is missing");
+    private static ControlPlane Read(JsonNode? json, string? trialVersion = null) =>
+        json?.Deserialize(ApiJson.Default.ControlPlane) is not { } read ? throw new JsonException("a configuration is missing")
+        : trialVersion is null ? read
+        : read with
+        {
+            Spec = read.Spec.WithTrialVersion(trialVersion),
+        };
 }

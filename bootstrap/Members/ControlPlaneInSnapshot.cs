@@ -70,6 +70,15 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
         return seen.ToFacts();
     }
 
+    /// <summary>Reopens a trial whose commit had not reached every node, as in the backup for which a commit waits.</summary>
+    private static ControlPlane BeforeCommit(ControlPlane stored) =>
+        stored.Status is { Upgrade: { Trial: { Phase: TrialPhases.Committing } trial } upgrade } status && status.Version == trial.From
+            ? stored with
+            {
+                Status = status with { Upgrade = upgrade with { Trial = trial with { Phase = TrialPhases.Running, Message = null } } },
+            }
+            : stored;
+
     private sealed class Seen
     {
         private readonly List<ControlPlaneNode> _nodes = [];
@@ -111,7 +120,7 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
             _controlPlane is null
                 ? throw new InvalidDataException("there is no ControlPlane object in it: cpctl did not create this cluster")
                 : new ControlPlaneInSnapshot(
-                    EffectiveSpec.Proven(_controlPlane).WithEndpointInUse(),
+                    EffectiveSpec.Proven(BeforeCommit(_controlPlane)).WithEndpointInUse(),
                     [.. _nodes.OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)],
                     _revision
                 )

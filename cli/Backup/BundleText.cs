@@ -28,6 +28,8 @@ internal static class BundleText
             ["etcdClusterId"] = manifest.Cluster.EtcdClusterId,
             ["node"] = manifest.Cluster.Node,
             ["nodeRevision"] = manifest.Cluster.Revision,
+            ["kubernetesVersion"] = manifest.Cluster.Kubernetes,
+            ["trialVersion"] = manifest.Cluster.TrialVersion,
             ["etcdVersion"] = manifest.Snapshot.EtcdVersion,
             ["snapshotOf"] = manifest.Snapshot.Member,
             ["files"] = new JsonArray([
@@ -55,6 +57,8 @@ internal static class BundleText
                 + $"at {manifest.Cluster.Endpoint}, made {Rfc3339.Seconds(manifest.CreatedAt)} "
                 + $"on {manifest.Cluster.Node} by cpctl {manifest.CpctlVersion}"
         );
+        if (manifest.Cluster is { Kubernetes: { } version, TrialVersion: var trial })
+            output.WriteLine($"  Kubernetes {version}{(trial is null ? "" : $", emulated by {trial} in a trial")}");
         if (report.Origin is { } origin)
             output.WriteLine($"  authority {BundleSignerDescription.Of(origin)}");
         output.WriteLine(

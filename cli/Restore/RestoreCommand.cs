@@ -37,8 +37,8 @@ internal static class RestoreCommand
             a bundle, restore a snapshot of its etcd (`etcdctl snapshot save`) with its PKI directory and a matching configuration.
 
             With --in-place, run the command on one control-plane node of a working cluster. It returns every object to its state
-            at the time of the backup, and archives the current etcd data. Nodes, certificates, keys and versions stay as they
-            are. The other nodes join again by themselves.
+            at the time of the backup, and archives the current etcd data. Nodes, certificates, keys and, without
+            --with-versions, versions stay as they are. The other nodes join again by themselves.
 
             With --at, the command restores a moment of a continuous backup: it takes the newest bundle before that moment from
             the directory or the bucket, and folds the segments into it. A time without an offset is in this machine's time zone.
@@ -90,6 +90,10 @@ internal static class RestoreCommand
             "If the old cluster still runs: its control-plane nodes yield to the restored cluster and join it."
         );
         var inPlace = command.AddFlag("--in-place", "Restore the running cluster of this node from one of its own backups.");
+        var withVersions = command.AddFlag(
+            "--with-versions",
+            "With --in-place and a backup of the previous minor version: return Kubernetes and etcd to its versions too."
+        );
         var abort = command.AddFlag("--abort", "Abort an unfinished restore in place. Refused once the backup's data is in place.");
         var pin = command.AddText(
             "--ca-cert-hash",
@@ -143,6 +147,10 @@ internal static class RestoreCommand
             {
                 parsed.AddError("--ca-cert-hash works only with a bundle: with --pki you supply the CA yourself.");
             }
+            else if (parsed.GetValue(withVersions) && !isInPlace)
+            {
+                parsed.AddError("--with-versions works only with --in-place: a new machine always gets the backup's versions.");
+            }
             else if (parsed.GetValue(unsigned) && !isInPlace)
             {
                 parsed.AddError(
@@ -178,6 +186,7 @@ internal static class RestoreCommand
                             AuthorityPin = AuthorityPin.ParseOrNull(parsed.GetValue(pin)),
                             At = parsed.GetValue(at),
                             AllowUnsigned = parsed.GetValue(unsigned),
+                            WithVersions = parsed.GetValue(withVersions),
                         },
                         cancellationToken
                     )

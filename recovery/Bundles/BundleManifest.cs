@@ -43,7 +43,16 @@ public sealed record BundleManifest
 /// <param name="Node">The node that made the bundle.</param>
 /// <param name="Revision">The static pod revision that this node ran; null if it ran none yet.</param>
 /// <param name="Epoch">Counts bootstraps, restores and recoveries of the cluster; null in cpctl 0.1 bundles that lack it.</param>
-public sealed record BundleClusterIdentity(Guid Id, string Endpoint, string EtcdClusterId, string Node, long? Revision, long? Epoch = null);
+public sealed record BundleClusterIdentity(Guid Id, string Endpoint, string EtcdClusterId, string Node, long? Revision, long? Epoch = null)
+{
+    /// <summary>The Kubernetes release that the node ran or, in a trial, emulated; null in older bundles.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Kubernetes { get; init; }
+
+    /// <summary>The release that the node ran on trial; null outside a trial.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? TrialVersion { get; init; }
+}
 
 /// <summary>The manifest fields that only a bundle of a kubeadm cluster has.</summary>
 /// <param name="LeftOut">The kubeadm settings that could not be translated into the bundle's ControlPlane, each with the reason.</param>

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
@@ -46,6 +47,10 @@ public sealed record BundleMetadata
 
     /// <summary>The cluster's epoch, which counts its bootstraps, restores and recoveries. Null in older records.</summary>
     public long? Epoch { get; init; }
+
+    /// <summary>See <see cref="BundleClusterIdentity.Kubernetes"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Kubernetes { get; init; }
 
     public required string Node { get; init; }
 

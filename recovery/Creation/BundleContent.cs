@@ -1,11 +1,14 @@
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Observation;
 using Cpctl.NodeLocal;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Recovery.Creation;
 
@@ -34,8 +37,13 @@ internal sealed record BundleContent(BundleClusterIdentity Cluster, SignerSet Si
         }
 
         var (revision, epoch) = (AppliedRevision.Of(paths), MemberIdentity.TryLoad(paths.MembershipFile)?.Epoch);
+        var settings = SettingsOf(paths, revision);
         return new(
-            new(identity.ClusterId, identity.Endpoint, MemberId.ToText(view.ClusterId), identity.Name, revision, epoch),
+            new(identity.ClusterId, identity.Endpoint, MemberId.ToText(view.ClusterId), identity.Name, revision, epoch)
+            {
+                Kubernetes = settings?.Version,
+                TrialVersion = settings?.TrialVersion(),
+            },
             signers,
             [
                 new(BundleLayout.Signers, paths.SignersFile),
@@ -46,6 +54,18 @@ internal sealed record BundleContent(BundleClusterIdentity Cluster, SignerSet Si
                 .. revision is { } number ? FilesOf(paths.Revision(number)) : [],
             ]
         );
+    }
+
+    private static ControlPlaneSpec? SettingsOf(NodePaths paths, long? revision)
+    {
+        try
+        {
+            return revision is { } number && new RevisionsOnDisk(paths).TryRead(number) is { } read ? NodeSettings.Of(read) : null;
+        }
+        catch (InvalidDataException)
+        {
+            return null; // A damaged revision must not prevent a backup.
+        }
     }
 
     private static IEnumerable<BundleInputFile> FilesOf(string directory) =>

@@ -98,6 +98,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
             Cluster = manifest.Cluster.Id,
             EtcdClusterId = manifest.Cluster.EtcdClusterId,
             Epoch = manifest.Cluster.Epoch,
+            Kubernetes = manifest.Cluster.Kubernetes,
             Node = manifest.Cluster.Node,
             Revision = manifest.Snapshot.Revision,
             Hash = manifest.Snapshot.Hash,

@@ -28,6 +28,7 @@ internal sealed class DrillApiServer(string token, DrillFiles files, DrillPorts 
         "encryption-provider-config",
         "service-account-issuer",
         "service-cluster-ip-range",
+        "emulated-version",
         "feature-gates",
         "runtime-config",
         "allow-privileged",

@@ -15,6 +15,9 @@ public sealed record InPlaceArguments(string? File, IReadOnlyList<string> Identi
 
     /// <summary>Whether the user accepts an unsigned backup of an earlier release.</summary>
     public bool AllowUnsigned { get; init; }
+
+    /// <summary>Whether Kubernetes and etcd return to the backup's versions, if its Kubernetes is of an older minor version.</summary>
+    public bool WithVersions { get; init; }
 }
 
 /// <param name="Record">The restore's parameters: loaded from disk if it is resumed, otherwise still to be saved.</param>

@@ -16,14 +16,21 @@ namespace Cpctl.Recovery.InPlace;
 internal static class InPlaceControlPlaneMerger
 {
     /// <exception cref="InvalidDataException">Either value is not a ControlPlane.</exception>
-    public static byte[] Merge(ReadOnlySpan<byte> present, ReadOnlySpan<byte> backup, RestoredMember member, long epoch)
+    public static byte[] Merge(
+        ReadOnlySpan<byte> present,
+        ReadOnlySpan<byte> backup,
+        RestoredMember member,
+        long epoch,
+        VersionReturn? versions = null
+    )
     {
         var (now, then) = (Parse(present), Parse(backup));
         try
         {
             var spec = Spec(now, then);
-            var isChanged = !JsonNode.DeepEquals(now["spec"], spec);
+            var isChanged = versions is not null || !JsonNode.DeepEquals(now["spec"], spec);
             now["spec"] = spec;
+            versions?.ApplyTo(now);
             if (isChanged && now["metadata"]?["generation"] is JsonValue generation)
                 now["metadata"]!["generation"] = generation.GetValue<long>() + 1;
             return RecoveryEtcdKeyEditor.WithNewEtcd(now, member, epoch);
@@ -50,10 +57,15 @@ internal static class InPlaceControlPlaneMerger
     /// <summary>
     /// Validates the spec that the restore would produce. Restored settings may conflict with those that stay, such as the version.
     /// </summary>
-    public static IReadOnlyList<ConfigProblem> Problems(ReadOnlySpan<byte> present, ReadOnlySpan<byte> backup)
+    public static IReadOnlyList<ConfigProblem> Problems(
+        ReadOnlySpan<byte> present,
+        ReadOnlySpan<byte> backup,
+        VersionReturn? versions = null
+    )
     {
         var stored = Parse(present);
         stored["spec"] = Spec(stored, Parse(backup));
+        versions?.ApplyTo(stored);
         return SpecRules.Check(EffectiveSpec.Of(stored.Deserialize(ApiJson.Default.ControlPlane)!).Spec, running: [], kubelets: []);
     }
 

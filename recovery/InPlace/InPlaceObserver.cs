@@ -24,6 +24,9 @@ internal sealed class InPlaceObserver(NodeServices services, NodeEtcdAccess etcd
     /// </summary>
     private const long Reserve = 512L * 1024 * 1024;
 
+    /// <summary>See <see cref="InPlaceArguments.WithVersions"/>.</summary>
+    public bool WithVersions { get; init; }
+
     /// <exception cref="CpctlException">Exit code 1: this node lacks the cluster's CAs and keys.</exception>
     public Task<InPlaceBackupContent> ContentAsync(OpenedBackup backup, CancellationToken cancellationToken) =>
         BackupErrorTranslator.ExplainAsync(backup.Display, () =>
@@ -108,6 +111,10 @@ internal sealed class InPlaceObserver(NodeServices services, NodeEtcdAccess etcd
             Free = services.Host.FreeBytes(services.Paths.EtcdDataDirectory),
             StateFree = services.Host.FreeBytes(services.Paths.StateDirectory),
         };
+        var older = VersionReturn.Of(backup.Facts.ControlPlane, situation.Manifest.Snapshot.EtcdVersion, present.Spec);
+        var versions = WithVersions ? older : null;
+        if (versions?.Objection(present.Spec.Version) is { } tooOld)
+            throw tooOld;
         var epoch =
             new[]
             {
@@ -120,11 +127,16 @@ internal sealed class InPlaceObserver(NodeServices services, NodeEtcdAccess etcd
             new InPlacePlan(
                 epoch,
                 [.. nodes.Where(one => one.Spec.Role != NodeRoles.ControlPlane).Select(one => one.Metadata.Name ?? "")],
-                backup.Facts.ControlPlane.Spec.Version == present.Spec.Version ? null : backup.Facts.ControlPlane.Spec.Version,
+                older?.Kubernetes ?? (situation.BackupVersion == situation.Version ? null : situation.BackupVersion),
                 InPlacePlanText.RevivedAccess(content.Compared, await SecurityObjectHashes.TryReadAsync(member, cancellationToken))
             )
             {
-                SpecProblems = InPlaceControlPlaneMerger.Problems(stored.Value.Span, content.ControlPlane),
+                SpecProblems = InPlaceControlPlaneMerger.Problems(stored.Value.Span, content.ControlPlane, versions),
+                Versions = versions,
+                VersionNote =
+                    versions?.Describe(situation.Version, situation.EtcdVersion)
+                    ?? (older is not null ? $"With --with-versions, the cluster would also return to {older.Kubernetes}." : null)
+                    ?? (present.Spec.TrialVersion() is { } tried ? $"The trial of {tried} continues." : null),
             }
         );
     }
@@ -149,6 +161,12 @@ internal sealed record InPlacePlan(long Epoch, IReadOnlyList<string> Workers, st
 {
     /// <summary>The highest etcd revision that the cluster is known to have reached.</summary>
     public long Above { get; init; }
+
+    /// <summary>The versions to which the cluster returns; null if they stay.</summary>
+    public VersionReturn? Versions { get; init; }
+
+    /// <summary>What the user must know about the versions; null for nothing.</summary>
+    public string? VersionNote { get; init; }
 
     /// <summary>Why the operator will refuse the spec after the restore; empty if it is valid.</summary>
     public IReadOnlyList<ConfigProblem> SpecProblems { get; init; } = [];

@@ -63,7 +63,9 @@ internal sealed class InPlacePhaseSequence(NodeServices services, ICri cri, Node
         return TerminalLine.Of(
             $"""
 
-            The API server serves the objects of the backup.
+            The API server serves the objects of the backup.{(
+                record.Versions is var (version, _) ? $" It now returns to {version}: `cpctl rollout status --watch` follows that." : ""
+            )}
               from   {record.Backup}
               etcd   {built}
               before {before ?? services.Paths.ArchiveDirectory}

@@ -22,9 +22,7 @@ internal static class InPlacePlanText
             )} since: revision {situation.Revision} now, {made.Revision} in the backup
               etcd        epoch {plan.Epoch}; the revision goes up to {plan.Above
                 + RestoredDirBuilder.Bump}, and earlier revisions count as compacted: clients that watch list again
-              stays       nodes and their pools, certificates and keys, revisions of the control plane, join tokens, EtcdBackups, Kubernetes {situation.Version}{(
-                plan.OtherVersion is { } other ? $" (the backup has {other})" : ""
-            )}, etcd {situation.EtcdVersion}
+              stays       nodes and their pools, certificates and keys, revisions of the control plane, join tokens, EtcdBackups{StayingVersions(situation, plan)}
                           Secrets of cpctl-system, pauses, and the settings of backups, updates, registries, authentication and encryption
               goes back   every other object, and the other settings of the control plane; changed settings are rolled out
               this node   {node}: serves the objects of the backup, at first alone
@@ -35,7 +33,7 @@ internal static class InPlacePlanText
                 plan.Workers.Count == 0 ? "" : ": stay; pods that were created since end, those of the backup start"
             )}
               archived    the current etcd data: `cpctl archive list` shows where
-            The API does not serve for about half a minute.
+            The API does not serve for about half a minute.{new IndentedText(plan.VersionNote is { } note ? $"\n{note}" : "", 0)}
             {RelaxAdmissionPhase.Plan}
             {new IndentedText(plan.RevivedAccess, 0)}
             """
@@ -48,6 +46,12 @@ internal static class InPlacePlanText
             ? RestoredAccessWarning.Of(backup, present!, InPlaceControlPlaneMerger.Spec(now, then), RetainedEtcdKeys.Has)
             : "etcd did not answer in time, so the backup was not compared with the cluster. Deleted role bindings, service accounts and "
                 + "Secrets come back, and Jobs and CronJobs may run again.";
+
+    private static string StayingVersions(InPlaceObservations situation, InPlacePlan plan) =>
+        plan.Versions is not null
+            ? ""
+            : $", Kubernetes {situation.Version}{(plan.OtherVersion is { } other ? $" (the backup has {other})" : "")}, "
+                + $"etcd {situation.EtcdVersion}";
 
     private static string Names(IReadOnlyList<string> names) => names.Count == 0 ? "none" : string.Join(", ", names);
 

@@ -55,7 +55,7 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
             throw record.UnfinishedError();
         if (record is not null && arguments.DryRun)
             return Unfinished(record);
-        var reader = new InPlaceObserver(_services, etcd, node);
+        var reader = new InPlaceObserver(_services, etcd, node) { WithVersions = arguments.WithVersions };
         var content = await ContentAsync(reader, node, backup, arguments, cancellationToken);
         InPlaceRequest order;
         if (record is not null)
@@ -91,6 +91,8 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
                 dialog.Note(pointInTime.Derivation);
             if (arguments.Yes)
                 dialog.Note(plan.RevivedAccess);
+            if (arguments.Yes && plan is { Versions: not null, VersionNote: { } note })
+                dialog.Note(note);
             record = new InPlaceRecord(
                 backup.Display,
                 InitialClusterToken.Create(),
@@ -98,7 +100,10 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
                 situation.Others,
                 "",
                 _services.Time.GetUtcNow()
-            );
+            )
+            {
+                Versions = plan.Versions is { } versions ? (versions.Kubernetes, versions.Etcd) : null,
+            };
             order = new InPlaceRequest(record, content.ControlPlane!, plan.Above);
         }
 

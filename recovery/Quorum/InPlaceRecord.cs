@@ -23,6 +23,9 @@ internal sealed record InPlaceRecord(
     DateTimeOffset BegunAt
 )
 {
+    /// <summary>The releases of Kubernetes and etcd to which the cluster returns; null if the versions stay.</summary>
+    public (string Kubernetes, string Etcd)? Versions { get; init; }
+
     /// <exception cref="CpctlException">The saved file is damaged.</exception>
     public static InPlaceRecord? TryLoad(NodePaths paths) =>
         SavedSettingsFile.TryRead(new RecoveryFiles(paths).InPlaceRecord, json => new InPlaceRecord(
@@ -32,7 +35,10 @@ internal sealed record InPlaceRecord(
             [.. json["others"]!.AsArray().Select(name => name!.GetValue<string>())],
             json["built"]!.GetValue<string>(),
             json["begunAt"]!.GetValue<DateTimeOffset>()
-        ));
+        )
+        {
+            Versions = json["kubernetes"] is { } version ? (version.GetValue<string>(), json["etcd"]!.GetValue<string>()) : null,
+        });
 
     public void Save(NodePaths paths)
     {
@@ -46,6 +52,8 @@ internal sealed record InPlaceRecord(
             ["built"] = Built,
             ["begunAt"] = BegunAt,
         };
+        if (Versions is var (kubernetes, etcd))
+            (json["kubernetes"], json["etcd"]) = (kubernetes, etcd);
         AtomicFile.Write(new RecoveryFiles(paths).InPlaceRecord, json.ToJsonString(), FileModes.Secret);
     }
 

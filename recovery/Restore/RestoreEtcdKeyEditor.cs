@@ -96,6 +96,13 @@ internal sealed class RestoreEtcdKeyEditor(ControlPlaneInSnapshot facts, Restore
         if (facts.ControlPlane.Status?.Updates is { } updates)
             status["updates"] = JsonSerializer.SerializeToNode(updates, ApiJson.Default.UpdatesStatus);
 
+        // Keep a trial, and start its time again: that may be over, and the operator would commit before anybody could undo.
+        if (facts.ControlPlane.Status?.Upgrade?.Trial is { } trial)
+        {
+            var upgrade = new UpgradeStatus { Trial = trial with { RunningSince = null, EndsAt = null } };
+            status["upgrade"] = JsonSerializer.SerializeToNode(upgrade, ApiJson.Default.UpgradeStatus);
+        }
+
         // Keep status.settingsCanaries, so that a node pool's failed rollout stays stopped after the restore.
         if (stored["status"]?["settingsCanaries"] is { } canaries)
             status["settingsCanaries"] = canaries.DeepClone();

@@ -26,7 +26,7 @@ internal static class RestorePlanText
             )} control-plane node of the cluster again, from
             {backup.Display}:{PointInTimeOf(backup)}
               authority   {BundleSignerDescription.Of(backup.Bundle.Origin)}
-              Kubernetes  {spec.Version}, etcd {spec.EtcdVersion}
+              Kubernetes  {spec.Version}{Trial(spec)}, etcd {spec.EtcdVersion}
               endpoint    {spec.ControlPlaneEndpoint}{(
                 old == spec.ControlPlaneEndpoint ? ", as it was: it must lead to this machine" : $", before {old}"
             )}
@@ -51,6 +51,9 @@ internal static class RestorePlanText
                 + string.Concat(backup.Warnings.Select(warning => $"\nWARNING     {warning}")),
             2
         );
+
+    private static string Trial(ControlPlaneSpec spec) =>
+        spec.TrialVersion() is { } version ? $", emulated by {version} until `cpctl upgrade commit` or `cpctl upgrade undo`" : "";
 
     private static string TakenOut(TakenOver? old, ControlPlaneInSnapshot facts) =>
         old is null

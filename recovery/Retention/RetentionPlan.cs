@@ -15,6 +15,9 @@ internal static class RetentionPlan
     /// <summary>The clock skew allowed between nodes.</summary>
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
+    /// <summary>How long the last backup of the previous minor version stays, as the way back from an upgrade.</summary>
+    private static readonly TimeSpan WayBack = TimeSpan.FromDays(14);
+
     /// <summary>
     /// Selects the backups to delete. A verified backup is kept if a retention rule selects it and it fits the size limit; the newest is
     /// always kept. A backup dated in the future does not count towards the rules, and only the size limit deletes it. An unverified backup
@@ -36,6 +39,9 @@ internal static class RetentionPlan
             return [];
         var asked = IsKeepAll(rules) ? [.. verified] : AskedFor(dated, rules);
         asked.UnionWith(verified.Where(bundle => IsFutureDated(bundle, now)));
+        var previous = dated.Find(bundle => ReleaseVersion.IfNewerMinor(newest.Record!.Kubernetes, bundle.Record!.Kubernetes) is not null);
+        if (previous is not null && newest.Record!.CreatedAt - previous.Record!.CreatedAt < WayBack)
+            asked.Add(previous);
         HashSet<StoredBundle> always = [verified[0], newest];
         var stay = Fitting([.. verified.Where(bundle => asked.Contains(bundle) || always.Contains(bundle))], always, rules.MaxTotalBytes);
         return

@@ -89,8 +89,12 @@ public sealed class UpgradeBackupCoordinator(
         }
     }
 
-    private static string ReleaseOf(Revision revision) =>
-        $"{NodeSettings.Of(revision).Version} {NodeSettings.Of(revision).EtcdVersion} {Images.OfAgent(revision)}";
+    /// <summary>The start of a trial and its commit are both upgrades, so each waits for a backup.</summary>
+    private static string ReleaseOf(Revision revision)
+    {
+        var settings = NodeSettings.Of(revision);
+        return $"{settings.Version} {settings.BinaryVersion} {settings.EtcdVersion} {Images.OfAgent(revision)}";
+    }
 
     private void StartClock()
     {

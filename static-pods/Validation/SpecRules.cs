@@ -50,10 +50,13 @@ public static class SpecRules
         var nodes = caches.Nodes.List();
         var running = caches.Revisions.Running(nodes);
         var latest = caches.Revisions.Latest();
-        var trial = caches.ControlPlanes.Get(null, ControlPlane.OnlyName)?.Status?.Upgrade?.Trial;
+        var cluster = caches.ControlPlanes.Get(null, ControlPlane.OnlyName);
+        var trial = cluster?.Status?.Upgrade?.Trial;
+        var restored = cluster?.Metadata.Annotations?.GetValueOrDefault(RestoredVersion.Annotation);
+        var settings = running.Select(revision => RestoredVersion.Baseline(restored, revision.Number, NodeSettings.Of(revision)));
         IReadOnlyList<ConfigProblem> problems =
         [
-            .. Check(spec, [.. running.Select(NodeSettings.Of)], NodeKubeletInfo.Of(caches.KubeNodes.List(), nodes)),
+            .. Check(spec, [.. settings], NodeKubeletInfo.Of(caches.KubeNodes.List(), nodes)),
             .. ControlPlaneRules.CheckVirtualAddress(spec, nodes.Select(node => node.Spec.Ip)),
             .. latest is null ? [] : TrialRule.CheckInCluster(spec, trial, latest, nodes),
         ];

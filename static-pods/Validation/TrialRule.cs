@@ -8,7 +8,7 @@ namespace Cpctl.StaticPods.Validation;
 public static class TrialRule
 {
     /// <summary>Explains what is left after a commit.</summary>
-    public const string WayBack = "To go back, restore the backup from before the commit: `cpctl restore --in-place`.";
+    public const string WayBack = "To go back, restore the backup from before the commit: `cpctl restore --in-place --with-versions`.";
 
     private const string Field = "spec.version";
 

@@ -96,7 +96,8 @@ internal sealed class CopyEtcdKeysPhase(RecoveryContext recovery, InPlaceRequest
                 present.Values[WellKnownEtcdKeys.ControlPlane],
                 order.ControlPlane,
                 recovery.Member,
-                order.Record.Epoch
+                order.Record.Epoch,
+                order.Record.Versions is var (kubernetes, version) ? new VersionReturn(kubernetes, version) : null
             ),
             cancellationToken
         );

@@ -32,6 +32,7 @@ internal static class SettingsKeptOnRestore
     public static IReadOnlyList<string> OfNodes { get; } =
     [
         "version",
+        "upgrade",
         "etcd.version",
         "kubelet.source",
         "images",

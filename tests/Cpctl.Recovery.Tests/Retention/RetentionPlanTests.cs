@@ -57,6 +57,29 @@ public sealed class RetentionPlanTests
         );
     }
 
+    [Theory]
+    [InlineData(13, "3 1")]
+    [InlineData(15, "3")]
+    public void Remove_AfterAMinorUpgrade_KeepsTheLastBundleOfTheOldVersionForTwoWeeks(int days, string kept)
+    {
+        StoredBundle[] bundles = [Of(0, 0, "v1.33.4"), Of(1, 0, "v1.33.4"), Of(2, 1, "v1.34.3"), Of(3, days, "v1.34.3")];
+        var rules = new BackupRetention
+        {
+            Last = 1,
+            Hourly = 0,
+            Daily = 0,
+            Weekly = 0,
+        };
+
+        Assert.Equal(kept, Kept(bundles, rules));
+
+        static StoredBundle Of(int revision, int day, string version)
+        {
+            var bundle = Bundle(Start.AddDays(day), $"{revision}", revision);
+            return bundle with { Record = bundle.Record! with { Kubernetes = version } };
+        }
+    }
+
     [Fact]
     public void Remove_TooLargeTogether_TheOldestGoButNeverTheNewest()
     {
