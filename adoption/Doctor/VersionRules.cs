@@ -57,7 +57,7 @@ internal static class VersionRules
         [
             .. (facts.Api.Pods.Value ?? [])
                 .Where(pod => pod.Component == ComponentNames.ApiServer)
-                .Select(pod => ImageTag.Version(pod.Image))
+                .Select(pod => ReleaseVersion.TryParse($"{pod.Flags["emulated-version"].LastOrDefault()}.0") ?? ImageTag.Version(pod.Image))
                 .Append(facts.Api.Version.Value)
                 .OfType<ReleaseVersion>()
                 .Order(),

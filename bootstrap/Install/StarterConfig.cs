@@ -30,6 +30,10 @@ public sealed record StarterConfig(string? Version, IReadOnlyList<string> Recipi
         ["kubelet"] = "# With `registerWithTaints: []`, control-plane nodes run workloads. It applies only when a node joins.",
         ["kubeProxy"] = "# Set enabled to false if your network plugin replaces kube-proxy.",
         ["dns"] = "# CoreDNS. It forwards other names to the nodes' resolvers, unless you add upstreams or stubDomains.",
+        ["upgrade"] = """
+            # rehearse: a new version first runs on a copy of the data, and waits for you if it would do harm.
+            # trial: a new minor version emulates the old one, and can be undone, until the trial is committed.
+            """,
         ["backup"] = """
             # Only a recipient's key opens a backup: keep the key away from the cluster. Every control-plane node gets
             # each backup; to survive the loss of all, replace directory with s3. The schedule is cron's, in UTC.
@@ -123,6 +127,11 @@ public sealed record StarterConfig(string? Version, IReadOnlyList<string> Recipi
             ["kubeProxy"] = new JsonObject { ["enabled"] = true },
             ["dns"] = new JsonObject(),
             ["backup"] = Backup(Recipients),
+            ["upgrade"] = new JsonObject
+            {
+                ["rehearse"] = true,
+                ["trial"] = new JsonObject { ["duration"] = new TrialSpec().Duration },
+            },
         };
     }
 

@@ -35,6 +35,10 @@ internal static class StatusTable
             output.WriteLine($"virtual address: on {holder}");
         if (report.Rotation is { } rotation)
             output.WriteLine($"rotation: {RotationPreconditions.Text(rotation)}");
+        if (UpgradeText.OfRehearsal(report.Upgrade?.Rehearsal) is { } rehearsal)
+            output.WriteLine($"last rehearsal: {rehearsal}");
+        if (UpgradeText.OfTrial(report.Upgrade?.Trial) is { } trial)
+            output.WriteLine($"trial: {trial}");
         WriteGate(output, report.Gate);
         WriteConditions(output, report);
         WriteNodes(output, report);

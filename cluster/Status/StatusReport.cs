@@ -40,6 +40,9 @@ public sealed record StatusReport
     /// <summary>The CA rotation that is in progress; null if there is none.</summary>
     public KeyRotationStatus? Rotation { get; init; }
 
+    /// <summary>The latest rehearsal and trial of an upgrade; null before the first.</summary>
+    public UpgradeStatus? Upgrade { get; init; }
+
     /// <summary>The node that has the virtual IP. If several claim it, as a dead node still may, the newest heartbeat wins.</summary>
     public string? AddressHolder() => Nodes.Where(node => node.HasVirtualIP == true).MaxBy(node => node.LastHeartbeat)?.Name;
 }

@@ -74,6 +74,7 @@ public static class StatusReportBuilder
             Gate = controlPlane.Status?.Gate,
             SoonestCertificateExpiry = controlPlane.Status?.SoonestCertificateExpiry ?? Soonest(summaries),
             Rotation = controlPlane.Status?.Rotation is { CompletedAt: null } rotation ? rotation : null,
+            Upgrade = controlPlane.Status?.Upgrade,
         };
     }
 

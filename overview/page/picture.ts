@@ -36,6 +36,10 @@ export interface Status {
     };
     gate?: { holder?: GateEntry; waiting: GateEntry[] };
     rotation?: { name: string; step: string; waiting?: string; since?: string };
+    upgrade?: {
+        rehearsal?: { version: string; from: string; phase: string; message?: string };
+        trial?: { version: string; from: string; emulatedVersion: string; phase: string; endsAt?: string; message?: string };
+    };
 }
 
 export interface Condition {

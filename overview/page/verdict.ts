@@ -54,10 +54,12 @@ export const verdict: Section<
     ],
 };
 
-export const work: Section<Pick<Picture, "rollout"> & Pick<Status, "gate" | "rotation">> = {
+export const work: Section<Pick<Picture, "rollout"> & Pick<Status, "gate" | "rotation" | "upgrade">> = {
     id: "work",
-    select: ({ rollout, status: { gate, rotation } }) => ({ rollout, gate, rotation }),
-    draw({ rollout, gate, rotation }) {
+    select: ({ rollout, status: { gate, rotation, upgrade } }) => ({ rollout, gate, rotation, upgrade }),
+    draw({ rollout, gate, rotation, upgrade }) {
+        const { trial, rehearsal } = upgrade ?? {};
+        const isOpen = trial?.phase === "RollingOut" || trial?.phase === "Running";
         const isStopped = rollout.phase === "failed" || rollout.phase === "stalled";
         const lines = [
             rollout.phase !== "complete" && [
@@ -65,6 +67,19 @@ export const work: Section<Pick<Picture, "rollout"> & Pick<Status, "gate" | "rot
                 message(rollout.reason),
                 list(rollout.nodes.filter((node) => node.why).map((node) => [`${node.name} (${node.state}): `, message(node.why ?? "")])),
             ],
+            rehearsal &&
+                (isOpen || rehearsal.phase !== "Passed") && [
+                    `Rehearsal of ${rehearsal.version}: ${rehearsal.phase}. `,
+                    message(rehearsal.message ?? ""),
+                ],
+            trial &&
+                trial.phase !== "Committed" &&
+                trial.phase !== "Undone" && [
+                    state("busy", `Trial of ${trial.version}: `),
+                    isOpen ? `emulates ${trial.emulatedVersion}` : trial.phase,
+                    isOpen && trial.endsAt && ` until ${new Date(trial.endsAt).toLocaleString()}`,
+                    isOpen && [". End it with ", command("cpctl upgrade commit"), " or ", command("cpctl upgrade undo"), "."],
+                ],
             rotation && [
                 state("busy", `Rotation of ${rotation.name}: `),
                 rotation.step,

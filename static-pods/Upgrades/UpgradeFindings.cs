@@ -81,7 +81,26 @@ public static class UpgradeFindings
     private static IEnumerable<Finding> Kubernetes(UpgradePlanInputs facts, ControlPlaneSpec before)
     {
         var (from, to) = (ReleaseVersion.Parse(before.Version), ReleaseVersion.Parse(facts.Wanted.Version));
-        if (to < from)
+        if (to > from && facts.Wanted.Upgrade is { Rehearse: true } && before.BinaryVersion != facts.Wanted.Version)
+        {
+            yield return new(
+                Severity.Notice,
+                ComponentNames.ApiServer,
+                $"v{to} is rehearsed on a copy of the data first; if that finds harm, the upgrade waits for `cpctl upgrade approve`",
+                Remedy: ""
+            );
+        }
+
+        if (TrialRule.IsDue(facts.Wanted, before))
+        {
+            yield return new(
+                Severity.Notice,
+                ComponentNames.ApiServer,
+                $"v{to} runs on trial and emulates v1.{from.Minor}; kubelets, kube-proxy and etcd's minor version follow after the commit",
+                $"End the trial with `cpctl upgrade commit`, or return to {before.Version} with `cpctl upgrade undo`."
+            );
+        }
+        else if (to < from)
         {
             yield return new(
                 Severity.Warning,

@@ -20,8 +20,14 @@ public static class UpdateMetrics
         "Vulnerabilities of the running versions that a later patch release corrects."
     );
 
+    private static readonly MetricDefinition TrialStart = new(
+        "cpctl_upgrade_trial_start_timestamp_seconds",
+        MetricKind.Gauge,
+        "When the trial of a minor upgrade began. Absent unless a trial can still be committed or undone."
+    );
+
     /// <summary>All definitions, for the generated metrics reference.</summary>
-    public static IReadOnlyList<MetricDefinition> All { get; } = [LastLook, MissingFixes];
+    public static IReadOnlyList<MetricDefinition> All { get; } = [LastLook, MissingFixes, TrialStart];
 
     /// <param name="controlPlanes">Supplies status.updates.</param>
     /// <param name="leads">Whether this operator is the leader. Only the leader serves these metrics.</param>
@@ -30,5 +36,9 @@ public static class UpdateMetrics
         UpdatesStatus? Reported() => leads() && controlPlanes.List() is [var one, ..] ? one.Status?.Updates : null;
         LastLook.Observe(meter, () => Reported()?.LastLookAt?.ToUnixTimeSeconds());
         MissingFixes.Observe(meter, () => Reported()?.MissingSecurityFixes.Count);
+        TrialStart.Observe(meter, () => leads() && controlPlanes.List() is [var cluster, ..] ? TrialStartOf(cluster) : null);
     }
+
+    private static long? TrialStartOf(ControlPlane cluster) =>
+        cluster.Status?.Upgrade?.Trial is { IsOpen: true } trial ? trial.StartedAt?.ToUnixTimeSeconds() : null;
 }

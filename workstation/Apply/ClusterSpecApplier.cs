@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Api.Contract.Text;
 using Cpctl.KubeClient.Resilience;
 using Cpctl.NodeLocal.Host;
@@ -25,8 +26,14 @@ internal sealed class ClusterSpecApplier(
     /// <summary>How long a failure may still be that of an earlier kubelet. Staging one does not change metadata.generation.</summary>
     private static readonly TimeSpan StaleFailureLimit = TimeSpan.FromSeconds(20);
 
-    /// <summary>The version of the kubelet that this run copied to hosts, and when it requested its rollout; null if it has not.</summary>
-    private (string Version, long At)? _staged;
+    /// <summary>When this run requested the rollout of a kubelet that it copied to hosts; null if it has not.</summary>
+    private long? _staged;
+
+    /// <summary>When this run applied the file after an undone trial, whose status may remain for a moment; null if it has not.</summary>
+    private long? _retriedAt;
+
+    /// <summary>The version that this run asks the cluster to run.</summary>
+    private string _version = "";
 
     private bool _hasWaited;
 
@@ -35,6 +42,18 @@ internal sealed class ClusterSpecApplier(
         staged.FirstOrDefault(member => member.Kubelet is not null && !EffectiveSpec.IsSame(member.Kubelet, version)) is { } behind
             ? new(complete.LatestRevision, RolloutPhase.Pending, $"{behind.Name} does not run kubelet {version}", Paused: false, [])
             : complete;
+
+    /// <summary>
+    /// What a trial makes of a complete rollout; null if no trial holds the kubelets back. The rollout ends once the trial runs. Pure.
+    /// </summary>
+    public static RolloutReport? WithTrial(RolloutReport complete, TrialStatus? trial, string version) =>
+        (trial?.Version == version ? trial.Phase : null) switch
+        {
+            TrialPhases.Running => complete,
+            TrialPhases.RollingOut or TrialPhases.Undoing => Reported(complete, RolloutPhase.Pending, trial),
+            TrialPhases.Undone => Reported(complete, RolloutPhase.Failed, trial),
+            _ => null,
+        };
 
     /// <summary>The version that the cluster is to run: the file's, unless an automatic update has gone beyond it. Pure.</summary>
     public static string VersionOf(ControlPlaneSpec spec, string? running) =>
@@ -74,12 +93,28 @@ internal sealed class ClusterSpecApplier(
         foreach (var node in run.Fleet.Working.Where(host => host.IsNode).ToList())
             await Fleet.EachAsync([node], host => run.Setup.SetProxyAsync(host, cancellationToken), cancellationToken);
         var version = VersionOf(file.Spec, found.Version);
+        var undone = found.Trial is { Phase: TrialPhases.Undoing or TrialPhases.Undone } last && last.Version == version ? last : null;
+        if (undone is { Rejected: true })
+        {
+            run.Notes.Add(
+                $"The file has {version}, but its trial was undone, so the cluster stays at {undone.From}. "
+                    + $"Apply the file with {undone.From}; after that, {version} begins another trial."
+            );
+            version = undone.From;
+        }
+        else if (undone is not null)
+        {
+            run.Notes.Add($"The last trial of {version} was undone. The file has that version, and so asks for another trial.");
+        }
+
+        _version = version;
         await StageAsync(found, version, cancellationToken);
         var answer = isDryRun
             ? found
             : RequireAccepted(await apiHost.AskAsync(run.Request(file.Objects, isDryRun: false), cancellationToken));
         run.Changes.AddRange(answer.Changes);
-        _staged = run.Fleet.Hosts.Any(host => host.StagedKubelet is not null) ? (version, time.GetTimestamp()) : null;
+        _staged = run.Fleet.Hosts.Any(host => host.StagedKubelet is not null) ? time.GetTimestamp() : null;
+        _retriedAt = undone is not null && answer.Changes.Count > 0 ? time.GetTimestamp() : null;
         if (wanted is not null && wanted != endpoint)
             await MoveAsync(wanted, cancellationToken);
         if (isDryRun || (answer.Version ?? version) == version || run.Fleet.Working.All(host => host.IsNode))
@@ -101,9 +136,16 @@ internal sealed class ClusterSpecApplier(
             return;
         }
 
+        var state = _hasWaited ? await apiHost.StateAsync(cancellationToken) : apiHost.LastAnswer!;
+        if (state.Trial is { Phase: TrialPhases.Running })
+        {
+            run.Notes.Add($"The upgrade is on trial: {UpgradeText.OfTrial(state.Trial)}.");
+            run.Notes.Add("Kubelets follow after the commit. If hosts have joined during the trial, run this command again for theirs.");
+            return;
+        }
+
         if (_hasWaited || run.Changes.Count > 0)
             run.Notes.Add("The rollout is complete.");
-        var state = _hasWaited ? await apiHost.StateAsync(cancellationToken) : apiHost.LastAnswer!;
         var behind = state.Members.Where(member =>
             member is { HasKubeletSource: false, Kubelet: not null } && !EffectiveSpec.IsSame(member.Kubelet, state.Version)
         );
@@ -115,6 +157,13 @@ internal sealed class ClusterSpecApplier(
             );
         }
     }
+
+    private static RolloutReport Reported(RolloutReport complete, RolloutPhase phase, TrialStatus? trial) =>
+        complete with
+        {
+            Phase = phase,
+            Reason = $"the trial of {UpgradeText.OfTrial(trial)}",
+        };
 
     private static ClusterResponse RequireAccepted(ClusterResponse answer) =>
         !answer.IsRefused
@@ -129,13 +178,16 @@ internal sealed class ClusterSpecApplier(
     private async Task<RolloutReport> RolloutAsync(CancellationToken cancellationToken)
     {
         var report = await apiHost.RolloutAsync(cancellationToken);
-        if (report.Phase == RolloutPhase.Failed && _staged is { } recent && time.GetElapsedTime(recent.At) < StaleFailureLimit)
+        if (report.Phase == RolloutPhase.Failed && _staged is { } recent && time.GetElapsedTime(recent) < StaleFailureLimit)
             return report with { Phase = RolloutPhase.Pending };
-        if (report.Phase != RolloutPhase.Complete || _staged is not { } staged)
+        if (report.Phase != RolloutPhase.Complete || (_staged is null && file.Spec.Upgrade?.Trial is null))
             return report;
         var names = run.Fleet.Hosts.Where(host => host.StagedKubelet is not null).Select(host => host.Name).ToList();
         var state = await apiHost.StateAsync(cancellationToken);
-        return WithKubelets(report, state.Members.Where(member => names.Contains(member.Name)), staged.Version);
+        if (WithTrial(report, state.Trial, _version) is not { } tried)
+            return WithKubelets(report, state.Members.Where(member => names.Contains(member.Name)), _version);
+        var isStale = tried.Phase == RolloutPhase.Failed && _retriedAt is { } at && time.GetElapsedTime(at) < StaleFailureLimit;
+        return isStale ? tried with { Phase = RolloutPhase.Pending } : tried;
     }
 
     private Task StageAsync(ClusterResponse found, string version, CancellationToken cancellationToken)

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
 using Cpctl.Recovery.Planning;
@@ -41,8 +42,11 @@ internal sealed record ClusterResponse(
     /// </summary>
     public bool IsRefused { get; init; }
 
-    /// <summary>The Kubernetes version that all API servers run; null until they report it.</summary>
+    /// <summary>The Kubernetes version that all API servers run or, in a trial, emulate; null until they report it.</summary>
     public string? Version { get; init; }
+
+    /// <summary>The latest trial of an upgrade; null before the first.</summary>
+    public TrialStatus? Trial { get; init; }
 
     /// <summary>The endpoint that the cluster uses, as host:port.</summary>
     public string? Endpoint { get; init; }

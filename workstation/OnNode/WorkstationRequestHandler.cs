@@ -103,6 +103,7 @@ public static class WorkstationRequestHandler
         {
             IsRefused = isRefused,
             Version = cluster.Status?.Version,
+            Trial = cluster.Status?.Upgrade?.Trial,
             Endpoint = cluster.Endpoint,
             VirtualEndpoint = cluster.Spec.VirtualAddresses.FirstOrDefault(address =>
                 cluster.Endpoint is { } endpoint && address == EndpointCertificateNames.Host(endpoint)

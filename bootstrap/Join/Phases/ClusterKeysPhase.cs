@@ -82,7 +82,9 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
     /// <exception cref="CpctlException">The cluster's kubelet settings or pod network would not work on this machine.</exception>
     private Task CheckKubeletAsync(IPhaseProgress progress, CancellationToken cancellationToken) =>
         CheckAsync(
-            [CgroupDriverCheck.Definition, PodNetworkCheck.Definition],
+            joining.ControlPlane.Spec.TrialVersion() is null
+                ? [CgroupDriverCheck.Definition, PodNetworkCheck.Definition]
+                : [CgroupDriverCheck.Definition, PodNetworkCheck.Definition, KubeletCheck.Definition],
             JoinPreflightInput.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
             {
                 Spec = joining.ControlPlane.Spec,

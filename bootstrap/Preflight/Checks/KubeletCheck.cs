@@ -34,7 +34,10 @@ internal static class KubeletCheck
             [
                 Finding.Error(
                     $"the kubelet ({installed}) is newer than the Kubernetes version to install ({subject.KubernetesVersion})",
-                    $"Install kubelet {subject.KubernetesVersion}{(subject.IsRestore ? "" : $", or set spec.version to {installed}")}."
+                    subject.Spec?.TrialVersion() is { } trial
+                        ? $"Install kubelet {subject.KubernetesVersion}: {trial} is on trial and emulates it until `cpctl upgrade commit`."
+                        : $"Install kubelet {subject.KubernetesVersion}"
+                            + $"{(subject.IsRestore ? "" : $", or set spec.version to {installed}")}."
                 ),
             ]
             : [];

@@ -29,6 +29,7 @@ public sealed class ConfigInitTests : IDisposable
         var spec = await ReadAsync();
         var identity = Assert.Single(AgeIdentity.ParseFile(await File.ReadAllTextAsync(Key, Cancel)));
         Assert.Equal((0, "v1.34.3", true), (run.ExitCode, spec.Version, spec.KubeProxy.Enabled));
+        Assert.Equal((true, "24h"), (spec.Upgrade?.Rehearse, spec.Upgrade?.Trial?.Duration));
         Assert.NotNull(spec.Dns);
         Assert.NotNull(spec.PodNetwork);
         Assert.NotNull(spec.Backup?.Schedule);

@@ -70,6 +70,20 @@ public sealed class HostDecisionTests
     }
 
     [Theory]
+    [InlineData("v1.34.3", TrialPhases.RollingOut, RolloutPhase.Pending)]
+    [InlineData("v1.34.3", TrialPhases.Running, RolloutPhase.Complete)]
+    [InlineData("v1.34.3", TrialPhases.Undone, RolloutPhase.Failed)]
+    [InlineData("v1.34.3", TrialPhases.Committed, null)]
+    [InlineData("v1.33.4", TrialPhases.Undone, null)]
+    public void Rollout_OfATrial_EndsWhenItRunsOrIsUndone(string wanted, string phase, RolloutPhase? expected)
+    {
+        var complete = new RolloutReport(2, RolloutPhase.Complete, "", Paused: false, []);
+        var trial = new TrialStatus { Version = "v1.34.3", Phase = phase };
+
+        Assert.Equal(expected, ClusterSpecApplier.WithTrial(complete, trial, wanted)?.Phase);
+    }
+
+    [Theory]
     [InlineData("r/a:1", "sha256:1", false)]
     [InlineData("r/a:1", null, false)]
     [InlineData("r/a:1", "sha256:2", true)]

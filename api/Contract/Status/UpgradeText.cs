@@ -1,0 +1,35 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+
+namespace Cpctl.Api.Contract.Status;
+
+/// <summary>Describes trials and rehearsals in one line each. Pure.</summary>
+public static class UpgradeText
+{
+    /// <returns>Null if there is no trial, or it was committed.</returns>
+    public static string? OfTrial(TrialStatus? trial)
+    {
+        if (trial is null or { Phase: TrialPhases.Committed })
+            return null;
+        var end = trial.EndsAt is { } at ? $"until {ReadableTime.Minutes(at)}" : "until you decide";
+        var state = trial.Phase switch
+        {
+            TrialPhases.RollingOut => $"is rolled out and emulates {trial.EmulatedVersion}; `cpctl upgrade undo` returns to {trial.From}",
+            TrialPhases.Running => $"emulates {trial.EmulatedVersion} {end}; `cpctl upgrade commit` completes the upgrade, "
+                + $"`cpctl upgrade undo` returns to {trial.From}",
+            TrialPhases.Committing => "is being committed",
+            TrialPhases.Undoing => $"is being undone, back to {trial.From}",
+            _ => $"was undone, back to {trial.From}",
+        };
+        return $"{trial.Version} {state}{Remark(trial.Message)}";
+    }
+
+    /// <returns>Null if there has been no rehearsal.</returns>
+    public static string? OfRehearsal(RehearsalStatus? rehearsal) =>
+        rehearsal is null
+            ? null
+            : $"{rehearsal.From} to {rehearsal.Version}: {rehearsal.Phase}"
+                + $"{(rehearsal.FinishedAt is { } at ? $" at {ReadableTime.Minutes(at)}" : "")}{Remark(rehearsal.Message)}";
+
+    private static string Remark(string? message) => string.IsNullOrEmpty(message) ? "" : $" ({message})";
+}
