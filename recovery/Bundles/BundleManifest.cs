@@ -12,8 +12,11 @@ public sealed record BundleManifest
     /// <summary>The format version of a bundle from a kubeadm cluster.</summary>
     public const int KubeadmFormat = 2;
 
+    /// <summary>Has the files of <see cref="OwnFormat"/>, from a trial. An earlier cpctl, which would commit it, refuses it.</summary>
+    public const int TrialFormat = 3;
+
     /// <summary>Bundles of a newer format are refused.</summary>
-    public const int NewestFormat = KubeadmFormat;
+    public const int NewestFormat = TrialFormat;
 
     /// <summary>The prefix of the signed bytes, so that a manifest's signature is invalid for other types of document.</summary>
     internal const string SignedAs = "cpctl.dev/bundle/v1";

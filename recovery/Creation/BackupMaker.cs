@@ -152,7 +152,10 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
             ?? BundleContent.OfOwnNode(paths, request.View);
         var manifest = new BundleManifest
         {
-            FormatVersion = content.Kubeadm is null ? BundleManifest.OwnFormat : BundleManifest.KubeadmFormat,
+            FormatVersion =
+                content.Kubeadm is not null ? BundleManifest.KubeadmFormat
+                : content.Cluster.TrialVersion is not null ? BundleManifest.TrialFormat
+                : BundleManifest.OwnFormat,
             CreatedAt = request.Began!.Value,
             CpctlVersion = cpctlVersion,
             Cluster = content.Cluster,
