@@ -1,8 +1,10 @@
 using Cpctl.Agent;
 using Cpctl.Agent.LostObjects;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Cli.Services;
+using Cpctl.Cli.Upgrade;
 using Cpctl.Cluster.OwnObjects;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Observation;
@@ -15,6 +17,7 @@ using Cpctl.Pki.Joining;
 using Cpctl.Recovery.Agents;
 using Cpctl.Recovery.Continuous;
 using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Rehearsal;
 using Microsoft.Extensions.Logging;
 
 namespace Cpctl.Cli.Agent;
@@ -58,9 +61,27 @@ internal static class AgentProcess
                 loggers.CreateLogger<ContinuousBackup>()
             );
             var backups = new BackupAgent(context, Reaches, services.Paths, services.Time, loggers, BuildInfo.Version, cri, continuous);
+            var rehearsal = new RehearsalAgent(context, RehearseAsync, services.Time);
             return context.Node.Role == NodeRole.ControlPlane
-                ? [backups, continuous, KeepingOf(context.Client, context.Node, members, services, loggers)]
+                ? [backups, continuous, rehearsal, KeepingOf(context.Client, context.Node, members, AdministrateAsync, services, loggers)]
                 : [backups];
+
+            Task AdministrateAsync(Func<IKubernetesClient, Task> work) =>
+                new NodeDiskObjectRestorer(services.Paths, context.Node).AdministrateAsync(
+                    ClusterConnectionConfig.FromKubeconfig(services.Paths.AgentKubeconfig),
+                    "agent",
+                    work,
+                    services.Time,
+                    loggers
+                );
+
+            async Task<IReadOnlyList<RehearsalFinding>> RehearseAsync(ControlPlaneSpec spec, CancellationToken token)
+            {
+                // The agent's own role may not read the ConfigMaps that the spec names.
+                RehearsalRequest? request = null;
+                await AdministrateAsync(async api => request = await new UpgradeRehearseHandler(services).RequestAsync(api, spec, token));
+                return (await UpgradeRehearsal.RunAsync(request!, _ => { }, token)).Findings;
+            }
         }
 
         // Whether the agent can access a host directory: in a pod only if it is mounted, and otherwise always.
@@ -71,6 +92,7 @@ internal static class AgentProcess
         IKubernetesClient client,
         NodeIdentity node,
         EtcdClientPool members,
+        Func<Func<IKubernetesClient, Task>, Task> administrate,
         CliServices services,
         ILoggerFactory loggers
     )
@@ -80,29 +102,20 @@ internal static class AgentProcess
         );
         IObjectRestorer[] restorers =
         [
-            new OwnNodeRestorer(client, AdministrateAsync, own, services.Paths, loggers.CreateLogger<OwnNodeRestorer>()),
+            new OwnNodeRestorer(client, administrate, own, services.Paths, loggers.CreateLogger<OwnNodeRestorer>()),
             new ControlPlaneRestorer(
                 client,
-                AdministrateAsync,
+                administrate,
                 new ControlPlaneDiskCopy(services.Paths, services.Time),
                 loggers.CreateLogger<ControlPlaneRestorer>()
             ),
             new EvictedNodesRestorer(
                 client,
-                AdministrateAsync,
+                administrate,
                 new EvictedNodesFile(services.Paths),
                 loggers.CreateLogger<EvictedNodesRestorer>()
             ),
         ];
         return new ObjectRestorerRunner(restorers, services.Time);
-
-        Task AdministrateAsync(Func<IKubernetesClient, Task> work) =>
-            new NodeDiskObjectRestorer(services.Paths, node).AdministrateAsync(
-                ClusterConnectionConfig.FromKubeconfig(services.Paths.AgentKubeconfig),
-                "agent",
-                work,
-                services.Time,
-                loggers
-            );
     }
 }

@@ -15,7 +15,7 @@ internal static class FormerOptionNames
         ("--ca-cert-hash", ["--authority-pin"], ["backup open", "backup diff", "restore", "restore objects", "recover"]),
         ("--ttl", ["--valid-for"], ["certs break-glass", "release build"]),
         ("--ttl", ["--for"], ["backup open"]),
-        ("--kubernetes", ["--version"], ["upgrade plan"]),
+        ("--kubernetes", ["--version"], ["upgrade plan", "upgrade rehearse"]),
         ("--etcd", ["--etcd-version"], ["upgrade plan"]),
         ("--registry-credentials", ["--credentials"], ["images pull", "release build", "release verify", "release publish"]),
         ("--pki", ["--authorities"], ["bootstrap", "certs rotate"]),

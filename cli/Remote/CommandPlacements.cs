@@ -54,6 +54,8 @@ internal static class CommandPlacements
         ("adopt plan", HandOver with { Inputs = ["--patch"] }),
         ("adopt start", HandOver with { Inputs = ["--patch"], Continues = true }),
         ("adopt abort, eject", HandOver with { Continues = true }),
+        ("upgrade rehearse", Past with { AvoidsEtcdLeader = true }),
+        ("upgrade approve", Api),
         ("backup verify", Past with { Inputs = ["file"], OnlyWith = ("--drill", CommandLocation.HereOrNode) }),
         ("backup open", Past with { Inputs = ["location"], HasTunnel = true }),
         ("backup diff", Past with { Inputs = ["location", "other"] }),

@@ -1,8 +1,10 @@
 using System.CommandLine;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
 using Cpctl.KubeClient;
+using Cpctl.KubeClient.Http;
 using Cpctl.NodeLocal.Jobs;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Handover;
@@ -74,6 +76,8 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
         }
 
         var command = await CommandAsync(node, cluster is null ? null : services.BackupsOf(cluster), cancellationToken);
+        if (placement.AvoidsEtcdLeader && api is not null)
+            command = command with { Preferred = await FollowersAsync(api, cancellationToken) };
         var streams = new CommandStdStreams(
             console.In,
             console.Out,
@@ -135,6 +139,20 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
         };
 
         int IndexOf(Word token) => words.FindIndex(word => ReferenceEquals(word, token));
+    }
+
+    /// <summary>Lists the nodes of etcd's healthy followers; none in a cluster of kubeadm, or if the API does not tell.</summary>
+    private static async Task<IReadOnlyList<string>> FollowersAsync(KubernetesClient api, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var cluster = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+            return [.. (cluster?.Status?.Etcd?.Members ?? []).Where(one => one.Healthy && !one.IsLeader).Select(one => one.Name)];
+        }
+        catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
+        {
+            return [];
+        }
     }
 
     /// <summary>Asks the cluster for its default backup location, and for the nodes whose backup directory has a backup.</summary>

@@ -25,6 +25,9 @@ internal sealed record Placement(CommandLocation Place, string Reason)
     /// <summary>Whether the command starts an API server for a backup on the node, to which this machine forwards a local port.</summary>
     public bool HasTunnel { get; init; }
 
+    /// <summary>Whether the command loads its node, and so prefers one that is not etcd's leader.</summary>
+    public bool AvoidsEtcdLeader { get; init; }
+
     public bool HasHost { get; init; }
 
     /// <summary>Whether a command that uses the API also queries a node's agent, so that --node makes sense.</summary>

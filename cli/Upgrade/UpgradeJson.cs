@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Cpctl.Cluster.UpgradeChecks;
+using Cpctl.Recovery.Rehearsal;
 using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.Cli.Upgrade;
@@ -11,5 +12,6 @@ namespace Cpctl.Cli.Upgrade;
     Converters = [typeof(UpgradeFindingConverter)]
 )]
 [JsonSerializable(typeof(UpgradeReport))]
+[JsonSerializable(typeof(RehearsalReport))]
 [JsonSerializable(typeof(SpecPreview))]
 internal sealed partial class UpgradeJson : JsonSerializerContext;

@@ -35,7 +35,7 @@ internal sealed class UpgradePlanHandler(CliServices services, ClusterChoice kub
             Etcd = spec.Etcd with { Version = etcdVersion ?? spec.Etcd.Version },
         };
 
-    private static void CheckForm(string? version, string? etcdVersion)
+    internal static void CheckForm(string? version, string? etcdVersion)
     {
         if (version is not null && !VersionRules.IsKubernetesVersion(version))
         {

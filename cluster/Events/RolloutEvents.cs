@@ -17,6 +17,7 @@ internal static class RolloutEvents
         var progress = after switch
         {
             RolloutStep.SetTarget => EventText.Normal(EventReasons.NodeTold, after.Reason),
+            RolloutStep.Paused { RehearsalReason: not null } => EventText.Warning(EventReasons.UpgradeHeld, after.Reason),
             RolloutStep.Paused => EventText.Normal(EventReasons.RolloutPaused, after.Reason),
             RolloutStep.Stopped => EventText.Warning(EventReasons.RolloutStopped, after.Reason),
             RolloutStep.Wait { Refusal: not DisruptionBlocker.None } => EventText.Normal(EventReasons.GateWaits, after.Reason),

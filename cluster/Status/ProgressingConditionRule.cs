@@ -20,6 +20,12 @@ internal static class ProgressingConditionRule
                 "the operator has just started to lead"
             ),
             { RevisionMismatch: { } why } => ConditionResult.True(ConditionTypes.Progressing, ConditionReasons.RevisionPending, why),
+            { Step: { RehearsalReason: { } reason } held } => new(
+                ConditionTypes.Progressing,
+                held is RolloutStep.Wait ? ConditionStatus.True : ConditionStatus.False,
+                reason,
+                held.Reason
+            ),
             { Step: RolloutStep.Settled } when Behind(inputs) is { Length: > 0 } names => RollingOut(inputs, $"{names} would be next"),
             { Step: RolloutStep.Settled, Problems.Count: > 0 } => ConditionResult.False(
                 ConditionTypes.Progressing,

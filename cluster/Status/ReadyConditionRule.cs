@@ -14,7 +14,7 @@ internal static class ReadyConditionRule
     {
         var waitsForAPerson =
             !spec.IsTrue ? spec
-            : progressing.Reason == ConditionReasons.RevisionFailed ? progressing
+            : progressing.Reason is ConditionReasons.RevisionFailed or ConditionReasons.ApprovalNeeded ? progressing
             : null;
         var obstacle = !available.IsTrue
             ? available

@@ -159,6 +159,12 @@ public static class MultiWriterDeclarations
                 + "Each agent writes its own key of `holders`. A drill by command adds its result",
         };
 
+    public static ControllerWriteScope Rehearsal { get; } =
+        new(["ControlPlane"], "cluster", ["status.upgrade.rehearsal"], "the latest rehearsal")
+        {
+            Sharing = "Only the node that rehearses writes it. Agents claim it by compare-and-swap",
+        };
+
     public static ControllerWriteScope Gate { get; } =
         new(
             ["etcd key"],

@@ -44,6 +44,9 @@ public static class AgentCapabilities
     /// </summary>
     public const string PortRewrite = "port-rewrite";
 
+    /// <summary>The capability of an agent to rehearse an upgrade that the operator holds.</summary>
+    public const string Rehearsal = "rehearsal";
+
     /// <summary>The capability of an agent to start a pod only if the kubelet can admit it without evicting another.</summary>
     public const string RoomCheck = "room-check";
 
@@ -61,6 +64,7 @@ public static class AgentCapabilities
         NodeKubelets,
         PlainLoaderName,
         PortRewrite,
+        Rehearsal,
         RoomCheck,
         UpgradeTrial,
     ];
@@ -94,6 +98,9 @@ public static class AgentCapabilities
 
     public static bool LacksContinuousBackup(ControlPlaneNode node) =>
         ReportedCapabilities(node) is { } told && !told.Contains(ContinuousBackup, StringComparer.Ordinal);
+
+    internal static bool LacksRehearsal(ControlPlaneNode node) =>
+        ReportedCapabilities(node) is { } told && !told.Contains(Rehearsal, StringComparer.Ordinal);
 
     internal static bool LacksCapacityCheck(ControlPlaneNode node) =>
         ReportedCapabilities(node) is { } told && !told.Contains(RoomCheck, StringComparer.Ordinal);

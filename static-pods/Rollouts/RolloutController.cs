@@ -9,6 +9,7 @@ using Cpctl.Etcd.Observation;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Revisions;
 using Cpctl.StaticPods.RevisionStorage;
 using Microsoft.Extensions.Logging;
@@ -174,9 +175,14 @@ public sealed partial class RolloutController : ControlPlaneController
         return state with
         {
             Trial = RevisionCanaryFactory.Of(state, controlPlane, current, _revisions.Find, Time.GetUtcNow()),
-            UpdateDelay = AutoUpdateThrottle.ForRollout(controlPlane, state.Done, Time.GetUtcNow()) ?? BackupDelay?.Invoke(controlPlane),
+            UpdateDelay =
+                AutoUpdateThrottle.ForRollout(controlPlane, state.Done, Time.GetUtcNow())
+                ?? RehearsalHold.ForRollout(controlPlane, state, VersionOf, current, Time.GetUtcNow())
+                ?? BackupDelay?.Invoke(controlPlane),
             LatestEtcd = state.Outdated.Any(state.RestartsEtcd) ? _revisions.EtcdOf(latest) : null,
         };
+
+        string? VersionOf(long number) => _revisions.Find(number) is { } revision ? NodeSettings.Of(revision).BinaryVersion : null;
     }
 
     /// <summary>Sets spec.allowedRestart, without which no agent carries out a restart, a reboot or a machine configuration.</summary>

@@ -169,6 +169,9 @@ public abstract record RolloutStep(string Reason)
     /// <summary>The request for permission to disrupt a node that this rollout step needs; null if the step disrupts no node.</summary>
     public DisruptionRequest? Claim { get; init; }
 
+    /// <summary>The reason of the Progressing condition while <see cref="RehearsalHold"/> holds the rollout; otherwise null.</summary>
+    public string? RehearsalReason { get; init; }
+
     public sealed record Settled() : RolloutStep("every node runs the latest revision");
 
     public sealed record SetTarget(string Node, long Revision, string Reason) : RolloutStep(Reason);

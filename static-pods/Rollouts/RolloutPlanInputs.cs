@@ -35,7 +35,7 @@ internal sealed record RolloutPlanInputs
     /// </summary>
     public CanaryTracker? Trial { get; init; }
 
-    /// <summary>The wait or pause that an automatic update or a backup imposes before the next node may change; null for none.</summary>
+    /// <summary>The wait or pause that an update, a rehearsal or a backup imposes before the next node changes; null for none.</summary>
     public RolloutStep? UpdateDelay { get; init; }
 
     /// <summary>How many nodes have successfully applied the latest revision.</summary>

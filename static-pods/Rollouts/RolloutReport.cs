@@ -58,7 +58,7 @@ public enum RolloutPhase
     [JsonStringEnumMemberName("paused")]
     Paused,
 
-    /// <summary>The latest revision failed on a node, and is assigned to no other.</summary>
+    /// <summary>The latest revision failed on a node or in its rehearsal, and is assigned to no other node.</summary>
     [JsonStringEnumMemberName("failed")]
     Failed,
 

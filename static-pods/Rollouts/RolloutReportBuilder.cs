@@ -31,6 +31,11 @@ public static class RolloutReportBuilder
         if (phase == RolloutPhase.Paused && !IsHeld(controlPlane, now))
             (phase, reason) = (RolloutPhase.RollingOut, "the rollout is no longer paused");
 
+        // An upgrade that needs a person ends the wait like a failure. The condition can be stale after an approval or a new rehearsal.
+        var isRehearsed = phase == RolloutPhase.RollingOut && progressing?.Reason == ConditionReasons.ApprovalNeeded;
+        if (isRehearsed && RehearsalHold.Of(controlPlane, controlPlane.Spec.BinaryVersion, nodes, "", now)?.Reason == progressing!.Reason)
+            phase = RolloutPhase.Failed;
+
         if (
             phase == RolloutPhase.Complete
             && nodes.FirstOrDefault(node =>
@@ -55,7 +60,7 @@ public static class RolloutReportBuilder
             phase,
             reason,
             PauseAnnotation.IsRolloutPaused(controlPlane),
-            [.. nodes.Select(node => Of(node, latest, isSpecInvalid ? PhaseOf(progressing) : phase, now))]
+            [.. nodes.Select(node => Of(node, latest, isSpecInvalid || isRehearsed ? PhaseOf(progressing) : phase, now))]
         )
         {
             IsSpecInvalid = isSpecInvalid,
@@ -99,7 +104,7 @@ public static class RolloutReportBuilder
         progressing switch
         {
             null or { Status: ConditionStatus.Unknown } or { Reason: ConditionReasons.RevisionPending } => RolloutPhase.Pending,
-            { Status: ConditionStatus.True } => RolloutPhase.RollingOut,
+            { Status: ConditionStatus.True } or { Reason: ConditionReasons.ApprovalNeeded } => RolloutPhase.RollingOut,
             { Reason: ConditionReasons.Paused } => RolloutPhase.Paused,
             { Reason: ConditionReasons.RevisionFailed } => RolloutPhase.Failed,
             _ => RolloutPhase.Complete,

@@ -143,7 +143,7 @@ public sealed partial class UpdateController : ControlPlaneController
         var (all, now) = (_caches.Nodes.List(), Time.GetUtcNow());
         var nodes = RolloutNodeList.Read(all, controlPlane, now);
         var workers = WorkerSettingsRollout.Of(controlPlane, _caches.Pools.List(), all, _caches.KubeNodes.List(), now);
-        return new UpdateDecisionInput
+        var situation = new UpdateDecisionInput
         {
             ControlPlane = controlPlane,
             Status = known,
@@ -156,6 +156,7 @@ public sealed partial class UpdateController : ControlPlaneController
             Nodes = nodes.Count,
             Now = now,
         };
+        return situation with { Rehearsal = UpdateDecision.Rehearsal(situation, all) };
     }
 
     /// <summary>

@@ -1,5 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
+using Cpctl.StaticPods.Rollouts;
+using Cpctl.Updates.Releases;
 
 namespace Cpctl.Updates.Automatic;
 
@@ -23,9 +25,21 @@ internal static class UpdateDecision
 
         // Advance the running update. Once only its kubelets are left, which can take days, a later patch release may replace it.
         var next = RunningUpdateDecision.Next(status, situation);
-        return next.Target == target && MayChoose(situation) && Choose(status, situation) is var chosen && chosen.Target != target
-            ? chosen
-            : next;
+        if (next.Target != target || !MayChoose(situation))
+            return next;
+        var chosen = Choose(status, situation);
+        return chosen.Target != target || RehearsalHold.IsReason(chosen.Blocked?.Reason) ? chosen : next;
+    }
+
+    /// <summary>Returns the rehearsal that the next release waits for; null for none, as when only etcd or cpctl would change.</summary>
+    public static UpdateObstacle? Rehearsal(UpdateDecisionInput situation, IEnumerable<ControlPlaneNode> nodes)
+    {
+        var controlPlane = situation.ControlPlane;
+        if (situation.Release is not { } release || !EffectiveSpec.IsLater(release.Kubernetes, controlPlane.Spec.BinaryVersion))
+            return null;
+        var status = (controlPlane.Status ?? new()) with { Updates = situation.Status with { Available = Describe(release) } };
+        const string otherwise = "a newer release in the channel is rehearsed afresh";
+        return RehearsalHold.Of(controlPlane with { Status = status }, release.Kubernetes, nodes, otherwise, situation.Now);
     }
 
     /// <summary>Whether the controller may choose a new release: no update is running, and no cluster verification is due.</summary>
@@ -53,6 +67,10 @@ internal static class UpdateDecision
             return status;
 
         var obstacles = UpdateObstacles.Of(situation, release).ToArray();
+
+        // Ask for a rehearsal only when nothing else is in the way, so that its data is fresh. Report harm before all other obstacles.
+        if (situation.Rehearsal is { } hold && (obstacles.Length == 0 || hold.Reason == ConditionReasons.ApprovalNeeded))
+            obstacles = [hold, .. obstacles];
         return obstacles.Length > 0
             ? status with
             {
@@ -74,5 +92,6 @@ internal static class UpdateDecision
             Etcd = release.Etcd,
             Cpctl = release.Cpctl,
             SecurityFixes = release.SecurityFixes,
+            Images = ReleaseImage.Pins(release),
         };
 }

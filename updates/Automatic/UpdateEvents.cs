@@ -30,6 +30,9 @@ internal static class UpdateEvents
             yield return EventText.Normal(EventReasons.UpdateFound, $"release {ReleaseFormatter.Of(available)} is available");
         }
 
+        if (after.Blocked is { Reason: ConditionReasons.ApprovalNeeded } held && before?.Blocked?.Reason != held.Reason)
+            yield return EventText.Warning(EventReasons.UpgradeHeld, held.Message);
+
         if (after.Target is not { } target)
             yield break;
         if (target.CompletedAt is null && target.SetAt != before?.Target?.SetAt)

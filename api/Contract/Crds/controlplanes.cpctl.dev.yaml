@@ -2343,6 +2343,12 @@ spec:
                         items:
                           type: string
                           description: Identifier of a vulnerability.
+                      images:
+                        type: array
+                        description: Its pinned images.
+                        items:
+                          type: string
+                          description: A component and its digest.
                   blocked:
                     type: object
                     description: What prevents the update; absent if nothing does.

@@ -49,6 +49,9 @@ public sealed record AvailableRelease
     public string? Cpctl { get; set; }
 
     public IReadOnlyList<string> SecurityFixes { get; set; } = [];
+
+    /// <summary>The pinned images, as in <see cref="UpdateTarget.Images"/>. A rehearsal of the release runs these.</summary>
+    public IReadOnlyList<string> Images { get; set; } = [];
 }
 
 public sealed record UpdateObstacle

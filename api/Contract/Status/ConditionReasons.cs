@@ -77,6 +77,10 @@ public static class ConditionReasons
     public const string ReleaseAvailable = "ReleaseAvailable";
     public const string ReleaseInstalling = "ReleaseInstalling";
 
+    // Reasons of the conditions Progressing and UpdateBlocked.
+    public const string Rehearsing = "Rehearsing";
+    public const string ApprovalNeeded = "ApprovalNeeded";
+
     // Reasons of the condition UpdateBlocked.
     public const string IndexUnusable = "IndexUnusable";
     public const string ReleaseFailed = "ReleaseFailed";

@@ -26,6 +26,7 @@ public static class EventReasons
     public const string EndpointReachable = "EndpointReachable";
     public const string EndpointUnreachable = "EndpointUnreachable";
     public const string UpdateFound = "UpdateFound";
+    public const string UpgradeHeld = "UpgradeHeld";
     public const string UpdateBegun = "UpdateBegun";
     public const string UpdateInstalled = "UpdateInstalled";
     public const string UpdateFailed = "UpdateFailed";

@@ -1,6 +1,7 @@
 using Cpctl.KubeClient.Runtime;
 using Cpctl.Recovery.Agents;
 using Cpctl.Recovery.Continuous;
+using Cpctl.Recovery.Rehearsal;
 
 namespace Cpctl.Cli.Tests.Operator;
 
@@ -83,6 +84,7 @@ internal static class OtherWriters
                 MultiWriterDeclarations.NodeReboot,
                 MultiWriterDeclarations.Backups,
                 MultiWriterDeclarations.BackupStatus,
+                MultiWriterDeclarations.Rehearsal,
                 MultiWriterDeclarations.BootstrapTokens,
                 MultiWriterDeclarations.ProvidedAuthority,
                 MultiWriterDeclarations.Gate,
@@ -115,6 +117,7 @@ internal static class OtherWriters
                 MultiWriterDeclarations.Gate,
                 .. BackupAgent.Declaration.Writes,
                 .. ContinuousBackup.Declaration.Writes,
+                .. RehearsalAgent.Declaration.Writes,
             ]
         );
 }

@@ -1,0 +1,31 @@
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Cli.Upgrade;
+
+/// <summary><c>cpctl upgrade approve</c>: lets the upgrade that a rehearsal holds go on.</summary>
+internal static class UpgradeApproveHandler
+{
+    public static async Task<int> RunAsync(IKubernetesClient api, TextWriter output, bool dryRun, CancellationToken cancellationToken)
+    {
+        var controlPlane = await new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken);
+        if (RehearsalHold.HeldVersion(controlPlane) is not { } version)
+        {
+            await output.WriteLineAsync("nothing to approve: no upgrade waits for a rehearsal");
+            return (int)ExitCode.Done;
+        }
+
+        var approval = RehearsalHold.Approval(RehearsalHold.Candidate(controlPlane, version));
+        var annotations = new JsonObject { [RehearsalHold.ApprovalAnnotation] = approval };
+        var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
+        if (!dryRun)
+            await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
+        await output.WriteLineAsync(
+            dryRun ? $"would approve the upgrade to {version}" : $"approved the upgrade to {version}; follow it with `cpctl status --watch`"
+        );
+        return (int)ExitCode.Done;
+    }
+}

@@ -1,0 +1,79 @@
+using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.Cli.Services;
+using Cpctl.Cli.Terminal;
+using Cpctl.KubeClient;
+using Cpctl.NodeLocal;
+using Cpctl.Recovery.Rehearsal;
+using Cpctl.StaticPods.ExtraFiles;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Cli.Upgrade;
+
+/// <summary><c>cpctl upgrade rehearse</c> on a control-plane node. In a cluster of cpctl, it keeps the result in the status.</summary>
+internal sealed class UpgradeRehearseHandler(CliServices services)
+{
+    public async Task<int> RunAsync(string version, OutputFormat format, CancellationToken cancellationToken)
+    {
+        UpgradePlanHandler.CheckForm(version, etcdVersion: null);
+        var report = await ApiErrorTranslator.ExplainAsync(() => RehearseAsync(version, cancellationToken));
+        if (format == OutputFormat.Table)
+            await services.Console.Out.WriteAsync(RehearsalReportText.Of(report));
+        else
+            ResultWriter.Write(services.Console.Out, format, report, UpgradeJson.Default.RehearsalReport);
+        return (int)(report.IsHarmful ? ExitCode.Failed : ExitCode.Done);
+    }
+
+    /// <summary>Refuses a version that no spec may step to. The rehearsal itself shows whether flags and gates work.</summary>
+    internal static void CheckStep(string? from, string version)
+    {
+        var (before, after) = (new ControlPlaneSpec { Version = from ?? version }, new ControlPlaneSpec { Version = version });
+        var problems = ControlPlaneRules.Check(after).Concat(ControlPlaneRules.CheckChange(before, after));
+        if (problems.FirstOrDefault(one => one.Path == "spec.version") is { } problem)
+            throw new CpctlException(ExitCode.Refused, $"the upgrade is refused: {problem.What}", problem.Why, problem.Remedy);
+    }
+
+    /// <summary>Returns the request for a spec, with the files that it takes from Secrets and ConfigMaps.</summary>
+    internal async Task<RehearsalRequest> RequestAsync(IKubernetesClient api, ControlPlaneSpec spec, CancellationToken cancellationToken)
+    {
+        var files = await FileSourceReader.ReadAsync(api, spec, cancellationToken);
+        return files.Problems is [var problem, ..]
+            ? throw new CpctlException(ExitCode.Refused, $"{problem.Path}: {problem.What}", problem.Why, problem.Remedy)
+            : new RehearsalRequest(services, spec.Version) { Spec = spec, SourcedFiles = files.Files };
+    }
+
+    private async Task<RehearsalReport> RehearseAsync(string version, CancellationToken cancellationToken)
+    {
+        var (error, time) = (services.Console.Error, services.Time);
+        if (ClusterConnection.ThisNode(services.Paths) is not { Role: NodeRole.ControlPlane } node)
+        {
+            // This is a node of kubeadm, or else the rehearsal explains why it can't run here.
+            var image = KubeadmNode.TryRead(services.Paths, services.Host)?.ApiServer?.Image;
+            CheckStep(image is null ? null : ImageTag.Of(image), version);
+            return await UpgradeRehearsal.RunAsync(new RehearsalRequest(services, version), error.WriteLine, cancellationToken);
+        }
+
+        // Ignore $KUBECONFIG, which may lead to another cluster than the one whose data this node has.
+        using var api = ClusterConnection.Open(services, new ClusterChoice(services.Paths.AdminKubeconfig));
+        var controlPlane = await new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken);
+        var from = controlPlane.Status?.Version ?? controlPlane.Spec.Version;
+        CheckStep(from, version);
+        var candidate = RehearsalHold.Candidate(controlPlane, version);
+        var begun = RehearsalRecorder.Begun(candidate, from, node.Name, time.GetUtcNow());
+        var request = await RequestAsync(api, candidate, cancellationToken);
+        var report = await UpgradeRehearsal.RunAsync(request, error.WriteLine, cancellationToken);
+        try
+        {
+            var result = RehearsalRecorder.Finished(begun, report.Findings, time.GetUtcNow());
+            await RehearsalRecorder.WriteAsync(api, result, seen: null, cancellationToken);
+        }
+        catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
+        {
+            await error.WriteLineAsync($"warning: the result could not be kept in the cluster's status: {e.Message}");
+        }
+
+        return report;
+    }
+}

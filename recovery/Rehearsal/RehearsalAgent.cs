@@ -1,0 +1,114 @@
+using Cpctl.Agent;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient.Runtime;
+using Cpctl.Recovery.Destinations;
+using Cpctl.StaticPods.Rollouts;
+
+namespace Cpctl.Recovery.Rehearsal;
+
+/// <summary>
+/// Rehearses the upgrade that the operator holds. Every control-plane agent runs this controller, and the first that claims the status by
+/// compare-and-swap does the work. etcd's leader and a node that has failed wait longer, so that the others go first.
+/// </summary>
+/// <param name="rehearse">Rehearses a spec on this node, and returns the findings.</param>
+public sealed class RehearsalAgent(
+    AgentControllerContext context,
+    Func<ControlPlaneSpec, CancellationToken, Task<IReadOnlyList<RehearsalFinding>>> rehearse,
+    TimeProvider time
+) : IController
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
+
+    /// <summary>The time limit of a rehearsal, after which another node takes over from one that has died.</summary>
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
+
+    /// <summary>The head start that etcd's leader gives the other nodes, and the first pause after a failure.</summary>
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(30);
+
+    /// <summary>The settings whose rehearsal last failed on this node, and how often.</summary>
+    private (string? Hash, int Count) _failures;
+
+    private long? _dueSince;
+
+    public static ControllerAccessDeclaration Declaration { get; } =
+        new("rehearsal", Reads: ["Secret", "ConfigMap"], Writes: [MultiWriterDeclarations.Rehearsal]);
+
+    public string Name => Declaration.Name;
+
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new PeriodicLoop(Name, time) { Limit = Limit * 2 }.RunAsync(RoundAsync, Interval, cancellationToken);
+
+    internal async Task RoundAsync(CancellationToken cancellationToken)
+    {
+        if (context.ControlPlane is not { Status: { } status } stored)
+            return;
+        var (controlPlane, node, now) = (EffectiveSpec.Of(stored), context.Node.Name, time.GetUtcNow());
+        var seen = stored.Metadata.ResourceVersion;
+
+        // A rehearsal never outlasts its round, so one that is still recorded as running on this node was interrupted.
+        if (status.Upgrade?.Rehearsal is { Phase: RehearsalPhases.Running } lost && lost.Node == node)
+        {
+            await ReportAsync(RehearsalRecorder.Failed(lost, "the agent was interrupted", now), seen, cancellationToken);
+            return;
+        }
+
+        if (Due(controlPlane, now) is not { } candidate)
+        {
+            _dueSince = null;
+            return;
+        }
+
+        // Keep the reason of the last failure, so that it stays visible during the next attempt.
+        var begun = RehearsalRecorder.Begun(candidate, status.Version, node, now);
+        begun.Message = RehearsalHold.Latest(controlPlane, candidate, now)?.Message;
+        var failures = _failures.Hash == begun.SpecHash ? _failures.Count : 0;
+        var isLeader = status.Etcd?.Members is { Count: > 1 } members && members.Any(member => member.IsLeader && member.Name == node);
+        var delay = (failures > 0 ? Backoff.Delay(failures - 1, Pause, Limit) : TimeSpan.Zero) + (isLeader ? Pause : TimeSpan.Zero);
+        _dueSince ??= time.GetTimestamp();
+        if (time.GetElapsedTime(_dueSince.Value) < delay)
+            return;
+
+        if (await RehearsalRecorder.WriteAsync(context.Client, begun, seen, cancellationToken))
+            await ReportAsync(await RehearseAsync(candidate, begun, cancellationToken), seen: null, cancellationToken);
+    }
+
+    /// <summary>Returns the spec that is held, has no result, and is not being rehearsed by a node; null for none.</summary>
+    private static ControlPlaneSpec? Due(ControlPlane controlPlane, DateTimeOffset now)
+    {
+        var isTaken = controlPlane.Status?.Upgrade?.Rehearsal is { Phase: RehearsalPhases.Running } other && now - other.StartedAt < Limit;
+        if (isTaken || RehearsalHold.HeldVersion(controlPlane) is not { } version)
+            return null;
+
+        // After an edit, the operator's report is still about the previous spec for a moment.
+        var candidate = RehearsalHold.Candidate(controlPlane, version);
+        return
+            RolloutReportBuilder.PendingGeneration(controlPlane) is not null
+            || RehearsalHold.Latest(controlPlane, candidate, now)?.Phase is RehearsalPhases.Passed or RehearsalPhases.Harmful
+            ? null
+            : candidate;
+    }
+
+    private async Task<RehearsalStatus> RehearseAsync(ControlPlaneSpec spec, RehearsalStatus begun, CancellationToken cancellationToken)
+    {
+        using var deadline = new CancellationTokenSource(Limit, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
+        try
+        {
+            return RehearsalRecorder.Finished(begun, await rehearse(spec, either.Token), time.GetUtcNow());
+        }
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+        {
+            var why = deadline.IsCancellationRequested ? $"it took over {Limit.TotalMinutes:0} minutes" : BackupFailureText.Why(e);
+            return RehearsalRecorder.Failed(begun, why ?? e.Message, time.GetUtcNow());
+        }
+    }
+
+    private async Task ReportAsync(RehearsalStatus result, string? seen, CancellationToken cancellationToken)
+    {
+        _dueSince = null;
+        if (!await RehearsalRecorder.WriteAsync(context.Client, result, seen, cancellationToken))
+            return;
+        var before = _failures.Hash == result.SpecHash ? _failures.Count : 0;
+        _failures = (result.SpecHash, result.Phase == RehearsalPhases.Failed ? before + 1 : 0);
+    }
+}

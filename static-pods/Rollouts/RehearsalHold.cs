@@ -1,0 +1,148 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.StaticPods.NodeObjects;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.StaticPods.Rollouts;
+
+/// <summary>
+/// Decides whether an upgrade of Kubernetes waits for its rehearsal. An edit waits in the rollout. An automatic update waits before it
+/// begins, so that it blocks no other change. The operator only reports the wait, which is the agents' signal to rehearse. Every method
+/// takes a ControlPlane with its effective spec. Pure.
+/// </summary>
+public static class RehearsalHold
+{
+    /// <summary>The annotation that <c>cpctl upgrade approve</c> sets. Its value names one version with one set of settings.</summary>
+    public const string ApprovalAnnotation = "cpctl.dev/upgrade-approved";
+
+    /// <summary>How long a result counts. The cluster's data changes meanwhile.</summary>
+    private static readonly TimeSpan ResultLifetime = TimeSpan.FromDays(1);
+
+    /// <summary>Returns what an upgrade to this version waits for; null if its rehearsal has passed or a user has approved it.</summary>
+    /// <param name="otherwise">A clause that tells the user's alternative to an approval.</param>
+    public static UpdateObstacle? Of(
+        ControlPlane controlPlane,
+        string version,
+        IEnumerable<ControlPlaneNode> nodes,
+        string otherwise,
+        DateTimeOffset now
+    )
+    {
+        var spec = Candidate(controlPlane, version);
+        if (controlPlane.Metadata.Annotations?.GetValueOrDefault(ApprovalAnnotation) == Approval(spec))
+            return null;
+
+        var ways = $"(`cpctl upgrade approve` lets the upgrade go on anyway; {otherwise})";
+        return Latest(controlPlane, spec, now) switch
+        {
+            { Phase: RehearsalPhases.Passed } => null,
+            { Phase: RehearsalPhases.Harmful } result => NeedsApproval($"the rehearsal of {version} found harm: {result.Message} {ways}"),
+            _ when nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).All(AgentCapabilities.LacksRehearsal) => NeedsApproval(
+                $"{version} can't be rehearsed: the agents are too old, so upgrade cpctl first {ways}"
+            ),
+            { Message: { } why } => Waits($"the rehearsal of {version} could not be done, and is tried again: {why} {ways}"),
+            { Node: { } node } => Waits($"{node} rehearses the upgrade to {version} on a copy of the data"),
+            _ => Waits($"the upgrade to {version} waits for a node to rehearse it"),
+        };
+
+        static UpdateObstacle Waits(string message) => new() { Reason = ConditionReasons.Rehearsing, Message = message };
+
+        static UpdateObstacle NeedsApproval(string message) => new() { Reason = ConditionReasons.ApprovalNeeded, Message = message };
+    }
+
+    /// <summary>Returns the version that the operator reports as held; null for none.</summary>
+    public static string? HeldVersion(ControlPlane controlPlane) =>
+        controlPlane.Status?.Conditions.Any(one => one.Type == ConditionTypes.Progressing && IsReason(one.Reason)) == true
+            ? controlPlane.Spec.BinaryVersion
+        : controlPlane.Status?.Updates is { } updates && IsReason(updates.Blocked?.Reason) ? updates.Available?.Kubernetes
+        : null;
+
+    public static bool IsReason(string? reason) => reason is ConditionReasons.Rehearsing or ConditionReasons.ApprovalNeeded;
+
+    /// <summary>
+    /// Returns the spec with which a version is rehearsed. An image with its own name gets the version as its tag, and the release that an
+    /// automatic update would install keeps its digests.
+    /// </summary>
+    public static ControlPlaneSpec Candidate(ControlPlane controlPlane, string version)
+    {
+        var (spec, release) = (controlPlane.Spec, controlPlane.Status?.Updates?.Available);
+        var isAutomatic =
+            spec.Updates is { Automatic: not AutomaticUpdates.None }
+            && release?.Kubernetes == version
+            && EffectiveSpec.IsLater(version, spec.BinaryVersion);
+        return spec.WithTrialVersion(null) with
+        {
+            Version = version,
+            Images = spec.Images with
+            {
+                ApiServer = Image(ComponentNames.ApiServer, spec.Images.ApiServer),
+                ControllerManager = Image(ComponentNames.ControllerManager, spec.Images.ControllerManager),
+            },
+        };
+
+        string Image(string component, string? named)
+        {
+            var usual = $"{spec.ImageRepository}/{component}";
+            return named is not null && EffectiveSpec.IsSame(ImageTag.Of(named), version) ? named
+                : named is not null && ImageTag.Repository(named) != usual ? $"{ImageTag.Repository(named)}:{version}"
+                : $"{usual}:{version}{(isAutomatic ? EffectiveSpec.DigestOf(component, release!.Images) : null)}";
+        }
+    }
+
+    /// <summary>Hashes the settings of a <see cref="Candidate"/> on which the result of its rehearsal depends.</summary>
+    public static string Hash(ControlPlaneSpec candidate)
+    {
+        var all = JsonSerializer.SerializeToNode(candidate, ApiJson.Default.ControlPlaneSpec)!;
+        var settings = $"{all["apiServer"]?.ToJsonString()} {all["controllerManager"]?.ToJsonString()}";
+        var text = $"{candidate.Images.ApiServer} {candidate.Images.ControllerManager} {settings}";
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..16];
+    }
+
+    /// <summary>The value of <see cref="ApprovalAnnotation"/> that approves a <see cref="Candidate"/>.</summary>
+    public static string Approval(ControlPlaneSpec candidate) => $"{candidate.Version}/{Hash(candidate)}";
+
+    /// <summary>Returns the rehearsal in the status if it is recent and of this <see cref="Candidate"/>; otherwise null.</summary>
+    public static RehearsalStatus? Latest(ControlPlane controlPlane, ControlPlaneSpec candidate, DateTimeOffset now) =>
+        controlPlane.Status?.Upgrade?.Rehearsal is { } last
+        && last.Version == candidate.Version
+        && last.SpecHash == Hash(candidate)
+        && now - last.StartedAt < ResultLifetime
+            ? last
+            : null;
+
+    /// <summary>
+    /// Returns the step that holds the latest revision; null if the next node may begin. Only a version that is later than all that nodes
+    /// run or were told is held, so an upgrade that has begun, a return to an older version and a first install never are.
+    /// </summary>
+    /// <param name="versionOf">The release of a revision's API server; null if the revision is gone.</param>
+    internal static RolloutStep? ForRollout(
+        ControlPlane controlPlane,
+        RolloutPlanInputs state,
+        Func<long, string?> versionOf,
+        IEnumerable<ControlPlaneNode> nodes,
+        DateTimeOffset now
+    )
+    {
+        var (isAsked, rehearsed) = (controlPlane.Spec.Upgrade?.Rehearse == true, controlPlane.Status?.Upgrade?.Rehearsal?.Version);
+        if ((!isAsked && rehearsed is null) || versionOf(state.Latest) is not { } version)
+            return null;
+        var serving = state.Nodes.Where(node => !node.IsNew);
+        var running = serving.SelectMany(node => new[] { node.Target, node.LastGood!.Value }).Select(versionOf).OfType<string>().ToList();
+        if (running.Count == 0 || !running.TrueForAll(one => EffectiveSpec.IsLater(version, one)))
+            return null;
+
+        // An edit gets its revision a moment later, or never if it is invalid. It must not release the revision that it replaces.
+        if (version != controlPlane.Spec.BinaryVersion)
+            return isAsked || rehearsed == version ? new RolloutStep.Wait($"the spec no longer asks for {version}") : null;
+
+        if (!isAsked || Of(controlPlane, version, nodes, $"to cancel it, set spec.version to {running[0]}", now) is not { } hold)
+            return null;
+        RolloutStep step =
+            hold.Reason == ConditionReasons.Rehearsing ? new RolloutStep.Wait(hold.Message) : new RolloutStep.Paused(hold.Message);
+        return step with { RehearsalReason = hold.Reason };
+    }
+}
