@@ -11,6 +11,8 @@ internal static class UpgradeCommand
         new("upgrade", "Check an upgrade before you start it, and end its trial.")
         {
             CreatePlan(services),
+            RehearsalCommands.Rehearse(services),
+            RehearsalCommands.Approve(services),
             TrialCommands.Commit(services),
             TrialCommands.Undo(services),
         };

@@ -18,6 +18,7 @@ public sealed class OptionNameTests : IDisposable
     [InlineData("bootstrap -c /nonexistent.yaml", "bootstrap -f /nonexistent.yaml")]
     [InlineData("bootstrap --config=/nonexistent.yaml", "bootstrap --filename /nonexistent.yaml")]
     [InlineData("config validate /nonexistent.yaml", "config validate -f /nonexistent.yaml")]
+    [InlineData("upgrade rehearse --version nonexistent", "upgrade rehearse --kubernetes nonexistent")]
     [InlineData("upgrade plan --version nonexistent", "upgrade plan --kubernetes nonexistent")]
     [InlineData("backup open b --for nonexistent", "backup open b --ttl nonexistent")]
     public async Task FormerName_DoesWhatTheNewOneDoes(string former, string line)

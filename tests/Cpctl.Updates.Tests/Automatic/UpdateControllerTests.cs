@@ -21,6 +21,7 @@ public sealed class UpdateControllerTests
     private readonly List<Release> _releases = [];
     private long _sequence = 1;
     private int _verifications;
+    private string _rehearsal = RehearsalPhases.Passed;
 
     public UpdateControllerTests() =>
         _cluster = new FakeCluster(
@@ -111,7 +112,7 @@ public sealed class UpdateControllerTests
     {
         await SettleAsync(1);
         Publish("v1.20.3");
-        await ReconcileAsync(looks: 1);
+        await ReconcileAsync(looks: 2);
         await _cluster.ReconcileRevisionsAsync();
 
         Assert.Equal((1, 1), await TargetsAsync());
@@ -163,6 +164,69 @@ public sealed class UpdateControllerTests
 
         Assert.Null(_cluster.ControlPlane.Status!.Updates);
         Assert.Equal("v1.20.2", NodeSettings.Of(_cluster.Revisions()[^1]).Version);
+    }
+
+    [Theory]
+    [InlineData(RehearsalPhases.Harmful, ConditionReasons.ApprovalNeeded, 1)]
+    [InlineData(RehearsalPhases.Failed, ConditionReasons.Rehearsing, 0)]
+    public async Task Reconcile_RehearsalDoesNotPass_MakesNoRevisionUntilApproved(string phase, string reason, int warnings)
+    {
+        await SettleAsync(1);
+        _rehearsal = phase;
+        Publish("v1.20.3");
+        await ReconcileAsync();
+        await _cluster.ReconcileRevisionsAsync();
+
+        Assert.Single(_cluster.Revisions());
+        Assert.Equal(reason, Updates.Blocked?.Reason);
+        Assert.Contains("what it found (`cpctl upgrade approve`", Updates.Blocked!.Message, StringComparison.Ordinal);
+        Assert.Equal(warnings, _cluster.Kubernetes.EventReasons.Count(one => one == EventReasons.UpgradeHeld));
+
+        Approve("v1.20.3");
+        await ReconcileAsync();
+        Assert.Equal("v1.20.3", Updates.Target?.Name);
+    }
+
+    [Fact]
+    public async Task Reconcile_HarmfulReleaseThenANewerOne_RehearsesAndInstallsThat()
+    {
+        await SettleAsync(1);
+        _rehearsal = RehearsalPhases.Harmful;
+        Publish("v1.20.3");
+        await ReconcileAsync();
+
+        _rehearsal = RehearsalPhases.Passed;
+        Publish("v1.20.4");
+        await ReconcileAsync();
+
+        Assert.Equal(("v1.20.4", "v1.20.4"), (Updates.Target?.Name, _cluster.ControlPlane.Status!.Upgrade!.Rehearsal!.Version));
+    }
+
+    [Fact]
+    public async Task Rollout_OfAnEditWhoseRehearsalFindsHarm_FailsTheWatchUntilApproved()
+    {
+        await SettleAsync(1);
+        _rehearsal = RehearsalPhases.Harmful;
+        _cluster.SetSpec(_cluster.ControlPlane.Spec with { Version = "v1.20.3", Upgrade = new() { Rehearse = true } });
+        await _cluster.ReconcileRevisionsAsync();
+
+        Assert.Equal((RolloutPhase.RollingOut, 1L), await StepAsync());
+        Rehearse();
+        Assert.Equal((RolloutPhase.Failed, 1L), await StepAsync());
+        Assert.Contains(_cluster.ControlPlane.Status!.Conditions, one => one is { Type: "Stalled", Reason: "ApprovalNeeded" });
+        Approve("v1.20.3");
+        Assert.Equal(RolloutPhase.RollingOut, Phase());
+        Assert.Equal((RolloutPhase.RollingOut, 2L), await StepAsync());
+
+        async Task<(RolloutPhase, long)> StepAsync()
+        {
+            await _cluster.ReconcileRolloutAsync();
+            await _cluster.ReconcileStatusAsync();
+            return (Phase(), _cluster.Node("cp1").Spec.TargetRevision);
+        }
+
+        RolloutPhase Phase() =>
+            RolloutReportBuilder.Of(_cluster.ControlPlane, [_cluster.Node("cp1"), _cluster.Node("cp2")], _cluster.Time.GetUtcNow()).Phase;
     }
 
     private void Publish(string kubernetes) => _releases.Add(TestPublisher.Release(kubernetes, _cluster.Time.GetUtcNow()));
@@ -223,7 +287,36 @@ public sealed class UpdateControllerTests
             }
         );
         for (var check = 0; check < looks; check++)
+        {
             await _cluster.WithAsync(caches => LookAsync(caches, sources));
+            Rehearse();
+        }
+    }
+
+    /// <summary>Plays the agent that rehearses the version which the operator holds.</summary>
+    private void Rehearse()
+    {
+        var (stored, effective) = (_cluster.ControlPlane, EffectiveSpec.Of(_cluster.ControlPlane));
+        if (RehearsalHold.HeldVersion(effective) is not { } version)
+            return;
+        var result = new RehearsalStatus
+        {
+            Version = version,
+            SpecHash = RehearsalHold.Hash(RehearsalHold.Candidate(effective, version)),
+            Phase = _rehearsal,
+            StartedAt = _cluster.Time.GetUtcNow(),
+            Message = "what it found",
+        };
+        stored.Status!.Upgrade = new() { Rehearsal = result };
+        _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, stored);
+    }
+
+    private void Approve(string version)
+    {
+        var stored = _cluster.ControlPlane;
+        var approval = RehearsalHold.Approval(RehearsalHold.Candidate(EffectiveSpec.Of(stored), version));
+        var annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [RehearsalHold.ApprovalAnnotation] = approval };
+        _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, stored with { Metadata = stored.Metadata with { Annotations = annotations } });
     }
 
     private async Task LookAsync(ClusterCaches caches, UpdateDependencies sources)
