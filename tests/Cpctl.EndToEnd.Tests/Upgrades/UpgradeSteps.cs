@@ -1,0 +1,76 @@
+using System.Text.Json.Nodes;
+using Cpctl.DevCluster;
+using Cpctl.DevCluster.Nodes;
+using Cpctl.DevCluster.Processes;
+
+namespace Cpctl.EndToEnd.Tests.Upgrades;
+
+/// <summary>Steps that the tests of rehearsals and trials share.</summary>
+internal static class UpgradeSteps
+{
+    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(6);
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    /// <summary>Runs cpctl on this machine with only the node's kubeconfig, and logs its output.</summary>
+    public static async Task<CommandResult> FromWorkstationAsync(this Toolchain toolchain, Node node, string line)
+    {
+        var folder = TemporaryFolder.Create();
+        try
+        {
+            await node.CopyOutAsync("/etc/kubernetes/admin.conf", Path.Combine(folder.FullName, "admin.conf"), Cancellation);
+            Log.Progress.Say($"workstation $ cpctl {line}");
+            return await new Command(toolchain.Cpctl!.Path, $"{line} --kubeconfig admin.conf".Split(' '))
+            {
+                WorkingDirectory = folder.FullName,
+                OnLine = said => Log.Progress.Say($"workstation | {said}"),
+            }.RunAsync(Cancellation);
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    /// <summary>Waits until status.upgrade.rehearsal has ended for a version, and asserts its phase.</summary>
+    public static async Task<JsonNode> RehearsedAsync(this Node node, string version, string phase)
+    {
+        var rehearsal = await node.UntilAsync("rehearsal", $"{version} is rehearsed", status =>
+            (string?)status["version"] == version && (string?)status["phase"] != "Running"
+        );
+        Assert.True((string?)rehearsal["phase"] == phase, $"the rehearsal is not {phase}: {rehearsal}");
+        return rehearsal;
+    }
+
+    /// <summary>Waits until status.upgrade.trial has one of the phases.</summary>
+    public static Task<JsonNode> TrialIsAsync(this Node node, params string[] phases) =>
+        node.UntilAsync("trial", $"the trial is {phases[0]}", status => phases.Contains($"{status["phase"]}", StringComparer.Ordinal));
+
+    /// <summary>Asserts the release of every API server, and the minor version that it behaves as.</summary>
+    /// <param name="behavesAs">A release of the emulated minor version, or of the server's own.</param>
+    public static async Task ServeAsync(this IEnumerable<Node> nodes, string version, string behavesAs)
+    {
+        foreach (var node in nodes)
+        {
+            var served = JsonNode.Parse(await node.KubectlAsync($"-s https://{node.Address}:6443 get --raw /version"))!;
+            Log.Progress.Say($"{node.Name}: /version is {served.ToJsonString()}");
+            Assert.Equal(version, (string?)served["gitVersion"]);
+            Assert.Equal(behavesAs.Split('.')[1], (string?)(served["emulationMinor"] ?? served["minor"]));
+        }
+    }
+
+    private static async Task<JsonNode> UntilAsync(this Node node, string field, string what, Func<JsonNode, bool> holds)
+    {
+        JsonNode? status = null;
+        var told = "";
+        await Eventually.HoldsAsync(what, Limit, async () =>
+        {
+            status = (await node.ControlPlaneAsync())["status"]?["upgrade"]?[field];
+            var now = $"{field}: {status?.ToJsonString()}";
+            if (now != told)
+                Log.Progress.Say(told = now);
+            return status is not null && holds(status) ? null : now;
+        });
+        return status!;
+    }
+}
