@@ -101,10 +101,14 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
     }
 
     /// <summary>Runs a test whose new nodes have another release of Kubernetes.</summary>
-    public async Task WithKubernetesAsync(KubernetesRelease release, Func<Task> test)
+    public async Task WithKubernetesAsync(KubernetesRelease release, Func<Task> test) =>
+        await WithToolchainAsync(await Toolchain.WithKubernetesAsync(release, Log.Progress, TestContext.Current.CancellationToken), test);
+
+    /// <summary>Runs a test whose new nodes are made of another toolchain.</summary>
+    public async Task WithToolchainAsync(Toolchain toolchain, Func<Task> test)
     {
         var usual = Toolchain;
-        _toolchain = await usual.WithKubernetesAsync(release, Log.Progress, TestContext.Current.CancellationToken);
+        _toolchain = toolchain;
         try
         {
             await test();

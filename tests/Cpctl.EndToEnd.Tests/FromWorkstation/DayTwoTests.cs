@@ -71,6 +71,8 @@ public sealed class DayTwoTests(FreshNodes fresh)
     {
         var printed = await reader.FollowAsync(Page, "Upgrade Kubernetes");
 
+        Assert.Contains($"The rehearsal of {version} on a copy of the cluster", printed, StringComparison.Ordinal);
+
         // The patch release has no kubelet of its own, and these nodes have not got theirs from cpctl.
         Assert.Contains($"These kubelets are not {version}", printed, StringComparison.Ordinal);
         Assert.Equal(version, (string?)(await node.ControlPlaneAsync())["status"]!["version"]);

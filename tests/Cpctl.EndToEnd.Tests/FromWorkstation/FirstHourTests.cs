@@ -10,7 +10,7 @@ namespace Cpctl.EndToEnd.Tests.FromWorkstation;
 
 /// <summary>
 /// Runs the commands of the README and of docs/getting-started.md, from the package, on <see cref="FiveHosts"/>. Then it upgrades the
-/// cluster to the next minor version by an edit of the file. Images are on the hosts' disks, in place of a registry.
+/// cluster to the next minor version by an edit of the file and a commit. Images are on the hosts' disks, in place of a registry.
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
@@ -25,7 +25,7 @@ public sealed class FirstHourTests(FreshNodes fresh)
         timeout 60 cpctl status > status 2>&1
         """;
 
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -72,9 +72,15 @@ public sealed class FirstHourTests(FreshNodes fresh)
 
         var printed = await reader.RunAsync("cpctl apply -f cluster.yaml");
 
-        Assert.Contains("The rollout is complete.", printed, StringComparison.Ordinal);
-        Assert.Equal(next, (string?)(await hosts.Firewalld.ControlPlaneAsync())["status"]!["version"]);
+        Assert.Contains("The upgrade is on trial", printed, StringComparison.Ordinal);
+        await hosts.Firewalld.RehearsedAsync(next, "Passed");
+        await new[] { hosts.Firewalld }.ServeAsync(next, old);
+        await WorksAsync(reader, hosts, old);
+
+        await reader.RunAsync("cpctl upgrade commit");
+
         await WorksAsync(reader, hosts, next);
+        Assert.Equal(next, (string?)(await hosts.Firewalld.ControlPlaneAsync())["status"]!["version"]);
         await reader.RunAsync("cpctl status");
     }
 

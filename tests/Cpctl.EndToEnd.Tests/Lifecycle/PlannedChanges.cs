@@ -37,7 +37,7 @@ internal static class PlannedChanges
         }
     }
 
-    /// <summary>Publishes a patch release of Kubernetes and cpctl, and waits until the cluster has installed it by itself.</summary>
+    /// <summary>Publishes a patch release of Kubernetes and cpctl, and waits until the cluster has rehearsed and installed it.</summary>
     public static async Task UpdateAutomaticallyAsync(this LongLivedCluster cluster)
     {
         var toolchain = cluster.Machines.Toolchain;
@@ -54,6 +54,7 @@ internal static class PlannedChanges
         };
         await cluster.ApplyAsync();
 
+        await cluster.First.RehearsedAsync(release.Version, "Passed");
         await Eventually.HoldsAsync($"{release.Version} is installed", LongLivedCluster.Limit, async () =>
         {
             var updates = (await cluster.First.ControlPlaneAsync())["status"]!["updates"];

@@ -133,15 +133,6 @@ public sealed class AutomaticUpdateTests(FreshNodes fresh)
             foreach (var component in new[] { "kube-apiserver", "etcd", "cpctl" })
             {
                 var broken = await cluster.PublishPatchAsync(component);
-                if (component == "kube-apiserver")
-                {
-                    // This release does not get past its rehearsal, so overrule that to reach the rollback.
-                    await cluster.UntilAsync("the rehearsal holds it", updates =>
-                        ((string?)updates["blocked"]?["message"])?.Contains("cpctl upgrade approve", StringComparison.Ordinal) == true
-                    );
-                    Assert.Equal(0, (await cluster.First.CpctlAsync("upgrade", "approve")).ExitCode);
-                }
-
                 Assert.Contains(component, await cluster.GivesUpAsync(broken), StringComparison.Ordinal);
                 await cluster.RunsAsync(Installed, Installed);
             }

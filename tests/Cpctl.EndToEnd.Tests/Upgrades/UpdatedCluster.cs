@@ -26,11 +26,20 @@ internal sealed class UpdatedCluster(FreshNodes fresh, Node[] nodes, ReleaseServ
     /// <param name="names">Control-plane nodes begin with cp.</param>
     /// <param name="verifyTimeout">How long a bad release takes to show.</param>
     public static Task RunAsync(FreshNodes fresh, string[] names, string verifyTimeout, Func<UpdatedCluster, Task> test) =>
-        fresh.WithNodesAsync(names, async nodes =>
+        RunAsync(fresh, names, verifyTimeout, [], test);
+
+    /// <param name="settings">Further fields of the spec.</param>
+    public static Task RunAsync(
+        FreshNodes fresh,
+        string[] names,
+        string verifyTimeout,
+        JsonObject settings,
+        Func<UpdatedCluster, Task> test
+    ) => fresh.WithNodesAsync(names, async nodes =>
         {
             using var server = await ReleaseServer.StartAsync(nodes[0].Address[..nodes[0].Address.LastIndexOf('.')] + ".1");
             var cluster = new UpdatedCluster(fresh, nodes, server);
-            await cluster.InstallAsync(verifyTimeout);
+            await cluster.InstallAsync(verifyTimeout, settings);
             await test(cluster);
         });
 
@@ -45,6 +54,15 @@ internal sealed class UpdatedCluster(FreshNodes fresh, Node[] nodes, ReleaseServ
         if (broken is null)
             await ImportKubeletAsync(await fresh.Toolchain.Kubernetes.KubeletAsync(release.Version, misspelt, Cancellation));
         await PublishAsync(release.Options);
+        if (broken is "kube-apiserver" or "kube-scheduler")
+        {
+            // Such a release does not get past its rehearsal, so overrule that to reach the rollback.
+            await UntilAsync("the rehearsal holds it", updates =>
+                $"{updates["blocked"]?["message"]}".Contains("cpctl upgrade approve", StringComparison.Ordinal)
+            );
+            (await First.CpctlAsync("upgrade", "approve")).EnsureSuccess();
+        }
+
         return release.Version;
     }
 
@@ -55,6 +73,9 @@ internal sealed class UpdatedCluster(FreshNodes fresh, Node[] nodes, ReleaseServ
         await ImportKubeletAsync(release);
         await PublishAsync($"--kubernetes {release.Version} --etcd {fresh.Toolchain.Etcd.Version}");
     }
+
+    public async Task ImportKubeletAsync(KubernetesRelease release) =>
+        await fresh.ImportAsync(await Toolchain.KubeletImageAsync(release, Log.Progress, Cancellation));
 
     public Task SetAsync(string field, JsonNode? value) => Edit.SetAsync("updates", field, value, Cancellation);
 
@@ -111,7 +132,7 @@ internal sealed class UpdatedCluster(FreshNodes fresh, Node[] nodes, ReleaseServ
     private static JsonNode? ConditionOf(JsonNode status, string type) =>
         status["conditions"]?.AsArray().FirstOrDefault(condition => (string?)condition!["type"] == type);
 
-    private async Task InstallAsync(string verifyTimeout)
+    private async Task InstallAsync(string verifyTimeout, JsonObject settings)
     {
         await fresh.AddLoadBalancerAsync();
         await ImportKubeletAsync(fresh.Toolchain.Kubernetes);
@@ -133,11 +154,10 @@ internal sealed class UpdatedCluster(FreshNodes fresh, Node[] nodes, ReleaseServ
             spec["rollout"] = new JsonObject { ["verifyTimeout"] = verifyTimeout, ["minReadySeconds"] = 1 };
             spec["backup"] = JsonNode.Parse("""{"plaintext": true, "destination": {"directory": "/srv/backups"}}""");
             spec["updates"] = new JsonObject { ["source"] = server.Url, ["publicKeys"] = new JsonArray(server.PublicKey) };
+            foreach (var (name, value) in settings)
+                spec[name] = value?.DeepClone();
         }
     }
-
-    private async Task ImportKubeletAsync(KubernetesRelease release) =>
-        await fresh.ImportAsync(await Toolchain.KubeletImageAsync(release, Log.Progress, Cancellation));
 
     /// <summary>
     /// Builds and publishes a release index, and edits the spec so that the operator fetches it at once instead of within the hour.

@@ -12,6 +12,10 @@ internal static class UpgradeSteps
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
+    /// <summary>Returns settings with which an old API server ends its watches at once, and not after a minute.</summary>
+    public static JsonObject ShortDrains() =>
+        new() { ["apiServer"] = JsonNode.Parse("""{"extraArgs": {"shutdown-watch-termination-grace-period": "2s"}}""") };
+
     /// <summary>Runs cpctl on this machine with only the node's kubeconfig, and logs its output.</summary>
     public static async Task<CommandResult> FromWorkstationAsync(this Toolchain toolchain, Node node, string line)
     {
@@ -42,9 +46,16 @@ internal static class UpgradeSteps
         return rehearsal;
     }
 
-    /// <summary>Waits until status.upgrade.trial has one of the phases.</summary>
-    public static Task<JsonNode> TrialIsAsync(this Node node, params string[] phases) =>
-        node.UntilAsync("trial", $"the trial is {phases[0]}", status => phases.Contains($"{status["phase"]}", StringComparer.Ordinal));
+    /// <summary>Waits for a state of status.upgrade.trial.</summary>
+    public static Task<JsonNode> TrialAsync(this Node node, string what, Func<JsonNode, bool> holds) =>
+        node.UntilAsync("trial", what, holds);
+
+    /// <summary>Waits for a phase of the trial, and fails at once if the operator undoes the trial instead.</summary>
+    public static Task<JsonNode> TrialIsAsync(this Node node, string phase) => node.TrialAsync($"the trial is {phase}", trial =>
+        {
+            Assert.True((string?)trial["phase"] != "Undoing" || phase is "Undoing" or "Undone", $"the trial is being undone: {trial}");
+            return (string?)trial["phase"] == phase;
+        });
 
     /// <summary>Asserts the release of every API server, and the minor version that it behaves as.</summary>
     /// <param name="behavesAs">A release of the emulated minor version, or of the server's own.</param>

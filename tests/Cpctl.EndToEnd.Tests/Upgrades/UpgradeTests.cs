@@ -9,8 +9,8 @@ using Cpctl.EndToEnd.Tests.Rollouts;
 namespace Cpctl.EndToEnd.Tests.Upgrades;
 
 /// <summary>
-/// Kubernetes and etcd go to the next minor version, on three nodes under writes. The second node's new etcd is
-/// broken: that node goes back, the upgrade goes on when it is mended. An etcd that can downgrade then goes back, too.
+/// Kubernetes and etcd go to the next minor version, by a trial and its commit, on three nodes under writes. The second node's new etcd
+/// is broken: that node goes back, the upgrade goes on when it is mended. An etcd that can downgrade then goes back, too.
 /// </summary>
 [Collection(SharedCluster.Collection)]
 [OlderRelease]
@@ -19,6 +19,7 @@ namespace Cpctl.EndToEnd.Tests.Upgrades;
 public sealed class UpgradeTests(SharedCluster cluster)
 {
     private const int WritesPerSecond = 20;
+    private const int TrialsSinceMinor = 32;
 
     /// <summary>The timeout for upgrading one node, which exceeds the rollout's verifyTimeout.</summary>
     private static readonly TimeSpan OfOneNode = TimeSpan.FromMinutes(7);
@@ -47,14 +48,18 @@ public sealed class UpgradeTests(SharedCluster cluster)
         await using var load = await cluster.LoadAsync(WritesPerSecond);
         var from = load.Clock.Now;
 
+        var hasTrial = cluster.Releases.New.Kubernetes.Minor >= TrialsSinceMinor;
         await Edit.PatchAsync(
             new JsonObject
             {
                 ["version"] = NewKubernetes,
                 ["etcd"] = new JsonObject { ["version"] = NewEtcd },
+                ["upgrade"] = hasTrial ? new JsonObject { ["trial"] = new JsonObject() } : null,
             },
             Cancellation
         );
+        if (hasTrial)
+            before = await CommitTrialAsync();
         var second = await BreakSecondAsync(before);
         var failed = await Edit.WaitAsync(
             "the second node goes back",
@@ -71,6 +76,8 @@ public sealed class UpgradeTests(SharedCluster cluster)
         var mended = load.Clock.Now;
         Assert.Equal(0, (await cluster.Nodes[0].CpctlAsync("rollout", "retry")).ExitCode);
         await Edit.WaitForRolloutAsync(before, OfAllNodes, Cancellation);
+        if (hasTrial)
+            await cluster.Nodes[0].TrialIsAsync("Committed");
         var took = load.Clock.Now - from;
         var report = await load.StopAsync(from, Cancellation);
 
@@ -93,6 +100,19 @@ public sealed class UpgradeTests(SharedCluster cluster)
             )
         );
         await (CanDowngrade ? DowngradeAsync() : NoWayBackAsync());
+    }
+
+    /// <summary>Waits until the new API servers emulate the old ones beside the old etcd, and asks for the commit.</summary>
+    /// <returns>The trial's revision.</returns>
+    private async Task<long> CommitTrialAsync()
+    {
+        await cluster.Nodes[0].TrialIsAsync("Running");
+        await cluster.Nodes.ServeAsync(NewKubernetes, cluster.Releases.Old.Kubernetes.Version);
+        foreach (var node in cluster.Nodes)
+            Assert.Equal(OldEtcd, await VersionAsync(node));
+        var revision = await Edit.SettledAsync();
+        (await cluster.Nodes[0].CpctlAsync("upgrade", "commit", "--no-wait")).EnsureSuccess();
+        return revision;
     }
 
     private async Task EveryComponentIsNewAsync()
