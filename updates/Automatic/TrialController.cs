@@ -73,7 +73,7 @@ public sealed partial class TrialController : ControlPlaneController
             return ReconcileResult.After(PollInterval);
         if (await TryWriteAsync(stored, next, cancellationToken) && next.Phase != input.Trial?.Phase)
             return ReconcileResult.After(PollInterval);
-        if (step is null || (result is not null && (step.Changed < 0 || TrialDecision.Problems(next, result).Count == 0)))
+        if (step is null || (result is not null && TrialDecision.Problems(next, result).Count == 0))
             return ReconcileResult.After(PollInterval);
 
         // Every change of the status comes here, so a failing verification needs a pause of its own.

@@ -97,18 +97,31 @@ internal static class TrialDecision
         if (input.IsAccepted && TrialRequest.IsMade(input.ControlPlane, TrialRequest.Commit, trial))
             return Commit(trial, "`cpctl upgrade commit` asked for it");
         if (trial.KnownProblems is null)
-            return trial with { KnownProblems = input.Verification?.Problems.Select(VerificationResult.Key).ToList() };
+            return input.Verification is { } before ? NoteProblems(trial, before, input) : trial;
         if (trial.RunningSince is { } since)
             return Judge(trial, since, input);
 
-        // A missing image is no fault of the release: the rollout stops, and `cpctl rollout retry` goes on.
-        var failed = input.Nodes.FirstOrDefault(node => node.Failed == input.Latest && node.MissingImage is null);
+        // Neither a missing image nor a failed join is a fault of the release. After the former, `cpctl rollout retry` goes on.
+        var failed = input.Nodes.FirstOrDefault(node => node is { IsNew: false, MissingImage: null } && node.Failed == input.Latest);
         if (failed is not null && input.Settings.TrialVersion() == trial.Version)
             return Undo(trial, $"revision {input.Latest} failed on {failed.Name}: {failed.FailureReason}");
         return input.Everywhere(settings => settings.TrialVersion() == trial.Version)
             ? Judge(trial with { Phase = TrialPhases.Running }, Rfc3339.WholeSecond(input.Now), input)
             : trial;
     }
+
+    /// <summary>Records the problems from before the trial. A check that could not run is repeated first, as it may hide some.</summary>
+    private static TrialStatus NoteProblems(TrialStatus trial, VerificationResult result, TrialInput input) =>
+        Problems(trial, result) is [var obstacle, ..] && result.Elapsed < Timeout(input)
+            ? trial with
+            {
+                Message = $"the trial waits, because the cluster can't be verified: {VerificationResult.Text(obstacle)}",
+            }
+            : trial with
+            {
+                KnownProblems = [.. result.Problems.Select(VerificationResult.Key)],
+                Message = null,
+            };
 
     /// <summary>Undoes a running trial whose problems last, and commits a healthy one whose time is over.</summary>
     private static TrialStatus Judge(TrialStatus trial, DateTimeOffset since, TrialInput input)

@@ -60,6 +60,27 @@ public sealed class TrialDecisionTests
         Assert.Equal((phase, image is null), (next.Phase, next.Rejected));
     }
 
+    [Fact]
+    public void JoinFails_DoesNotUndoTheTrial()
+    {
+        var joining = Well with { Name = "cp2", Current = null, LastGood = null, Failed = 2 };
+
+        Assert.Equal(TrialPhases.Running, TrialDecision.Next(Input(Begun, Well) with { Nodes = [Well, joining] })!.Phase);
+    }
+
+    [Theory]
+    [InlineData(Severity.Error, 0, true)]
+    [InlineData(Severity.Unchecked, 0, false)]
+    [InlineData(Severity.Unchecked, 5, true)]
+    public void VerificationBeforeTheTrial_IsRepeatedIfItCouldNotRun(Severity severity, int minutes, bool isRecorded)
+    {
+        var result = new VerificationResult([new(severity, null, "no answer", "") { Check = "api" }], 1, TimeSpan.FromMinutes(minutes));
+
+        var next = TrialDecision.Next(Input(Begun with { KnownProblems = null }, Well) with { Verification = result })!;
+
+        Assert.Equal((isRecorded, isRecorded), (next.KnownProblems is ["api"], next.Message is null));
+    }
+
     [Theory]
     [InlineData(TrialPhases.Running, false, "v1.33.4 v1.34.3 3.5.30 r.example/proxy:v1.33.4")]
     [InlineData(TrialPhases.Undone, true, "v1.33.4 v1.33.4 3.5.30 r.example/proxy:v1.33.4")]
