@@ -287,7 +287,7 @@ internal sealed class OperatorControllers(
                     Log<UpdateController>()
                 )
             ),
-            Owned(new TrialController(client, caches.ForSpec, updates.Verify, time, Log<TrialController>())),
+            Owned(new TrialController(client, recorder, caches.ForSpec, updates.Verify, time, Log<TrialController>())),
             Owned(
                 new NodePoolController(
                     client,

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.StaticPods.Caches;
@@ -21,12 +22,14 @@ public sealed partial class TrialController : ControlPlaneController
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(10);
 
     private readonly IKubernetesClient _client;
+    private readonly EventRecorder _recorder;
     private readonly SpecInputCaches _caches;
     private readonly UpdateVerifier _verifier;
 
     /// <param name="verify">Runs the checks of <c>cpctl verify</c>.</param>
     public TrialController(
         IKubernetesClient client,
+        EventRecorder recorder,
         SpecInputCaches caches,
         Func<CancellationToken, Task<IReadOnlyList<CheckResult>>> verify,
         TimeProvider time,
@@ -34,7 +37,7 @@ public sealed partial class TrialController : ControlPlaneController
     )
         : base(Declaration.Name, caches.ControlPlanes, TimeSpan.FromMilliseconds(250), time, logger)
     {
-        (_client, _caches, _verifier) = (client, caches, new UpdateVerifier(verify, time));
+        (_client, _recorder, _caches, _verifier) = (client, recorder, caches, new UpdateVerifier(verify, time));
         Follow(caches.ControlPlanes);
         Read(caches.Nodes);
         Read(caches.KubeNodes);
@@ -108,6 +111,16 @@ public sealed partial class TrialController : ControlPlaneController
             cancellationToken
         );
         LogChanged(Logger, next.Version, next.Phase, next.Message);
+        if (next.Phase != before?.Phase)
+        {
+            var (severity, reason) =
+                next.Phase == TrialPhases.Undoing
+                    ? (EventSeverity.Warning, EventReasons.TrialUndone)
+                    : (EventSeverity.Normal, EventReasons.TrialProgressed);
+            var text = $"the trial of {UpgradeText.OfTrial(next) ?? $"{next.Version} is committed"}";
+            await _recorder.RecordAsync(stored, severity, reason, text, cancellationToken);
+        }
+
         return true;
     }
 

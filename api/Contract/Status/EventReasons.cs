@@ -27,6 +27,8 @@ public static class EventReasons
     public const string EndpointUnreachable = "EndpointUnreachable";
     public const string UpdateFound = "UpdateFound";
     public const string UpgradeHeld = "UpgradeHeld";
+    public const string TrialProgressed = "TrialProgressed";
+    public const string TrialUndone = "TrialUndone";
     public const string UpdateBegun = "UpdateBegun";
     public const string UpdateInstalled = "UpdateInstalled";
     public const string UpdateFailed = "UpdateFailed";

@@ -1,5 +1,7 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.KubeClient.Runtime;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Validation;
 using Cpctl.TestSupport;
@@ -78,6 +80,7 @@ public sealed class TrialControllerTests
         await SettleAsync();
 
         Assert.Equal((TrialPhases.Undone, _cluster.Revisions()[0].Content.Hash), (Trial.Phase, Latest.Content.Hash));
+        Assert.Equal(1, _cluster.Kubernetes.EventReasons.Count(one => one == EventReasons.TrialUndone));
     }
 
     [Theory]
@@ -165,6 +168,7 @@ public sealed class TrialControllerTests
             {
                 using var controller = new TrialController(
                     _cluster.Kubernetes.For(TrialController.Declaration),
+                    new EventRecorder(_cluster.Kubernetes, "cpctl-operator", "cp1", _cluster.Time, NullLogger.Instance),
                     caches.ForSpec,
                     _ => Task.FromResult<IReadOnlyList<CheckResult>>([]),
                     _cluster.Time,
