@@ -6,6 +6,7 @@ using Cpctl.Cluster.Registries;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
 using Cpctl.StaticPods.RevisionStorage;
+using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Bootstrap.Members;
 
@@ -30,6 +31,9 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
     /// endpoint is the one that the user requested, which may not be in use yet.
     /// </summary>
     public ControlPlaneSpec WrittenSpec { get; init; } = ControlPlane.Spec;
+
+    /// <summary>Whether a rehearsal held an edit of spec.version. Both specs then have the version that ran.</summary>
+    public bool WasHeld { get; init; }
 
     /// <summary>The number of current etcd keys in the snapshot, and the total size of their keys and values.</summary>
     public (long Keys, long Bytes) Live { get; init; }
@@ -79,10 +83,21 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
             }
             : stored;
 
+    /// <summary>Takes back an edit of spec.version that a rehearsal held, so that no node has run it; null if there is none.</summary>
+    private static ControlPlane? BeforeHeldEdit(ControlPlane stored)
+    {
+        var spec = stored.Spec;
+        if (stored.Status is not { Version: { } ran } status || RehearsalHold.HeldVersion(stored) != spec.Version)
+            return null;
+        var before = TrialVersions.Before(spec, ran, (spec with { Version = ran }).EtcdVersion);
+        return stored with { Spec = before with { Etcd = spec.Etcd }, Status = status with { Upgrade = null } };
+    }
+
     private sealed class Seen
     {
         private readonly List<ControlPlaneNode> _nodes = [];
         private ControlPlane? _controlPlane;
+        private ControlPlane? _beforeEdit;
         private long _revision;
         private (long Keys, long Bytes) _live;
         private ReadOnlyMemory<byte>? _credentials;
@@ -93,6 +108,7 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
             if (WellKnownEtcdKeys.Is(key, WellKnownEtcdKeys.ControlPlane))
             {
                 _controlPlane = Parse(key, value, ApiJson.Default.ControlPlane);
+                _beforeEdit = BeforeHeldEdit(_controlPlane);
             }
             else if (WellKnownEtcdKeys.IsBelow(key, WellKnownEtcdKeys.ControlPlaneNodes))
             {
@@ -120,13 +136,14 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
             _controlPlane is null
                 ? throw new InvalidDataException("there is no ControlPlane object in it: cpctl did not create this cluster")
                 : new ControlPlaneInSnapshot(
-                    EffectiveSpec.Proven(BeforeCommit(_controlPlane)).WithEndpointInUse(),
+                    EffectiveSpec.Proven(_beforeEdit ?? BeforeCommit(_controlPlane)).WithEndpointInUse(),
                     [.. _nodes.OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)],
                     _revision
                 )
                 {
                     RegistryCredentials = _credentials,
-                    WrittenSpec = _controlPlane.Spec,
+                    WrittenSpec = (_beforeEdit ?? _controlPlane).Spec,
+                    WasHeld = _beforeEdit is not null,
                     Live = _live,
                 };
     }

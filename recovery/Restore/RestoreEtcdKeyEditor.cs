@@ -57,6 +57,13 @@ internal sealed class RestoreEtcdKeyEditor(ControlPlaneInSnapshot facts, Restore
     private byte[] ControlPlane(ReadOnlySpan<byte> value)
     {
         var stored = Parse(value);
+        if (facts.WasHeld)
+        {
+            var ran = JsonSerializer.SerializeToNode(facts.WrittenSpec, ApiJson.Default.ControlPlaneSpec)!;
+            foreach (var field in new[] { "version", "images", "kubelet" }.Where(name => stored["spec"]![name] is not null))
+                stored["spec"]![field] = ran[field]!.DeepClone();
+        }
+
         if (spec.Patch is { } patch)
             stored["spec"] = SpecPatch.Merge(stored["spec"]!.AsObject(), StrictJson.Parse(patch)!.AsObject());
 

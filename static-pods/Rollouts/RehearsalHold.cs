@@ -139,7 +139,8 @@ public static class RehearsalHold
         if (version != controlPlane.Spec.BinaryVersion)
             return isAsked || rehearsed == version ? new RolloutStep.Wait($"the spec no longer asks for {version}") : null;
 
-        if (!isAsked || Of(controlPlane, version, nodes, $"to cancel it, set spec.version to {running[0]}", now) is not { } hold)
+        var otherwise = $"to cancel it, set spec.version to {running[0]}; meanwhile, rotations and other changes of the control plane wait";
+        if (!isAsked || Of(controlPlane, version, nodes, otherwise, now) is not { } hold)
             return null;
         RolloutStep step =
             hold.Reason == ConditionReasons.Rehearsing ? new RolloutStep.Wait(hold.Message) : new RolloutStep.Paused(hold.Message);

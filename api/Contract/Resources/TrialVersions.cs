@@ -30,7 +30,7 @@ public static class TrialVersions
 
         // If an automatic update began the trial, the release before it still has its pinned images.
         var previous = EffectiveSpec.Of(controlPlane.Spec, controlPlane.Status.Updates?.Previous);
-        var kept = previous.Version == trial.From ? previous : Before(wanted, trial);
+        var kept = previous.Version == trial.From ? previous : Before(wanted, trial.From, trial.Etcd);
         if (!trial.IsOpen)
             return kept;
         return kept.WithTrialVersion(wanted.Version) with
@@ -45,32 +45,33 @@ public static class TrialVersions
         };
     }
 
-    /// <summary>Puts the versions from before the trial into the spec, also into the tags of the images that it names.</summary>
-    private static ControlPlaneSpec Before(ControlPlaneSpec spec, TrialStatus trial)
+    /// <summary>Puts the versions from before an upgrade into the spec, also into the tags of the images that it names.</summary>
+    public static ControlPlaneSpec Before(ControlPlaneSpec spec, string release, string? oldEtcd)
     {
-        var etcd = IsNewerMinor(spec.EtcdVersion, trial.Etcd) ? trial.Etcd! : spec.EtcdVersion;
+        var etcd = IsNewerMinor(spec.EtcdVersion, oldEtcd) ? oldEtcd! : spec.EtcdVersion;
         return spec.WithKubeletTag(null) with
         {
-            Version = trial.From,
+            Version = release,
             Etcd = spec.Etcd.WithVersionOfUpdate(etcd),
-            Kubelet = spec.Kubelet is { Source: { } source } kubelet
-                ? kubelet with
-                {
-                    Source = source with { Image = Tagged(source.Image, trial.From) },
-                }
-                : spec.Kubelet,
+            Kubelet =
+                spec.Kubelet is { Source: { Image: { } named } source } kubelet && IsNewerMinor(ImageTag.Of(named), release)
+                    ? kubelet with
+                    {
+                        Source = source with { Image = Tagged(named, release) },
+                    }
+                    : spec.Kubelet,
             Images = spec.Images with
             {
-                ApiServer = Tagged(spec.Images.ApiServer, trial.From),
-                ControllerManager = Tagged(spec.Images.ControllerManager, trial.From),
-                Scheduler = Tagged(spec.Images.Scheduler, trial.From),
-                KubeProxy = Tagged(spec.Images.KubeProxy, trial.From),
+                ApiServer = Tagged(spec.Images.ApiServer, release),
+                ControllerManager = Tagged(spec.Images.ControllerManager, release),
+                Scheduler = Tagged(spec.Images.Scheduler, release),
+                KubeProxy = Tagged(spec.Images.KubeProxy, release),
                 Etcd = Tagged(spec.Images.Etcd, etcd),
             },
         };
 
         static string? Tagged(string? image, string version) =>
-            image is not null && IsNewerMinor(ImageTag.Of(image), version) ? $"{ImageTag.Repository(image)}:{version}" : image;
+            image is not null && EffectiveSpec.IsLater(ImageTag.Of(image), version) ? $"{ImageTag.Repository(image)}:{version}" : image;
     }
 
     /// <summary>Turns v1.33.4 into 1.33.</summary>

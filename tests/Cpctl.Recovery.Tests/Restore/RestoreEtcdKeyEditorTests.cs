@@ -67,6 +67,28 @@ public sealed class RestoreEtcdKeyEditorTests
     }
 
     [Theory]
+    [InlineData("ApprovalNeeded", "v1.34.0", "v1.33.4")]
+    [InlineData("Rehearsing", "v1.33.5", "v1.33.4")]
+    [InlineData("RollingOut", "v1.33.5", "v1.33.5")]
+    public void Edit_ControlPlaneWithAHeldVersion_GoesOnWithTheOneThatRan(string reason, string edited, string version)
+    {
+        const string key = "/registry/cpctl.dev/controlplanes/cluster";
+        var stored = Encoding.UTF8.GetBytes(
+            $$"""
+            {"spec":{"version":"{{edited}}","images":{"apiServer":"r.example/api:{{edited}}"} },
+             "status":{"version":"v1.33.4","conditions":[{"type":"Progressing","status":"False","reason":"{{reason}}"}] } }
+            """
+        );
+        var facts = ControlPlaneInSnapshot.Of([new(key, stored)]);
+
+        var edit = new RestoreEtcdKeyEditor(facts, new RestoredSpec("lb:6443", "image", 7, 5)).Edit(Encoding.UTF8.GetBytes(key), stored);
+
+        var restored = JsonSerializer.Deserialize(edit.Value, ApiJson.Default.ControlPlane)!.Spec;
+        foreach (var spec in new[] { facts.ControlPlane.Spec, facts.WrittenSpec, restored })
+            Assert.Equal($"{version} r.example/api:{version} 3.5", $"{spec.Version} {spec.Images.ApiServer} {spec.EtcdVersion[..3]}");
+    }
+
+    [Theory]
     [InlineData(true, "10.0.0.7")]
     [InlineData(false, null)]
     public void Edit_ControlPlaneWithAVirtualAddress_KeepsItOnlyInItsNetwork(bool isInNetwork, string? expected)
