@@ -81,6 +81,7 @@ public static class RehearsalHold
             {
                 ApiServer = Image(ComponentNames.ApiServer, spec.Images.ApiServer),
                 ControllerManager = Image(ComponentNames.ControllerManager, spec.Images.ControllerManager),
+                Scheduler = Image(ComponentNames.Scheduler, spec.Images.Scheduler),
             },
         };
 
@@ -97,8 +98,8 @@ public static class RehearsalHold
     public static string Hash(ControlPlaneSpec candidate)
     {
         var all = JsonSerializer.SerializeToNode(candidate, ApiJson.Default.ControlPlaneSpec)!;
-        var settings = $"{all["apiServer"]?.ToJsonString()} {all["controllerManager"]?.ToJsonString()}";
-        var text = $"{candidate.Images.ApiServer} {candidate.Images.ControllerManager} {settings}";
+        var settings = $"{all["apiServer"]?.ToJsonString()} {all["controllerManager"]?.ToJsonString()} {all["scheduler"]?.ToJsonString()}";
+        var text = $"{candidate.Images.ApiServer} {candidate.Images.ControllerManager} {candidate.Images.Scheduler} {settings}";
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..16];
     }
 

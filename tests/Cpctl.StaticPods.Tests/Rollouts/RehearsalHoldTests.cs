@@ -45,6 +45,24 @@ public sealed class RehearsalHoldTests
     }
 
     [Fact]
+    public void Of_TheSchedulersFlagsAreCorrected_IsRehearsedAgain()
+    {
+        Record(RehearsalPhases.Harmful);
+        _cluster.Spec.Scheduler.ExtraArgs = new Dictionary<string, string>(StringComparer.Ordinal) { ["v"] = "4" };
+
+        Assert.Equal(ConditionReasons.Rehearsing, Reason(New));
+    }
+
+    [Fact]
+    public void Candidate_OfAnAutomaticUpdate_HasTheReleasesScheduler()
+    {
+        _cluster.Spec.Updates = new UpdatesSpec();
+        _cluster.Status!.Updates = new() { Available = new() { Kubernetes = "v1.34.4", Images = ["kube-scheduler@sha256:new"] } };
+
+        Assert.Equal("registry.k8s.io/kube-scheduler:v1.34.4@sha256:new", RehearsalHold.Candidate(_cluster, "v1.34.4").Images.Scheduler);
+    }
+
+    [Fact]
     public void Of_AllAgentsAreTooOld_AsksForAPerson() =>
         Assert.Equal(ConditionReasons.ApprovalNeeded, RehearsalHold.Of(_cluster, New, [Node([])], "", Now)?.Reason);
 
