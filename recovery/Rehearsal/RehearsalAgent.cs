@@ -17,6 +17,9 @@ public sealed class RehearsalAgent(
     TimeProvider time
 ) : IController
 {
+    /// <summary>The failures on one node after which an automatic update goes on, so that a small node still gets its fixes.</summary>
+    private const int MostFailures = 5;
+
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
     /// <summary>The time limit of a rehearsal, after which another node takes over from one that has died.</summary>
@@ -68,8 +71,12 @@ public sealed class RehearsalAgent(
         if (time.GetElapsedTime(_dueSince.Value) < delay)
             return;
 
-        if (await RehearsalRecorder.WriteAsync(context.Client, begun, seen, cancellationToken))
-            await ReportAsync(await RehearseAsync(candidate, begun, cancellationToken), seen: null, cancellationToken);
+        if (!await RehearsalRecorder.WriteAsync(context.Client, begun, seen, cancellationToken))
+            return;
+        var result = await RehearseAsync(candidate, begun, cancellationToken);
+        if (result.Phase == RehearsalPhases.Failed && failures + 1 >= MostFailures && candidate.Upgrade?.Rehearse != true)
+            result.Phase = RehearsalPhases.Skipped;
+        await ReportAsync(result, seen: null, cancellationToken);
     }
 
     /// <summary>Returns the spec that is held, has no result, and is not being rehearsed by a node; null for none.</summary>
@@ -83,7 +90,7 @@ public sealed class RehearsalAgent(
         var candidate = RehearsalHold.Candidate(controlPlane, version);
         return
             RolloutReportBuilder.PendingGeneration(controlPlane) is not null
-            || RehearsalHold.Latest(controlPlane, candidate, now)?.Phase is RehearsalPhases.Passed or RehearsalPhases.Harmful
+            || RehearsalHold.Latest(controlPlane, candidate, now)?.Phase is not (null or RehearsalPhases.Running or RehearsalPhases.Failed)
             ? null
             : candidate;
     }

@@ -22,7 +22,7 @@ public static class RehearsalHold
     /// <summary>How long a result counts. The cluster's data changes meanwhile.</summary>
     private static readonly TimeSpan ResultLifetime = TimeSpan.FromDays(1);
 
-    /// <summary>Returns what an upgrade to this version waits for; null if its rehearsal has passed or a user has approved it.</summary>
+    /// <summary>Returns what an upgrade to this version waits for; null once its rehearsal is passed, skipped or overruled.</summary>
     /// <param name="otherwise">A clause that tells the user's alternative to an approval.</param>
     public static UpdateObstacle? Of(
         ControlPlane controlPlane,
@@ -39,7 +39,7 @@ public static class RehearsalHold
         var ways = $"(`cpctl upgrade approve` lets the upgrade go on anyway; {otherwise})";
         return Latest(controlPlane, spec, now) switch
         {
-            { Phase: RehearsalPhases.Passed } => null,
+            { Phase: RehearsalPhases.Passed or RehearsalPhases.Skipped } => null,
             { Phase: RehearsalPhases.Harmful } result => NeedsApproval($"the rehearsal of {version} found harm: {result.Message} {ways}"),
             _ when nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).All(AgentCapabilities.LacksRehearsal) => NeedsApproval(
                 $"{version} can't be rehearsed: the agents are too old, so upgrade cpctl first {ways}"
@@ -112,6 +112,7 @@ public static class RehearsalHold
         && last.Version == candidate.Version
         && last.SpecHash == Hash(candidate)
         && now - last.StartedAt < ResultLifetime
+        && (last.Phase != RehearsalPhases.Skipped || candidate.Upgrade?.Rehearse != true)
             ? last
             : null;
 

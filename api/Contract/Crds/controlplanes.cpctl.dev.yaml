@@ -2458,7 +2458,7 @@ spec:
                         description: Identifies the rehearsed settings.
                       phase:
                         type: string
-                        description: Running, Passed, Harmful, or Failed if it could not be done.
+                        description: Running, Passed, Harmful, Failed if it could not be done, or Skipped after five failures.
                       node:
                         type: string
                         description: Node that ran it.

@@ -53,6 +53,9 @@ public static class RehearsalPhases
 
     /// <summary>The rehearsal could not be done, so it says nothing about the release.</summary>
     public const string Failed = "Failed";
+
+    /// <summary>The rehearsal has failed repeatedly, and the spec does not insist on one, so an automatic update goes on.</summary>
+    public const string Skipped = "Skipped";
 }
 
 /// <summary>A minor upgrade whose control plane first emulates the previous minor version.</summary>

@@ -70,6 +70,21 @@ public sealed class RehearsalAgentTests
     }
 
     [Theory]
+    [InlineData(false, 5, RehearsalPhases.Skipped)]
+    [InlineData(true, 6, RehearsalPhases.Failed)]
+    public async Task Round_TheRehearsalNeverWorks_IsSkippedUnlessTheSpecAsksForIt(bool isAsked, int attempts, string phase)
+    {
+        var cluster = Stored;
+        cluster.Spec.Upgrade = new() { Rehearse = isAsked };
+        _api.Put(ResourceTypes.ControlPlanes, cluster);
+        _findings = () => throw new IOException("no room");
+
+        await RoundsAsync([AgentOf("cp2")], 0, 0, 900, 0, 900, 0, 900, 0, 900, 0, 900);
+
+        Assert.Equal((attempts, phase, "on cp2, no room"), (_ran.Count, Result.Phase, Result.Message));
+    }
+
+    [Theory]
     [InlineData("cp2", 0, RehearsalPhases.Failed)]
     [InlineData("cp3", 14 * 60, RehearsalPhases.Running)]
     [InlineData("cp3", 15 * 60, RehearsalPhases.Passed)]

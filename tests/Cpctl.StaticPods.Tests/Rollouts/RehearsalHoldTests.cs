@@ -63,6 +63,16 @@ public sealed class RehearsalHoldTests
     }
 
     [Fact]
+    public void Of_ASkippedRehearsal_HoldsOnlyASpecThatAsksForOne()
+    {
+        Record(RehearsalPhases.Skipped);
+        Assert.Equal(ConditionReasons.Rehearsing, Reason(New));
+
+        _cluster.Spec.Upgrade = null;
+        Assert.Null(Reason(New));
+    }
+
+    [Fact]
     public void Of_AllAgentsAreTooOld_AsksForAPerson() =>
         Assert.Equal(ConditionReasons.ApprovalNeeded, RehearsalHold.Of(_cluster, New, [Node([])], "", Now)?.Reason);
 
