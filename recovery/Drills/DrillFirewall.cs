@@ -22,25 +22,35 @@ internal sealed class DrillFirewall(NodePaths paths, TimeProvider time)
     /// </summary>
     public string Marker => Path.Combine(paths.RunDirectory, "rehearsal");
 
-    /// <summary>The rules. They run before NAT, so they see the address that a process asked for.</summary>
-    public static string Script(IEnumerable<DrillPorts> copies)
+    /// <summary>
+    /// The rules. They run before NAT, so they see the address that a process asked for. They have no set, because the host's nft and the
+    /// agent's may differ, and the older one can crash on the other's sets.
+    /// </summary>
+    public static string Script(IReadOnlyList<DrillPorts> copies)
     {
-        var ports = $"{{ {string.Join(", ", copies.SelectMany(copy => new[] { copy.EtcdClient, copy.EtcdPeer, copy.ApiServer }))} }}";
         return $$"""
             add table inet {{Table}}
             add chain inet {{Table}} output { type filter hook output priority -150; }
-            add rule inet {{Table}} output meta skgid {{Group}} ip daddr 127.0.0.1 tcp dport {{ports}} accept
-            add rule inet {{Table}} output meta skgid {{Group}} ip daddr 127.0.0.1 tcp sport {{ports}} accept
+            {{PerPort($"output meta skgid {Group}", "dport", "accept")}}
+            {{PerPort($"output meta skgid {Group}", "sport", "accept")}}
             add rule inet {{Table}} output meta skgid {{Group}} meta l4proto tcp counter reject with tcp reset
             add rule inet {{Table}} output meta skgid {{Group}} counter drop
-            add rule inet {{Table}} output meta skuid != 0 ip daddr 127.0.0.1 tcp dport {{ports}} reject with tcp reset
+            {{PerPort("output meta skuid != 0", "dport", "reject with tcp reset")}}
             add chain inet {{Table}} input { type filter hook input priority -150; }
-            add rule inet {{Table}} input iifname != "lo" ip daddr 127.0.0.1 tcp dport {{ports}} drop
+            {{PerPort("input iifname != \"lo\"", "dport", "drop")}}
             """;
+
+        string PerPort(string match, string side, string verdict) =>
+            string.Join(
+                '\n',
+                copies
+                    .SelectMany(copy => new[] { copy.EtcdClient, copy.EtcdPeer, copy.ApiServer })
+                    .Select(port => $"add rule inet {Table} {match} ip daddr 127.0.0.1 tcp {side} {port} {verdict}")
+            );
     }
 
     /// <exception cref="CpctlException">Exit code 1: the rules are not in force.</exception>
-    public async Task ApplyAsync(IEnumerable<DrillPorts> copies, CancellationToken cancellationToken)
+    public async Task ApplyAsync(IReadOnlyList<DrillPorts> copies, CancellationToken cancellationToken)
     {
         await ExplainAsync(async () =>
         {

@@ -145,7 +145,7 @@ internal sealed class RehearsalCopy(CopyPods copy, DrillPods pods, NodePaths pat
             await Task.Delay(Interval, time, cancellationToken);
             if (await ExitAsync(cancellationToken) is { } exit)
                 return exit;
-            if (++polls % PollsPerFirewallCheck == 0)
+            if (polls++ % PollsPerFirewallCheck == 0)
                 await firewall.CheckAsync(cancellationToken);
         }
     }

@@ -83,8 +83,8 @@ public sealed class CopyPodsTests
     {
         var rules = DrillFirewall.Script([Ports]).Split('\n').Where(line => line.Contains("skgid", StringComparison.Ordinal)).ToList();
 
-        Assert.All(rules.Take(2), rule => Assert.EndsWith("port { 22469, 22470, 22471 } accept", rule, StringComparison.Ordinal));
-        Assert.DoesNotContain(rules.Skip(2), rule => rule.Contains("accept", StringComparison.Ordinal));
+        Assert.All(rules.Take(6), rule => Assert.Matches("127.0.0.1 tcp [ds]port 224(69|70|71) accept$", rule));
+        Assert.DoesNotContain(rules.Skip(6), rule => rule.Contains("accept", StringComparison.Ordinal));
         Assert.EndsWith("skgid 60903 counter drop", rules[^1], StringComparison.Ordinal);
     }
 
