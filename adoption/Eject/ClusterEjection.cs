@@ -75,6 +75,8 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
             yield return "cpctl's agents keep the routes of pods: replace spec.podNetwork by a network plugin";
         if (spec.ApiServer.ServiceAccountSigningEndpoint is not null)
             yield return "kubeadm's API servers always sign tokens themselves: remove spec.apiServer.serviceAccountSigningEndpoint";
+        if (status?.Upgrade?.Trial is { IsOpen: true } trial)
+            yield return $"{trial.Version} is on trial: run `cpctl upgrade commit` or `cpctl upgrade undo`";
         if (RotationPreconditions.Progress(controlPlane) is { } rotation)
             yield return rotation;
         if (!view.IsLinearizable || !view.EveryVoterIsHealthy || view.Learners.Any())

@@ -1,4 +1,5 @@
 using Cpctl.Adoption.Adopt;
+using Cpctl.Adoption.Eject;
 using Cpctl.Adoption.Nodes;
 using Cpctl.Adoption.Tests.Doctor;
 using Cpctl.Api.Contract.Resources;
@@ -44,6 +45,18 @@ public sealed class AdoptionRulesTests : IDisposable
         };
 
     public void Dispose() => _cluster.Dispose();
+
+    [Theory]
+    [InlineData(TrialPhases.Running, true)]
+    [InlineData(TrialPhases.Committed, false)]
+    public void Ejection_IsRefusedInATrial(string phase, bool isRefused)
+    {
+        var controlPlane = new ControlPlane { Status = new() { Upgrade = new() { Trial = new() { Version = "v1.34.3", Phase = phase } } } };
+
+        var refusals = ClusterEjection.Refusals(controlPlane, [], View);
+
+        Assert.Equal(isRefused, refusals.Any(one => one.StartsWith("v1.34.3 is on trial", StringComparison.Ordinal)));
+    }
 
     [Theory]
     [MemberData(nameof(Reasons))]
