@@ -141,8 +141,5 @@ public sealed record SavedBootstrapSettings(
     private static ControlPlane Read(JsonNode? json, string? trialVersion = null) =>
         json?.Deserialize(ApiJson.Default.ControlPlane) is not { } read ? throw new JsonException("a configuration is missing")
         : trialVersion is null ? read
-        : read with
-        {
-            Spec = read.Spec.WithTrialVersion(trialVersion),
-        };
+        : read with { Spec = read.Spec.WithTrialVersion(trialVersion) };
 }

@@ -133,8 +133,7 @@ internal sealed class InPlaceObserver(NodeServices services, NodeEtcdAccess etcd
             {
                 SpecProblems = InPlaceControlPlaneMerger.Problems(stored.Value.Span, content.ControlPlane, versions),
                 Versions = versions,
-                VersionNote =
-                    versions?.Describe(situation.Version, situation.EtcdVersion)
+                VersionNote = versions?.Describe(situation.Version, situation.EtcdVersion)
                     ?? (older is not null ? $"With --with-versions, the cluster would also return to {older.Kubernetes}." : null)
                     ?? (present.Spec.TrialVersion() is { } tried ? $"The trial of {tried} continues." : null),
             }

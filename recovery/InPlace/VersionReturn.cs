@@ -22,9 +22,7 @@ internal sealed record VersionReturn(string Kubernetes, string Etcd)
     /// <param name="present">The effective spec of the running cluster.</param>
     public static VersionReturn? Of(ControlPlane backup, string snapshotEtcd, ControlPlaneSpec present)
     {
-        var version = backup.Status?.Upgrade?.Trial is { IsOpen: true } trial
-            ? trial.From
-            : backup.Status?.Version ?? backup.Spec.Version;
+        var version = backup.Status?.Upgrade?.Trial is { IsOpen: true } trial ? trial.From : backup.Status?.Version ?? backup.Spec.Version;
         if (ReleaseVersion.IfNewerMinor(present.Version, version) is null)
             return null;
         var named = (backup.Spec with { Version = version }).EtcdVersion;

@@ -63,6 +63,5 @@ public static class Images
                 .Distinct(StringComparer.Ordinal),
         ];
 
-    private static string Kubernetes(ControlPlaneSpec spec, string component) =>
-        $"{spec.ImageRepository}/{component}:{spec.BinaryVersion}";
+    private static string Kubernetes(ControlPlaneSpec spec, string component) => $"{spec.ImageRepository}/{component}:{spec.BinaryVersion}";
 }

@@ -175,8 +175,7 @@ public sealed partial class RolloutController : ControlPlaneController
         return state with
         {
             Trial = RevisionCanaryFactory.Of(state, controlPlane, current, _revisions.Find, Time.GetUtcNow()),
-            UpdateDelay =
-                AutoUpdateThrottle.ForRollout(controlPlane, state.Done, Time.GetUtcNow())
+            UpdateDelay = AutoUpdateThrottle.ForRollout(controlPlane, state.Done, Time.GetUtcNow())
                 ?? RehearsalHold.ForRollout(controlPlane, state, VersionOf, current, Time.GetUtcNow())
                 ?? BackupDelay?.Invoke(controlPlane),
             LatestEtcd = state.Outdated.Any(state.RestartsEtcd) ? _revisions.EtcdOf(latest) : null,

@@ -51,7 +51,16 @@ public sealed class AdoptionRulesTests : IDisposable
     [InlineData(TrialPhases.Committed, false)]
     public void Ejection_IsRefusedInATrial(string phase, bool isRefused)
     {
-        var controlPlane = new ControlPlane { Status = new() { Upgrade = new() { Trial = new() { Version = "v1.34.3", Phase = phase } } } };
+        var controlPlane = new ControlPlane
+        {
+            Status = new()
+            {
+                Upgrade = new()
+                {
+                    Trial = new() { Version = "v1.34.3", Phase = phase },
+                },
+            },
+        };
 
         var refusals = ClusterEjection.Refusals(controlPlane, [], View);
 

@@ -46,22 +46,22 @@ public sealed class RehearsalTests(FreshNodes fresh)
         var (old, faulty, fixedOne) = (await ReleaseAsync("v1.33"), await ReleaseAsync(Faulty), await ReleaseAsync(Fixed));
         var settings = UpgradeSteps.ShortDrains();
         settings["apiServer"]!["extraArgs"]!["runtime-config"] = $"{RemovedApi}=true";
-        await fresh.WithKubernetesAsync(old, () =>
-            UpdatedCluster.RunAsync(fresh, ["cp1"], "5m", settings, cluster => Stages.OfAsync(async stages =>
-            {
-                // The cluster takes only patch releases so far, so it leaves the published release alone.
-                await cluster.PublishAsync(faulty);
-                await fresh.ImportAsync([.. await Toolchain.KubernetesImagesAsync(fixedOne, Log.Progress, Cancellation)]);
-                await OpenShopAsync(cluster.First);
+        await fresh.WithKubernetesAsync(old, () => UpdatedCluster.RunAsync(fresh, ["cp1"], "5m", settings, cluster => Stages.OfAsync(
+                    async stages =>
+                    {
+                        // The cluster takes only patch releases so far, so it leaves the published release alone.
+                        await cluster.PublishAsync(faulty);
+                        await fresh.ImportAsync([.. await Toolchain.KubernetesImagesAsync(fixedOne, Log.Progress, Cancellation)]);
+                        await OpenShopAsync(cluster.First);
 
-                await stages.RunAsync("the faulty release", () => FaultyReleaseAsync(stages, cluster.First));
-                await stages.RunAsync("the removed API is given up", () => GiveUpRemovedApiAsync(cluster));
-                await stages.RunAsync("an edit is held", () => EditIsHeldAsync(cluster, old.Version));
-                await stages.RunAsync("the fixed release", () => FixedReleaseAsync(cluster.First));
-                await stages.RunAsync("an automatic update stops", () => UpdateStopsAsync(cluster, old.Version));
-                await stages.RunAsync("an automatic update goes through", () => UpdateGoesThroughAsync(cluster, fixedOne));
-            }))
-        );
+                        await stages.RunAsync("the faulty release", () => FaultyReleaseAsync(stages, cluster.First));
+                        await stages.RunAsync("the removed API is given up", () => GiveUpRemovedApiAsync(cluster));
+                        await stages.RunAsync("an edit is held", () => EditIsHeldAsync(cluster, old.Version));
+                        await stages.RunAsync("the fixed release", () => FixedReleaseAsync(cluster.First));
+                        await stages.RunAsync("an automatic update stops", () => UpdateStopsAsync(cluster, old.Version));
+                        await stages.RunAsync("an automatic update goes through", () => UpdateGoesThroughAsync(cluster, fixedOne));
+                    }
+                )));
     }
 
     /// <summary>No component of the control plane has lost a flag in 1.34, so this test takes the step before.</summary>
@@ -69,29 +69,35 @@ public sealed class RehearsalTests(FreshNodes fresh)
     public async Task Rehearsal_OnANodeOfKubeadm_FindsARemovedFlagAndPassesWithoutIt()
     {
         var next = await ReleaseAsync("v1.33");
-        await fresh.WithKubernetesAsync(await ReleaseAsync("v1.32"), () =>
-            fresh.WithNodesAsync(["kept1"], nodes => Stages.OfAsync(async stages =>
-            {
-                var (node, rehearse) = (nodes[0], $"upgrade rehearse --kubernetes {next.Version}");
-                await KubeadmNodes.InstallAsync(fresh.Toolchain, $"{node.Address}:6443", nodes, [], change: configuration =>
-                    configuration["apiServer"] = JsonNode.Parse("""{"extraArgs": {"cloud-provider": "external"}}""")
-                );
-                await fresh.ImportAsync([.. await Toolchain.KubernetesImagesAsync(next, Log.Progress, Cancellation)]);
+        await fresh.WithKubernetesAsync(await ReleaseAsync("v1.32"), () => fresh.WithNodesAsync(["kept1"], nodes => Stages.OfAsync(
+                    async stages =>
+                    {
+                        var (node, rehearse) = (nodes[0], $"upgrade rehearse --kubernetes {next.Version}");
+                        await KubeadmNodes.InstallAsync(fresh.Toolchain, $"{node.Address}:6443", nodes, [], change: configuration =>
+                            configuration["apiServer"] = JsonNode.Parse("""{"extraArgs": {"cloud-provider": "external"}}""")
+                        );
+                        await fresh.ImportAsync([.. await Toolchain.KubernetesImagesAsync(next, Log.Progress, Cancellation)]);
 
-                await stages.RunAsync("with the flag", async () =>
-                    (await fresh.Toolchain.FromWorkstationAsync(node, rehearse)).Says(1, "do not start", "unknown flag: --cloud-provider")
-                );
-                await node.BashAsync("sed -i /--cloud-provider/d /etc/kubernetes/manifests/kube-apiserver.yaml");
-                await Eventually.HoldsAsync("the API server runs without the flag", UpgradeSteps.Limit, async () =>
-                    (await node.BashAsync("pgrep -a kube-apiserver")).Contains("--cloud-provider", StringComparison.Ordinal)
-                    || await node.KubectlAsync("get --raw /readyz") != "ok"
-                        ? "not yet"
-                        : null
-                );
-                await stages.RunAsync("without the flag", async () => (await fresh.Toolchain.FromWorkstationAsync(node, rehearse)).Says(0));
-                Assert.Equal("", await node.BashAsync(Leftovers));
-            }))
-        );
+                        await stages.RunAsync("with the flag", async () =>
+                            (await fresh.Toolchain.FromWorkstationAsync(node, rehearse)).Says(
+                                1,
+                                "do not start",
+                                "unknown flag: --cloud-provider"
+                            )
+                        );
+                        await node.BashAsync("sed -i /--cloud-provider/d /etc/kubernetes/manifests/kube-apiserver.yaml");
+                        await Eventually.HoldsAsync("the API server runs without the flag", UpgradeSteps.Limit, async () =>
+                            (await node.BashAsync("pgrep -a kube-apiserver")).Contains("--cloud-provider", StringComparison.Ordinal)
+                            || await node.KubectlAsync("get --raw /readyz") != "ok"
+                                ? "not yet"
+                                : null
+                        );
+                        await stages.RunAsync("without the flag", async () =>
+                            (await fresh.Toolchain.FromWorkstationAsync(node, rehearse)).Says(0)
+                        );
+                        Assert.Equal("", await node.BashAsync(Leftovers));
+                    }
+                )));
     }
 
     private async Task FaultyReleaseAsync(Stages stages, Node node)

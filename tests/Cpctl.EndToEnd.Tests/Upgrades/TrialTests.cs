@@ -114,13 +114,11 @@ public sealed class TrialTests(FreshNodes fresh)
     {
         var settings = UpgradeSteps.ShortDrains();
         settings["upgrade"] = new JsonObject { ["trial"] = new JsonObject() };
-        return fresh.WithToolchainAsync(old, () =>
-            UpdatedCluster.RunAsync(fresh, names, "5m", settings, async cluster =>
+        return fresh.WithToolchainAsync(old, () => UpdatedCluster.RunAsync(fresh, names, "5m", settings, async cluster =>
             {
                 await cluster.ImportKubeletAsync(next.Kubernetes);
                 await Stages.OfAsync(stages => test(cluster, stages));
-            })
-        );
+            }));
     }
 
     private async Task EndAsync(UpdatedCluster cluster, string verb) =>

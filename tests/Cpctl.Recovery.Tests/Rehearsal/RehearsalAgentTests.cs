@@ -111,7 +111,16 @@ public sealed class RehearsalAgentTests
     public async Task Round_ManyFindings_KeepsTheHarmfulOnesFirst()
     {
         _findings = () =>
-            [.. Enumerable.Range(0, 30).Select(at => new RehearsalFinding { Object = $"o{at}", Message = "m", Harmful = at > 24 })];
+            [
+                .. Enumerable
+                    .Range(0, 30)
+                    .Select(at => new RehearsalFinding
+                    {
+                        Object = $"o{at}",
+                        Message = "m",
+                        Harmful = at > 24,
+                    }),
+            ];
 
         await RoundsAsync([AgentOf("cp2")], 0);
 

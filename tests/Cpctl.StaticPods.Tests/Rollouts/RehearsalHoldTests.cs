@@ -15,7 +15,11 @@ public sealed class RehearsalHoldTests
 
     private readonly ControlPlane _cluster = new()
     {
-        Spec = new() { Version = New, Upgrade = new() { Rehearse = true } },
+        Spec = new()
+        {
+            Version = New,
+            Upgrade = new() { Rehearse = true },
+        },
         Status = new(),
     };
 
@@ -57,7 +61,10 @@ public sealed class RehearsalHoldTests
     public void Candidate_OfAnAutomaticUpdate_HasTheReleasesScheduler()
     {
         _cluster.Spec.Updates = new UpdatesSpec();
-        _cluster.Status!.Updates = new() { Available = new() { Kubernetes = "v1.34.4", Images = ["kube-scheduler@sha256:new"] } };
+        _cluster.Status!.Updates = new()
+        {
+            Available = new() { Kubernetes = "v1.34.4", Images = ["kube-scheduler@sha256:new"] },
+        };
 
         Assert.Equal("registry.k8s.io/kube-scheduler:v1.34.4@sha256:new", RehearsalHold.Candidate(_cluster, "v1.34.4").Images.Scheduler);
     }
@@ -84,7 +91,10 @@ public sealed class RehearsalHoldTests
     public void Candidate_HasTheImageThatTheUpgradeWouldRun(string? named, string image)
     {
         (_cluster.Spec.Images.ApiServer, _cluster.Spec.Updates) = (named, new UpdatesSpec());
-        _cluster.Status!.Updates = new() { Available = new() { Kubernetes = "v1.34.4", Images = ["kube-apiserver@sha256:new"] } };
+        _cluster.Status!.Updates = new()
+        {
+            Available = new() { Kubernetes = "v1.34.4", Images = ["kube-apiserver@sha256:new"] },
+        };
 
         Assert.Equal(image, RehearsalHold.Candidate(_cluster, "v1.34.4").Images.ApiServer);
     }
@@ -124,22 +134,42 @@ public sealed class RehearsalHoldTests
         new()
         {
             Spec = new() { Role = NodeRoles.ControlPlane },
-            Status = new() { LastHeartbeat = Now, Capabilities = new() { Names = capabilities } },
+            Status = new()
+            {
+                LastHeartbeat = Now,
+                Capabilities = new() { Names = capabilities },
+            },
         };
 
     private string? Reason(string version) => RehearsalHold.Of(_cluster, version, [Node([]), Node(AgentCapabilities.All)], "", Now)?.Reason;
 
     private RolloutStep? Step(string before, long target, long? lastGood)
     {
-        var node = new RolloutNode { Name = "cp1", Target = target, LastGood = lastGood };
-        var state = new RolloutPlanInputs { Nodes = [node], Latest = 2, EtcdHashes = new Dictionary<long, string>() };
+        var node = new RolloutNode
+        {
+            Name = "cp1",
+            Target = target,
+            LastGood = lastGood,
+        };
+        var state = new RolloutPlanInputs
+        {
+            Nodes = [node],
+            Latest = 2,
+            EtcdHashes = new Dictionary<long, string>(),
+        };
         return RehearsalHold.ForRollout(_cluster, state, number => number == 2 ? New : before, [Node(AgentCapabilities.All)], Now);
     }
 
     private void Record(string phase, int hours = 0)
     {
         var hash = RehearsalHold.Hash(RehearsalHold.Candidate(_cluster, New));
-        var result = new RehearsalStatus { Version = New, SpecHash = hash, Phase = phase, StartedAt = Now.AddHours(-hours) };
+        var result = new RehearsalStatus
+        {
+            Version = New,
+            SpecHash = hash,
+            Phase = phase,
+            StartedAt = Now.AddHours(-hours),
+        };
         _cluster.Status!.Upgrade = new() { Rehearsal = result };
     }
 }

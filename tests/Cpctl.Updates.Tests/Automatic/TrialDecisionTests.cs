@@ -104,12 +104,23 @@ public sealed class TrialDecisionTests
     {
         var status = new UpdatesStatus
         {
-            Target = new() { Kubernetes = "v1.34.3", Etcd = "3.5.30", SetAt = Now, Verified = 3 },
+            Target = new()
+            {
+                Kubernetes = "v1.34.3",
+                Etcd = "3.5.30",
+                SetAt = Now,
+                Verified = 3,
+            },
             Previous = new() { Kubernetes = "v1.33.4", Etcd = "3.5.30" },
         };
         var controlPlane = Situations.ControlPlane(Situations.Minors);
         controlPlane.Status!.Upgrade = new() { Trial = Begun with { Phase = phase, Rejected = phase == TrialPhases.Undoing } };
-        var outcome = new ControlPlaneUpdateProgress { Changed = 3, IsInstalled = true, IsEverywhere = true };
+        var outcome = new ControlPlaneUpdateProgress
+        {
+            Changed = 3,
+            IsInstalled = true,
+            IsEverywhere = true,
+        };
 
         var next = RunningUpdateDecision.Next(status, Situations.Of(controlPlane, status, outcome)).Target!;
 

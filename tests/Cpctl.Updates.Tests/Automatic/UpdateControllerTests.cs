@@ -207,7 +207,13 @@ public sealed class UpdateControllerTests
     {
         await SettleAsync(1);
         _rehearsal = RehearsalPhases.Harmful;
-        _cluster.SetSpec(_cluster.ControlPlane.Spec with { Version = "v1.20.3", Upgrade = new() { Rehearse = true } });
+        _cluster.SetSpec(
+            _cluster.ControlPlane.Spec with
+            {
+                Version = "v1.20.3",
+                Upgrade = new() { Rehearse = true },
+            }
+        );
         await _cluster.ReconcileRevisionsAsync();
 
         Assert.Equal((RolloutPhase.RollingOut, 1L), await StepAsync());
