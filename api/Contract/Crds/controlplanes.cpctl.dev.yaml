@@ -2531,6 +2531,7 @@ spec:
                         description: Checks of `cpctl verify` that failed before the trial.
                         items:
                           type: string
+                          description: A check, and the node on which it failed.
                       rejected:
                         type: boolean
                         description: If true, the release was undone and is not tried again until another version has been asked for.

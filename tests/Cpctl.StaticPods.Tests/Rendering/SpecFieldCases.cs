@@ -293,6 +293,8 @@ internal static class SpecFieldCases
             ["updates.windows"] = Updates(updates => updates.Windows = [new UpdateWindow { Schedule = "0 2 * * *", Duration = "2h" }]),
             ["updates.hold"] = Updates(updates => updates.Hold = true),
             ["updates.soakDuration"] = Updates(updates => updates.SoakDuration = "1h"),
+            ["upgrade.rehearse"] = new(s => s.Upgrade = new UpgradeSpec { Rehearse = true }, [], null),
+            ["upgrade.trial.duration"] = new(s => s.Upgrade = new UpgradeSpec { Trial = new TrialSpec { Duration = "1h" } }, [], null),
         };
 
     private static FieldCase Oidc(Action<OidcSpec> change, string text) =>
