@@ -104,7 +104,11 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
                 Keys = () => keys() with { SearchedBundles = int.MaxValue, WaitsForBackup = false },
             };
             code = await new RemoteCommandRunner(command, transports, streams, services.Time).RunAsync(cancellationToken);
-            return code == FileKeyRequest.NeedsOlderKeys ? (int)ExitCode.Failed : code;
+            const string cause = "a bundle was skipped, and the node got no key for the one before it";
+            const string remedy = "Repeat the command without --since, or name an older bundle with --from.";
+            return code == FileKeyRequest.NeedsOlderKeys
+                ? throw new CpctlException(ExitCode.Failed, "the search for the deletion is incomplete", cause, remedy)
+                : code;
         }
         catch (CpctlException e) when (hosts is null && e.InnerException is KubernetesTransportException)
         {
@@ -187,8 +191,6 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
     {
         var (path, other, to) = (CommandPath.Of(parsed.CommandResult.Command), Line.Value("other"), Line.Value("--to"));
         var first = new BackupSource(location, At, [.. Line.Tokens(Identity).Select(token => token.Value)]);
-        if (Undeletes)
-            services.Console.Error.WriteLine(ContinuousBackupWait.Progress);
         return new FileKeyRequest((other ?? to) is null ? [first] : [first, first with { Location = other ?? location, At = to }])
         {
             Resumes = path == "restore",

@@ -79,15 +79,14 @@ internal static class UndeleteCommand
 
     private static int Print(CliServices services, IReadOnlyList<DeletionSummary> deletions, OutputFormat format)
     {
-        var table = new TextTable("TIME", "DELETED", "TOOK ALONG", "NOTE", "COMMAND");
+        var table = new TextTable("TIME", "DELETED", "TOOK ALONG", "NOTE");
         foreach (var one in deletions)
         {
-            var counts = one.TookAlong.Select(count => $"{count.Value} {count.Key}");
             var note =
                 one.ExistsAgain ? "exists again"
                 : one.Cause is { } cause ? $"with {cause}"
                 : null;
-            table.Add(Rfc3339.Seconds(one.Time), one.Name.ToString(), NameList.Of(counts), note, one.Command);
+            table.Add(Rfc3339.Seconds(one.Time), one.Name.ToString(), one.Extent, note);
         }
 
         if (format != OutputFormat.Table)
@@ -96,6 +95,8 @@ internal static class UndeleteCommand
             services.Console.Error.WriteLine("no stored deletion matches; --since searches further back");
         else
             table.Write(services.Console.Out);
+        if (format == OutputFormat.Table && deletions.Count > 0)
+            services.Console.Error.WriteLine($"To restore one, name it as in `{deletions[^1].Command}`.");
         return (int)ExitCode.Done;
     }
 

@@ -62,4 +62,13 @@ public sealed record DeletionSummary(
     IReadOnlyList<KeyValuePair<string, int>> TookAlong,
     bool ExistsAgain,
     string Command
-);
+)
+{
+    /// <summary>The total of <see cref="TookAlong"/> and its three largest kinds; null if the deletion took nothing along.</summary>
+    public string? Extent =>
+        TookAlong.Count == 0
+            ? null
+            : $"{TookAlong.Sum(kind => kind.Value)}: "
+                + string.Join(", ", TookAlong.Take(3).Select(kind => $"{kind.Key.Split('.')[0]} ({kind.Value})"))
+                + (TookAlong.Count > 3 ? ", ..." : "");
+}

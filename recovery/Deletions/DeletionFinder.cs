@@ -31,6 +31,8 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
             throw new CpctlException(ExitCode.BadInput, "deletions can't be listed", "the backup has only bundles", remedy);
         }
 
+        if (await ContinuousBackupWait.WhyStaleAsync(access, source.Location, cancellationToken) is { } stale)
+            note($"deletions after {Rfc3339.Seconds(parts[0].Time)} are not listed. {stale}");
         List<ObjectHistory> histories = [.. parts.Select(part => part.History)];
         if (kind is not null)
             ObjectHistory.RequireKnown(kind, histories.SelectMany(history => history.Kinds.Values));
@@ -45,21 +47,23 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
         using var client = access.Connect();
         var reader = await ApiErrorTranslator.ExplainAsync(() => ObjectReader.OpenAsync(client, null, cancellationToken));
         var (cluster, now) = (new LiveObjects(reader, access.Services.Time), access.Services.Time.GetUtcNow());
-        var (live, deleted) = (new Dictionary<ObjectName, string?>(), new List<string>());
+        var (live, names, end) = (new Dictionary<ObjectName, string?>(), new List<string>(), (DateTimeOffset?)null);
         var kinds = reader.Kinds.Select(one => one.Names).ToList();
         (Deletion Deletion, BackupPart Part)? best = null;
         await foreach (var part in ReadAsync(cancellationToken))
         {
+            end ??= part.Time;
             var history = part.History;
             var types = history.Kinds.Keys.Where(type => history.IsCalled(type, kind)).ToHashSet(StringComparer.Ordinal);
             foreach (var one in history.Deletions.Select(one => one.Target).Concat(history.Alive).Select(one => one.Name))
             {
+                if (one.Name != name && types.Contains(one.Kind))
+                    names.Add(one.Name);
                 if (one.Name == name && types.Contains(one.Kind) && (ns is null || (one.Namespace ?? ns) == ns) && !live.ContainsKey(one))
                     live[one] = await cluster.UidAsync(one, cancellationToken);
             }
 
             kinds.AddRange(history.Kinds.Values);
-            deleted.AddRange(history.Deletions.Where(one => types.Contains(one.Name.Kind)).Select(one => one.Name.Name));
             var found = history.Newest(live, part.Revision, part.Time);
             found.RemoveAll(one => best is { Deletion.Target: var begun } && begun.Metadata.Uid != one.Target.Metadata.Uid);
             if (found.Count > 1)
@@ -77,7 +81,13 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
         if (best is not var (deletion, holder))
         {
             ObjectHistory.RequireKnown(kind, kinds);
-            throw NotDeleted($"{kind} {name}", live.Count > 0, SpellingSuggestion.Closest(name, deleted));
+            var hint = SpellingSuggestion.Closest(name, names) is { } similar ? $"Did you mean {similar}?" : null;
+            throw NotDeleted(
+                $"{kind} {name}{(ns is null ? "" : $" in {ns}")}",
+                live.Count > 0,
+                end ?? now,
+                $"{hint} {await ContinuousBackupWait.WhyStaleAsync(access, source.Location, cancellationToken)}".Trim()
+            );
         }
 
         await cluster.WaitUntilDeletedAsync(deletion.Name, note, cancellationToken);
@@ -101,14 +111,15 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
             $"Run one of: {NameList.Of(found.Select(one => $"`{one.Command}`"))}."
         );
 
-    private CpctlException NotDeleted(string what, bool exists, string? similar) =>
+    private CpctlException NotDeleted(string what, bool exists, DateTimeOffset end, string hint) =>
         new(
             ExitCode.BadInput,
             $"no deletion of {what} was found{(since is null ? "" : $" since {_since}")}",
-            exists ? "the object exists, and the backup has no earlier one of that name" : "the backup has no such object",
+            (exists ? "the object exists, and the backup has no earlier one of that name" : "the backup has no such object")
+                + $"; it reaches until {Rfc3339.Seconds(end)}",
             exists
                 ? "To undo a change, find it with `cpctl backup log`, and use `cpctl restore objects --at MOMENT --overwrite`."
-                : $"{(similar is null ? "Check the name and -n." : $"Did you mean {similar}?")} `cpctl undelete` lists recent deletions."
+                : $"{(hint.Length == 0 ? "Check the name." : hint)} `cpctl undelete` lists recent deletions."
         );
 
     /// <summary>Reads each bundle with the segments up to the next one, newest first.</summary>

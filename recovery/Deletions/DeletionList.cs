@@ -36,7 +36,12 @@ internal static class DeletionList
         // Match causes by uid, because a deletion that outlasts a bundle is recorded again in the next history.
         var effects = all.SelectMany(one => one.Chain.Skip(1), (one, cause) => (one.Name.Kind, Cause: cause.Target.Metadata.Uid))
             .ToLookup(pair => pair.Cause, pair => pair.Kind, StringComparer.Ordinal);
-        var selected = all.FindAll(Selects);
+
+        // A cause that began before the period is listed too, so that its effects are grouped under it.
+        var earlier = all.SelectMany(one => one.Chain.Skip(1))
+            .ExceptBy(all.Select(one => one.Target.Metadata.Uid), one => one.Target.Metadata.Uid, StringComparer.Ordinal)
+            .Select(one => one.Start == DeletionStart.Earlier ? one with { Time = one.Target.Metadata.DeletedAt ?? one.Time } : one);
+        var selected = earlier.OrderBy(one => one.Time).Concat(all).Where(Selects).ToList();
         var uids = selected.Select(one => one.Target.Metadata.Uid).ToHashSet(StringComparer.Ordinal);
         return
         [
@@ -54,11 +59,17 @@ internal static class DeletionList
 
         bool Selects(Deletion one) =>
             (ns is null || ns == (one.Name.Kind == ObjectKind.Namespaces ? one.Name.Name : one.Name.Namespace))
-            && (kind is null ? !IsRoutine(one) : histories.Any(history => history.IsCalled(one.Name.Kind, kind)));
+            && (kind is null ? !IsRoutine(one, histories) : histories.Any(history => history.IsCalled(one.Name.Kind, kind)));
     }
 
-    private static bool IsRoutine(Deletion one) =>
+    private static bool IsRoutine(Deletion one, IReadOnlyList<ObjectHistory> histories) =>
         one.Name.Namespace == WellKnownNames.SystemNamespace
+        || (one.Name is { Kind: "pods", Namespace: "kube-system" } && one.Name.Name.StartsWith("cpctl-run-", StringComparison.Ordinal))
+        // Kubernetes keeps an APIService, named VERSION.GROUP, for as long as a definition has that group and version.
+        || (
+            one.Name.Kind.Split('.')[0] == "apiservices"
+            && histories.SelectMany(history => history.Kinds.Keys).Any(type => type.Split('.', 2)[^1] == one.Name.Name.Split('.', 2)[^1])
+        )
         || one.Name.Kind.EndsWith(".cpctl.dev", StringComparison.Ordinal)
         || (one.Target.Metadata.Owners.Count > 0 && Replaced.Contains(one.Name.Kind, StringComparer.Ordinal));
 }

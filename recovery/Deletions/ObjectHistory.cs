@@ -53,7 +53,10 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
             entry = (new(name, Read(name.Kind, pair.Key, []), change.Revision), null);
         var target = change.IsDeletion ? entry.Target : entry.Target with { Metadata = Read(name.Kind, pair.Key, pair.Value) };
         var begins = entry.Deletion is null && (change.IsDeletion || target.Metadata.DeletedAt is not null);
-        var deletion = begins ? Record(new(target, change.Revision - 1, change.Seen, DeletionStart.Seen, CauseOf(target))) : entry.Deletion;
+
+        // A backup that catches up sees a change late. A deletionTimestamp has whole seconds, and a pod's lies in the future.
+        var time = target.Metadata.DeletedAt is { } marked && marked.AddSeconds(2) < change.Seen ? marked : change.Seen;
+        var deletion = begins ? Record(new(target, change.Revision - 1, time, DeletionStart.Seen, CauseOf(target))) : entry.Deletion;
         if (!change.IsDeletion)
             _objects[name] = (target, deletion);
 

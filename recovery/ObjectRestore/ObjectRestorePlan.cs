@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Cpctl.Recovery.Objects;
 
 namespace Cpctl.Recovery.ObjectRestore;
@@ -47,11 +48,32 @@ internal static class ObjectRestorePlan
     }
 
     private static ObjectRestoreStep Guard(ObjectRestoreStep step, bool allowsDataLoss) =>
-        step.Action is not (ObjectRestoreAction.Create or ObjectRestoreAction.Overwrite)
+        step is { Action: ObjectRestoreAction.Overwrite, Live: { } live } && Obstacle(step.Past, live) is { } why ? step.Refused(why)
+        : step.Action is not (ObjectRestoreAction.Create or ObjectRestoreAction.Overwrite)
         || DataLossRule.Risk(step.Past, step.Live) is not { } risk
             ? step
         : allowsDataLoss ? step.WithNote($"DATA may be deleted: {risk}")
         : step.Refused($"data may be deleted: {risk}; --allow-data-loss writes it anyway");
+
+    /// <summary>Says why the API server is certain to refuse an overwrite, and what to do; null if it may accept it.</summary>
+    private static string? Obstacle(ApiObject past, ApiObject live)
+    {
+        if (past.Kind.Id is "configmaps" or ObjectKind.Secrets && live.Text("immutable") == "true")
+        {
+            var body = RestoreRequestBody.ToReplace(past, live).Json;
+            string[] frozen = ["data", "binaryData", "immutable"];
+            return frozen.All(key => JsonNode.DeepEquals(body[key], live.Json[key]))
+                ? null
+                : "it is immutable; delete it, and repeat the command";
+        }
+
+        var versions = ObjectJson.Items(ObjectJson.At(past.Json, "spec", "versions")).Select(version => $"{version["name"]}");
+        var lacking = ObjectJson.Texts(ObjectJson.At(live.Json, "status", "storedVersions")).Except(versions, StringComparer.Ordinal);
+        return past.Kind.Id == ObjectKind.Definitions && lacking.FirstOrDefault() is { } stored
+            ? $"resources may be stored as {stored}, which the backup lacks; make one of the backup's versions the storage version, "
+                + $"write each resource again, remove {stored} from status.storedVersions, and repeat the command"
+            : null;
+    }
 
     private static ObjectRestoreStep Decide(RestoreCandidate candidate, bool overwrites)
     {

@@ -52,9 +52,8 @@ internal static class ObjectRestorePlanText
                 .Select(step => Line(Words(step.Action).Planned, step))
         );
         lines.AddRange(unreadable.Select(kind => $"  {"unreadable", -10} {kind}"));
-        foreach (
-            var reason in steps.Where(step => step.Action == ObjectRestoreAction.Leave).GroupBy(step => step.Note, StringComparer.Ordinal)
-        )
+        var left = steps.Where(step => step is { Action: ObjectRestoreAction.Leave, Past.Name.Name: not "kube-root-ca.crt" });
+        foreach (var reason in left.GroupBy(step => step.Note, StringComparer.Ordinal))
         {
             var counts = reason.CountBy(step => step.Past.Kind.Plural, StringComparer.Ordinal).Select(kind => $"{kind.Key} ({kind.Value})");
             lines.AddRange(
@@ -76,7 +75,7 @@ internal static class ObjectRestorePlanText
         Joined([
             .. done.Where((step, index) => step.Action == ObjectRestoreAction.Refuse || step.Note != plan[index].Note)
                 .Select(step => Line(Words(step.Action).Done, step)),
-            "Done: "
+            (done.Any(step => step.Action == ObjectRestoreAction.Refuse) && !done.Any(step => step.Writes) ? "Not done: " : "Done: ")
                 + string.Join(
                     ", ",
                     done.Where(step => step.Action is not (ObjectRestoreAction.Leave or ObjectRestoreAction.Same))
@@ -90,8 +89,14 @@ internal static class ObjectRestorePlanText
     private static IEnumerable<string> ByKind(string action, IEnumerable<ObjectRestoreStep> steps) =>
         steps
             .Select(step => step.Past.Name)
-            .GroupBy(name => name.Kind, name => $"{name.Namespace}/{name.Name}".TrimStart('/'), StringComparer.Ordinal)
-            .Select(kind => $"  {action, -10} {kind.Key} {NameList.Of(kind)}");
+            .GroupBy(name => (name.Kind, name.Namespace), (_, names) => names.ToList())
+            .Select(names =>
+                names.Count == 1
+                    ? $"  {action, -10} {names[0]}"
+                    : $"  {action, -10} {names[0].Kind} ({names.Count}){(names[0].Namespace is { } ns ? $" in {ns}" : "")}: "
+                        + string.Join(", ", names.Take(3).Select(name => name.Name))
+                        + (names.Count > 3 ? ", ..." : "")
+            );
 
     private static string Line(string action, ObjectRestoreStep step) =>
         $"  {action, -10} {step.Past.Name}{(step.Note is null ? "" : $": {step.Note}")}";

@@ -111,7 +111,10 @@ public sealed class ObjectRestoreRun(
                 ExitCode.Differs,
                 "every object exists, but the result differs from the backup",
                 EscapedText.OfLine(differences[0]) + (differences.Count > 1 ? "; the other differences are listed above" : ""),
-                "If a difference matters, correct its cause, and repeat the command with --overwrite."
+                steps.Any(step => step.Note == RestoreChoice.Missing)
+                && differences.Any(what => what.Contains("its pods are not created", StringComparison.Ordinal))
+                    ? "Repeat the command with --with-dependencies, which adds what the plan lists as missing."
+                    : "If a difference matters, correct its cause, and repeat the command with --overwrite."
             );
         }
     }

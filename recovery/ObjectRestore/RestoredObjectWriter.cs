@@ -218,6 +218,10 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
             {
                 // Retry after the conflict: a controller wrote the object's status between the read and the update.
             }
+            catch (KubernetesApiException e) when (e.ServerMessage.Contains("is immutable", StringComparison.Ordinal))
+            {
+                return step.Refused($"{e.ServerMessage}; delete the object if no data goes with it, and repeat the command");
+            }
         }
     }
 

@@ -13,6 +13,20 @@ public static class ContinuousBackupWait
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan UploadTime = TimeSpan.FromSeconds(2);
 
+    /// <summary>Says why the cluster's backup may lack its latest changes, and what to do; null if nothing suggests that.</summary>
+    internal static async Task<string?> WhyStaleAsync(BackupOpenDependencies access, string location, CancellationToken cancellationToken)
+    {
+        if (BackupRepository.IsBundle(location))
+            return null;
+
+        var cluster = await new BundleStoreOpener(access).ConfiguredAsync(cancellationToken);
+        var behind = cluster.Status?.Conditions.FirstOrDefault(one => one is { Type: "ChangesStored", Status: not ConditionStatus.True });
+        return cluster.Spec.Backup?.Continuous is null ? "The continuous backup is off: set spec.backup.continuous, and run `cpctl apply`."
+            : PauseAnnotation.IsBackupPaused(cluster) ? "The continuous backup is paused: run `cpctl backup resume`."
+            : behind is null ? null
+            : $"The continuous backup is behind: {behind.Message}.";
+    }
+
     /// <summary>
     /// Returns when the backup has the cluster's present revision, or after one interval: changes that are not stored by then are
     /// heartbeats, for which no segment is written.

@@ -27,8 +27,9 @@ internal static class SegmentReplay
         var changes = bundle.Own(new PostSnapshotChanges(directory));
         await chain.ReadAsync(pointInTime, Add, cancellationToken);
         var snapshot = new IndexedSnapshot(bundle.Snapshot, changes);
+        var subject = asked == $"{chain.Revision}" ? "" : $"{asked}{(pointInTime.Time is null ? "" : $" is {pointInTime}, which")} is ";
         var derivation =
-            $"{asked}{(pointInTime.Time is null ? "" : $" is {pointInTime}, which")} is revision {chain.Revision}, "
+            $"{subject}revision {chain.Revision}, "
             + $"written at {Rfc3339.Milliseconds(chain.Time)}: the bundle of {Rfc3339.Seconds(bundle.Time)} and {chain.Segments} "
             + (chain.Segments == 1 ? "segment" : "segments");
         bundle.Advance(snapshot, SignersFor(snapshot, chain.Signers, cancellationToken), new(chain.Revision, chain.Time, derivation));

@@ -41,7 +41,7 @@ public sealed class ContinuousBackupTests(SharedCluster cluster)
             );
             Log.Progress.Say(shown);
             Assert.Matches(@"(?s)\.tar\.zst\.age .*ANY MOMENT FROM.*deleted +default +configmaps/accident", shown);
-            Assert.Contains($"is good: {deleted - 1} is revision {deleted - 1}", shown, StringComparison.Ordinal);
+            Assert.Contains($"is good: revision {deleted - 1}", shown, StringComparison.Ordinal);
             Assert.Equal(2, (await node.CpctlAsync("restore", BackupBucket.Place, "-i", BackupBucket.Key, "--in-place", "--yes")).ExitCode);
             await UndeleteFromHereAsync(node);
         }
@@ -65,11 +65,11 @@ public sealed class ContinuousBackupTests(SharedCluster cluster)
         File.SetUnixFileMode(Path.Combine(folder, "recovery.key"), UnixFileMode.UserRead);
 
         var undone = (await UndeleteAsync("namespace", "mishap", "--yes")).Says(0, "namespaces mishap was deleted at", "Done: ");
-        var listed = (await UndeleteAsync()).Says(0, "cpctl undelete configmaps accident -n default");
+        var listed = (await UndeleteAsync()).Says(0, "configmaps default/accident");
 
         Log.Progress.Say(undone.Error + undone.Output + listed.Output);
         Assert.Equal("blue", await node.KubectlAsync("-n mishap get secret login -o jsonpath='{.data.word}' | base64 -d"));
-        Assert.Matches("namespaces mishap .*1 secrets.*cpctl undelete namespaces mishap", listed.Output);
+        Assert.Matches(@"namespaces mishap +\d+: \w+ \(\d+\)", listed.Output);
         Assert.DoesNotContain("mishap/login", listed.Output, StringComparison.Ordinal);
 
         Task<CommandResult> UndeleteAsync(params string[] words) =>

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Etcd.Database;
 using Cpctl.Recovery.Deletions;
 using Cpctl.Recovery.Objects;
@@ -118,6 +119,34 @@ public sealed class ObjectHistoryTests
         Assert.Equal(["churns.example.com", "secrets"], all.TookAlong.Select(count => count.Key));
         Assert.Equal(("butter", "churns.example.com"), (byShortName.Name.Name, byShortName.Cause?.Name));
     }
+
+    [Fact]
+    public void List_CauseBeganEarlier_GroupsUnderIt_AndHidesHelperObjects()
+    {
+        Load(Shop, Json("n", isDeleting: true));
+        Load(Settings, Json("c"));
+        Load("pods/kube-system/cpctl-run-1", Json("p"));
+        Load("example.com/churns/other/butter", Json("b"));
+        Load("apiregistration.k8s.io/apiservices/v1.example.com", Json("a"));
+        Delete(Settings);
+        Delete("pods/kube-system/cpctl-run-1");
+        Delete("apiregistration.k8s.io/apiservices/v1.example.com");
+
+        var only = Assert.Single(DeletionList.Of([_history], PointInTime.Oldest, null, null));
+
+        Assert.Equal(("shop", "1: configmaps (1)"), (only.Name.Name, only.Extent));
+    }
+
+    [Fact]
+    public void Deletion_SeenLate_HasTheTimeOfItsDeletionTimestamp()
+    {
+        Put(Shop, """{"metadata": {"uid": "n", "deletionTimestamp": "2026-03-01T13:00:00Z"}}"""u8.ToArray());
+
+        Assert.Equal(Start.AddHours(-1), Assert.Single(_history.Deletions).Time);
+    }
+
+    [Fact]
+    public void Suggestion_TwoLettersAreSwapped_IsTheName() => Assert.Equal("shop", SpellingSuggestion.Closest("shpo", ["ship", "shop"]));
 
     [Fact]
     public void Metadata_InProtobuf_IsRead()

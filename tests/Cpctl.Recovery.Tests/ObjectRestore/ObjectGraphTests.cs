@@ -186,6 +186,32 @@ public sealed class ObjectGraphTests
         Assert.Equal("Overwrite a", Text(ObjectRestorePlan.Of([candidate], overwrites: true, allowsDataLoss: true)));
     }
 
+    [Theory]
+    [InlineData("ConfigMap shop/a", "data: {k: old}, immutable: true", "data: {k: new}, immutable: true", "it is immutable")]
+    [InlineData(
+        "CustomResourceDefinition a",
+        "spec: {versions: [{name: v1}]}",
+        "spec: {versions: [{name: v1}, {name: v2}]}, status: {storedVersions: [v1, v2]}",
+        "remove v2 from status.storedVersions"
+    )]
+    public void Plan_ApiServerWouldRefuseTheOverwrite_SaysWhatToDo(string name, string past, string live, string expected)
+    {
+        var candidate = new RestoreCandidate(Sample.Object(name, past), IsSelected: true) { Live = Sample.Object(name, live) };
+
+        var step = Assert.Single(ObjectRestorePlan.Of([candidate], overwrites: true, allowsDataLoss: true));
+
+        Assert.Contains(expected, step.Note, StringComparison.Ordinal);
+        Assert.EndsWith("Not done: 1 refused.\n", ObjectRestorePlanText.Result([step], [step]), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void PlanText_RootCaConfigMap_IsNotMentioned()
+    {
+        ObjectRestoreStep step = new(ObjectRestoreAction.Leave, Sample.Object("ConfigMap shop/kube-root-ca.crt"), null, "why");
+
+        Assert.Equal("Objects from now\n", ObjectRestorePlanText.Plan("now", null, [step], []));
+    }
+
     [Fact]
     public void PlanText_ManyObjects_HasALineForEachKindAndEachNote()
     {
@@ -193,7 +219,7 @@ public sealed class ObjectGraphTests
         var steps = ObjectRestorePlan.Of([.. objects.Select(obj => new RestoreCandidate(obj, IsSelected: true))], overwrites: false);
 
         Assert.EndsWith(
-            "shop/109 and 490 more\n  create     jobs.batch shop/once: it starts from the beginning\n",
+            "secrets (500) in shop: 100, 101, 102, ...\n  create     jobs.batch shop/once: it starts from the beginning\n",
             ObjectRestorePlanText.Plan("now", null, steps, []),
             StringComparison.Ordinal
         );

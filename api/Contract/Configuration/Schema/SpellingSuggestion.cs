@@ -7,7 +7,10 @@ public static class SpellingSuggestion
     public static string? Closest(string written, IEnumerable<string> candidates) =>
         candidates
             .Select(candidate => (candidate, distance: Distance(written.ToUpperInvariant(), candidate.ToUpperInvariant())))
-            .Where(pair => pair.distance <= Math.Max(1, pair.candidate.Length / 3))
+            // Two swapped letters have the distance 2, but are one mistake.
+            .Where(pair =>
+                pair.distance <= Math.Max(written.Order().SequenceEqual(pair.candidate.Order()) ? 2 : 1, pair.candidate.Length / 3)
+            )
             .OrderBy(pair => pair.distance)
             .Select(pair => pair.candidate)
             .FirstOrDefault();
