@@ -1,3 +1,5 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Cpctl.Etcd.Tests.Database;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
@@ -117,6 +119,22 @@ public sealed class BundleTests : IDisposable
             await ToldAsync(m => m with { Files = [m.Files[0] with { SizeBytes = 1 }, m.Files[1]] }),
             StringComparison.Ordinal
         );
+    }
+
+    /// <summary>The manifest is from a real trial. Only the manifest differs from format 1, so the sample supplies the files.</summary>
+    [Fact]
+    public async Task Read_ManifestOfATrial_OpensWhole()
+    {
+        var text = await File.ReadAllTextAsync(ReleaseFixture.PathOf("", "bundle-manifest-format-3.json"), Cancellation);
+        var real = JsonSerializer.Deserialize(text, BundleJson.Default.BundleManifest)!;
+        var stored = JsonNode.Parse(text)!.AsObject();
+        stored.Remove("signatures");
+
+        var read = (await ReadAsync(await _sample.BuildAsync(_ => real))).Manifest;
+
+        ReleaseFixture.AssertWhole(stored, JsonNode.Parse(JsonSerializer.Serialize(read, BundleJson.Default.BundleManifest)));
+        Assert.Equal(BundleManifest.TrialFormat, read.FormatVersion);
+        Assert.Equal(("v1.33.4", "v1.34.3"), (read.Cluster.Kubernetes, read.Cluster.TrialVersion));
     }
 
     [Fact]
