@@ -15,6 +15,9 @@ public static class TrialRule
     /// <summary>The first minor version whose API server, controller manager and scheduler can emulate the one before.</summary>
     private const int SinceMinor = 32;
 
+    /// <summary>The first release of cpctl that knows trials.</summary>
+    private const string SinceCpctl = "0.3.0";
+
     /// <summary>
     /// Whether the next revision waits. A revision leaves the old minor version only after a recorded commit, so a lost or late status
     /// commits nothing. A trial's first revision waits until the cluster has been verified without it.
@@ -45,6 +48,14 @@ public static class TrialRule
         {
             var why = $"Kubernetes emulates the previous minor version only from v1.{SinceMinor} on";
             return [new(Field, $"{spec.Version} can't be put on trial", why, "Remove spec.upgrade.trial to upgrade without one.")];
+        }
+
+        // An image's capabilities are unknown until it runs, so its tag has to tell.
+        var isTried = spec.TrialVersion() is not null || (before is not null && IsDue(spec, before));
+        if (isTried && spec.Images.Cpctl is { } image && EffectiveSpec.IsLater(SinceCpctl, ImageTag.Of(image)))
+        {
+            var why = $"cpctl before {SinceCpctl} would drop the emulation, which commits the upgrade";
+            return [new("spec.images.cpctl", $"can't be {image} during a trial", why, "Keep a later image until the trial has ended.")];
         }
 
         if (spec.TrialVersion() is null)

@@ -97,6 +97,17 @@ public sealed class TrialControllerTests
         Assert.Equal(refused, (await ProblemsAsync(spec)).Select(problem => problem.Path).SingleOrDefault());
     }
 
+    [Theory]
+    [InlineData("r.example/cpctl:0.2.0", "spec.images.cpctl")]
+    [InlineData("r.example/cpctl:0.3.0-5f1e", null)]
+    public async Task CpctlImageInATrial_IsRefusedIfItKnowsNoTrials(string image, string? refused)
+    {
+        await BeginAsync();
+        var spec = Spec(New) with { Images = new() { Cpctl = image } };
+
+        Assert.Equal(refused, (await ProblemsAsync(spec)).Select(problem => problem.Path).SingleOrDefault());
+    }
+
     [Fact]
     public async Task AgentOfAnEarlierRelease_GetsNoTrial()
     {
