@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
+using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cluster.Status;
 
@@ -24,7 +25,7 @@ internal static class ControlPlaneStatusBuilder
             UpgradeableConditionRule.Decide(inputs.ControlPlane.Spec.Version, spec, degraded, progressing),
             EtcdConsistentRule.Decide(inputs),
             .. inputs.Rules.Select(rule => rule.Decide(inputs.ControlPlane, inputs.Now)).OfType<ConditionResult>(),
-            RolloutsCompleteRule.Decide(rollouts, generation),
+            RolloutsCompleteRule.Decide(rollouts, generation, RehearsalHold.IsReason(progressing.Reason)),
             spec,
             .. ReadyConditionRule.Decide(available, spec, progressing),
         ];

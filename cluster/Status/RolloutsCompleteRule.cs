@@ -11,7 +11,8 @@ internal static class RolloutsCompleteRule
 
     /// <param name="lines">The value of status.rollouts.</param>
     /// <param name="generation">The current generation of the spec.</param>
-    public static ConditionResult Decide(IReadOnlyList<BatchRolloutSummary>? lines, long? generation)
+    /// <param name="isHeld">Whether an upgrade waits for its rehearsal or an approval.</param>
+    public static ConditionResult Decide(IReadOnlyList<BatchRolloutSummary>? lines, long? generation, bool isHeld = false)
     {
         if (lines is null)
             return new(Type, ConditionStatus.Unknown, ConditionReasons.Starting, "the operator has not checked them yet");
@@ -25,7 +26,7 @@ internal static class RolloutsCompleteRule
         )
             ?? Of(ConditionReasons.PoolNotApplied, line => line.Phase == BatchRolloutSummary.Failed)
             ?? Of(ConditionReasons.Paused, line => line.Phase == BatchRolloutSummary.Paused)
-            ?? Of(ConditionReasons.RollingOut, line => line.Phase != BatchRolloutSummary.Complete)
+            ?? Held(Of(ConditionReasons.RollingOut, line => line.Phase != BatchRolloutSummary.Complete))
             ?? (
                 lines.Any(line => line.ObservedGeneration != generation)
                     ? ConditionResult.False(
@@ -35,6 +36,11 @@ internal static class RolloutsCompleteRule
                     )
                     : ConditionResult.True(Type, ConditionReasons.AsExpected, "workers, pools, kube-proxy and DNS have their settings")
             );
+
+        ConditionResult? Held(ConditionResult? waiting) =>
+            isHeld && waiting is not null
+                ? ConditionResult.False(Type, ConditionReasons.RollingOut, "kubelets and add-ons wait for a held upgrade: see Progressing")
+                : waiting;
 
         ConditionResult? Of(string reason, Func<BatchRolloutSummary, bool> concerns) =>
             lines.Any(concerns)
