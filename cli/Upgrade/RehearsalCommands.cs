@@ -19,10 +19,10 @@ internal static class RehearsalCommands
             Exit codes: 0 no harm, 1 harm or failure, 3 the version is refused or the node has no room.
 
             Example:
-              cpctl upgrade rehearse --kubernetes v1.36.2
+              cpctl upgrade rehearse --version v1.36.2
             """
         );
-        var version = command.AddRequired("--kubernetes", "vX.Y.Z", "Target version of Kubernetes.");
+        var version = command.AddRequired("--version", "vX.Y.Z", "Target version of Kubernetes.");
         var output = command.AddOption(CommonOptions.Output());
         command.SetAction(
             (parsed, cancellationToken) =>

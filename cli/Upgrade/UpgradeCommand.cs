@@ -29,12 +29,12 @@ internal static class UpgradeCommand
             Exit codes: 0 possible, 3 refused (the operator refuses the same versions), 4 the cluster does not answer.
 
             Examples:
-              cpctl upgrade plan --kubernetes v1.36.2
+              cpctl upgrade plan --version v1.36.2
               cpctl upgrade plan --etcd 3.6.11-0 -o json | jq -r '.findings[].text'
               kubectl patch controlplane cluster --type merge -p '{"spec":{"etcd":{"version":"3.6.11-0"}}}'
             """
         );
-        var version = command.AddText("--kubernetes", "vX.Y.Z", "Target version of Kubernetes. [default: spec.version]");
+        var version = command.AddText("--version", "vX.Y.Z", "Target version of Kubernetes. [default: spec.version]");
         var etcd = command.AddText("--etcd", "X.Y.Z", "Target version of etcd. [default: spec.etcd.version]");
         var output = command.AddOption(CommonOptions.Output());
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());

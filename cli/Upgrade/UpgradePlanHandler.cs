@@ -42,7 +42,7 @@ internal sealed class UpgradePlanHandler(CliServices services, ClusterChoice kub
             throw new CpctlException(
                 ExitCode.BadInput,
                 $"\"{version}\" is not a Kubernetes version",
-                "--kubernetes has the same format as spec.version",
+                "--version has the same format as spec.version",
                 "Use a version such as v1.36.2."
             );
         }

@@ -18,8 +18,8 @@ public sealed class OptionNameTests : IDisposable
     [InlineData("bootstrap -c /nonexistent.yaml", "bootstrap -f /nonexistent.yaml")]
     [InlineData("bootstrap --config=/nonexistent.yaml", "bootstrap --filename /nonexistent.yaml")]
     [InlineData("config validate /nonexistent.yaml", "config validate -f /nonexistent.yaml")]
-    [InlineData("upgrade rehearse --version nonexistent", "upgrade rehearse --kubernetes nonexistent")]
-    [InlineData("upgrade plan --version nonexistent", "upgrade plan --kubernetes nonexistent")]
+    [InlineData("upgrade rehearse --kubernetes nonexistent", "upgrade rehearse --version nonexistent")]
+    [InlineData("upgrade plan --kubernetes nonexistent", "upgrade plan --version nonexistent")]
     [InlineData("backup open b --for nonexistent", "backup open b --ttl nonexistent")]
     public async Task FormerName_DoesWhatTheNewOneDoes(string former, string line)
     {
@@ -70,6 +70,7 @@ public sealed class OptionNameTests : IDisposable
     [Theory]
     [InlineData("backup open b --ttl 1h --ca-cert-hash x", "backup open b --for 1h --authority-pin x")]
     [InlineData("certs break-glass --ttl 1h -o --ttl", "certs break-glass --valid-for 1h -o --ttl")]
+    [InlineData("upgrade plan --version v1.34.3", "upgrade plan --version v1.34.3")]
     [InlineData("token create --ttl 1h", "token create --ttl 1h")]
     public void ForNode_UsesTheNamesThatEveryReleaseKnows(string line, string sent)
     {

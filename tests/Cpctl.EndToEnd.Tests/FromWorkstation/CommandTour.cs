@@ -73,7 +73,7 @@ internal static class CommandTour
         new(NeedsApi, "diff -f cluster.yaml"),
         new(NeedsApi, "verify --dry-run", "The tests would run"),
         new(NeedsApi, "upgrade plan"),
-        new(NeedsApi, "upgrade rehearse --kubernetes v1.99.0", "can't skip", 3),
+        new(NeedsApi, "upgrade rehearse --version v1.99.0", "can't skip", 3),
         new(NeedsApi, "upgrade approve", "nothing to approve"),
         new(NeedsApi, "rollout status"),
         new(NeedsApi, "upgrade commit --dry-run", "there is no trial", 3),

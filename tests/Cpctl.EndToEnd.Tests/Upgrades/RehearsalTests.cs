@@ -72,7 +72,7 @@ public sealed class RehearsalTests(FreshNodes fresh)
         await fresh.WithKubernetesAsync(await ReleaseAsync("v1.32"), () => fresh.WithNodesAsync(["kept1"], nodes => Stages.OfAsync(
                     async stages =>
                     {
-                        var (node, rehearse) = (nodes[0], $"upgrade rehearse --kubernetes {next.Version}");
+                        var (node, rehearse) = (nodes[0], $"upgrade rehearse --version {next.Version}");
                         await KubeadmNodes.InstallAsync(fresh.Toolchain, $"{node.Address}:6443", nodes, [], change: configuration =>
                             configuration["apiServer"] = JsonNode.Parse("""{"extraArgs": {"cloud-provider": "external"}}""")
                         );
@@ -104,7 +104,7 @@ public sealed class RehearsalTests(FreshNodes fresh)
     {
         var (before, calls) = (await node.BashAsync(LiveState), await node.BashAsync($"cat {Calls}"));
 
-        var rehearsing = fresh.Toolchain.FromWorkstationAsync(node, $"upgrade rehearse --kubernetes {Faulty}");
+        var rehearsing = fresh.Toolchain.FromWorkstationAsync(node, $"upgrade rehearse --version {Faulty}");
         await stages.RunAsync("the copy can't reach the live API server", () => IsConfinedAsync(node, rehearsing));
         var result = await rehearsing;
 
@@ -190,7 +190,7 @@ public sealed class RehearsalTests(FreshNodes fresh)
 
     private async Task FixedReleaseAsync(Node node)
     {
-        (await fresh.Toolchain.FromWorkstationAsync(node, $"upgrade rehearse --kubernetes {Fixed}")).Says(0, "found no difference");
+        (await fresh.Toolchain.FromWorkstationAsync(node, $"upgrade rehearse --version {Fixed}")).Says(0, "found no difference");
         await node.RehearsedAsync(Fixed, "Passed");
     }
 
