@@ -90,22 +90,40 @@ public sealed class TrialTests(FreshNodes fresh)
             await stages.RunAsync("commit", async () =>
             {
                 await EndAsync(cluster, "commit");
-                await RunsAsync(cluster, next, next);
+                await SettlesAsync(next, next);
                 await node.KubectlAsync("create configmap after-commit");
                 (await OnNodeAsync(node, "upgrade undo")).Says(3, "--with-versions");
             });
             await stages.RunAsync("a restore takes the versions back", async () =>
             {
                 (await OnNodeAsync(node, $"restore {Bundle} -i {Key} --in-place --with-versions --yes")).Says(0);
-                await RunsAsync(cluster, old, old);
+                await SettlesAsync(old, old);
                 var kept = await node.KubectlAsync("get configmaps in-trial after-commit --ignore-not-found -o name");
                 Assert.Equal("configmap/in-trial", kept.Trim());
             });
 
-            await cluster.Edit.SetAsync("upgrade", "trial", new JsonObject { ["duration"] = "5s" }, Cancellation);
             await AskForAsync(cluster, next);
-            Assert.Contains("its time is over", $"{(await node.TrialIsAsync("Committed"))["message"]}", StringComparison.Ordinal);
-            await cluster.ControlPlane.ServeAsync(next.Kubernetes.Version, next.Kubernetes.Version);
+            await node.TrialIsAsync("Running");
+            await fresh.WithNodesAsync(["w1"], async workers =>
+            {
+                await stages.RunAsync("a worker joins in a trial", async () =>
+                {
+                    await cluster.ImportKubeletAsync(old.Kubernetes);
+                    await fresh.Installer.JoinAsync(node, workers, worker: true, Cancellation);
+                    await SettlesAsync(next, old);
+                });
+
+                await cluster.Edit.SetAsync("upgrade", "trial", new JsonObject { ["duration"] = "5s" }, Cancellation);
+                Assert.Contains("its time is over", $"{(await node.TrialIsAsync("Committed"))["message"]}", StringComparison.Ordinal);
+                await cluster.ControlPlane.ServeAsync(next.Kubernetes.Version, next.Kubernetes.Version);
+            });
+
+            // A kubelet of another minor version restarts the only API server, which answers before it is ready for the load balancer.
+            async Task SettlesAsync(Toolchain servers, Toolchain rest)
+            {
+                await RunsAsync(cluster, servers, rest);
+                (await OnNodeAsync(node, "rollout status --watch")).Says(0);
+            }
         });
     }
 
