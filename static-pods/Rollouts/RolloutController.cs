@@ -169,6 +169,8 @@ public sealed partial class RolloutController : ControlPlaneController
             Latest = latest,
             HighestReferenced = RevisionNumbers.HighestReferenced(controlPlane, current),
             EtcdHashes = EtcdHashes(),
+            KubeletMinor = (number, node) =>
+                KubeletBinary.In(NodeKubeletFiles.Of(_revisions.Find(number)?.Content.Files ?? [], node))?.Version.Minor,
             Paused = PauseAnnotation.IsRolloutPaused(controlPlane),
             LongestHold = verifyTimeout + HoldMargin,
         };

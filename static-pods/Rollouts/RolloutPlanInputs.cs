@@ -25,6 +25,12 @@ internal sealed record RolloutPlanInputs
     /// </summary>
     public required IReadOnlyDictionary<long, string> EtcdHashes { get; init; }
 
+    /// <summary>
+    /// The minor version of a node's kubelet in a revision; null unless it comes from an image. Another minor version may compute other
+    /// UIDs for static pods, as 1.33 and 1.34 do, and then restarts all of them.
+    /// </summary>
+    public Func<long, string, int?> KubeletMinor { get; init; } = (_, _) => null;
+
     /// <summary>The newest revision's etcd version; null if the rollout restarts no etcd.</summary>
     public ReleaseVersion? LatestEtcd { get; init; }
 
@@ -56,7 +62,8 @@ internal sealed record RolloutPlanInputs
         !EtcdHashes.TryGetValue(Latest, out var after)
         || (node.Current ?? node.LastGood) is not { } running
         || !EtcdHashes.TryGetValue(running, out var before)
-        || before != after;
+        || before != after
+        || (KubeletMinor(running, node.Name) is { } from && KubeletMinor(Latest, node.Name) is { } to && from != to);
 
     /// <summary>
     /// Nodes that are to be moved to the latest revision. Joining nodes are excluded: they get the latest good one at once.

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rollouts;
 using Cpctl.TestSupport;
 
@@ -52,6 +53,25 @@ public class RolloutControllerTests
 
         // The unhealthy member's node is the only one that may restart.
         Assert.Equal([1L, 1L, 2L], new[] { "cp1", "cp2", "cp3" }.Select(node => _cluster.Node(node).Spec.TargetRevision));
+    }
+
+    [Theory]
+    [InlineData(33, 34, true)]
+    [InlineData(34, 33, true)]
+    [InlineData(34, 34, false)]
+    [InlineData(null, null, false)]
+    public void RestartsEtcd_KubeletOfAnotherMinorVersion_Does(int? before, int? after, bool restarts)
+    {
+        _cluster.PutNode("cp1", target: 1, runs: 1);
+        var state = new RolloutPlanInputs
+        {
+            Nodes = RolloutNodeList.Read([_cluster.Node("cp1")], _cluster.ControlPlane, _cluster.Time.GetUtcNow()),
+            Latest = 2,
+            EtcdHashes = new Dictionary<long, string> { [1] = "same", [2] = "same" },
+            KubeletMinor = (number, _) => number == 1 ? before : after,
+        };
+
+        Assert.Equal(restarts, state.RestartsEtcd(state.Nodes[0]));
     }
 
     [Fact]
