@@ -102,12 +102,14 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         );
         var patch = Own(status);
         var isNew = controlPlane.Status is not { } before || !JsonNode.DeepEquals(Own(before), patch);
-        if (isNew || StatusHeartbeatPolicy.IsDue(controlPlane.Status, _operatorState.Node, Time.GetUtcNow()))
-        {
-            await WriteAsync(isNew ? patch : [], cancellationToken);
-            LogTransitions(controlPlane.Status, status);
-        }
+        var now = Time.GetUtcNow();
 
+        // Count from the last write. A whole interval from now could leave the status unrenewed for two, and it would look outdated.
+        if (!isNew && !StatusHeartbeatPolicy.IsDue(controlPlane.Status, _operatorState.Node, now))
+            return ReconcileResult.After(controlPlane.Status!.RenewedAt!.Value + PollInterval - now);
+
+        await WriteAsync(isNew ? patch : [], cancellationToken);
+        LogTransitions(controlPlane.Status, status);
         return ReconcileResult.After(PollInterval);
     }
 
