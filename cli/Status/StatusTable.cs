@@ -19,7 +19,7 @@ internal static class StatusTable
         if (report.Cluster is { } cluster)
         {
             output.WriteLine(
-                $"cluster: {cluster.Name} at {cluster.Endpoint}, Kubernetes {VersionText(cluster)}, "
+                $"cluster: {cluster.Name} at {cluster.Endpoint}, Kubernetes {VersionText(cluster, report.Upgrade?.Trial)}, "
                     + $"revision {cluster.LatestRevision?.ToString(CultureInfo.InvariantCulture) ?? "-"}"
                     + $"{(cluster.PendingGeneration is { } generation ? $"; generation {generation} of the spec has no revision yet" : "")}"
             );
@@ -45,10 +45,10 @@ internal static class StatusTable
         WriteMembers(output, report);
     }
 
-    private static string VersionText(ClusterSummary cluster) =>
-        cluster.Version is null || cluster.Version == cluster.WantedVersion
-            ? cluster.WantedVersion ?? "-"
-            : $"{cluster.Version} (wanted {cluster.WantedVersion})";
+    private static string VersionText(ClusterSummary cluster, TrialStatus? trial) =>
+        trial is { Phase: TrialPhases.Running } ? $"{trial.Version} emulating {trial.EmulatedVersion}"
+        : cluster.Version is null || cluster.Version == cluster.WantedVersion ? cluster.WantedVersion ?? "-"
+        : $"{cluster.Version} (wanted {cluster.WantedVersion})";
 
     private static void WriteGate(TerminalWriter output, DisruptionGateStatus? gate)
     {

@@ -9,6 +9,7 @@ using Cpctl.NodeLocal;
 using Cpctl.Recovery.Rehearsal;
 using Cpctl.StaticPods.ExtraFiles;
 using Cpctl.StaticPods.Rollouts;
+using Cpctl.StaticPods.Validation;
 
 namespace Cpctl.Cli.Upgrade;
 
@@ -34,6 +35,12 @@ internal sealed class UpgradeRehearseHandler(CliServices services)
         if (problems.FirstOrDefault(one => one.Path == "spec.version") is { } problem)
             throw new CpctlException(ExitCode.Refused, $"the upgrade is refused: {problem.What}", problem.Why, problem.Remedy);
     }
+
+    /// <summary>Returns the warning that validation refuses the rehearsed spec; null if the spec itself is valid.</summary>
+    internal static string? RefusalWarning(ControlPlaneSpec candidate) =>
+        SpecRules.Check(candidate, [], []) is [var problem, ..]
+            ? $"warning: the upgrade to {candidate.Version} would be refused: {problem}"
+            : null;
 
     /// <summary>Returns the request for a spec, with the files that it takes from Secrets and ConfigMaps.</summary>
     internal async Task<RehearsalRequest> RequestAsync(IKubernetesClient api, ControlPlaneSpec spec, CancellationToken cancellationToken)
@@ -61,6 +68,8 @@ internal sealed class UpgradeRehearseHandler(CliServices services)
         var from = controlPlane.Status?.Version ?? controlPlane.Spec.Version;
         CheckStep(from, version);
         var candidate = RehearsalHold.Candidate(controlPlane, version);
+        if (RefusalWarning(candidate) is { } warning)
+            await error.WriteLineAsync(warning);
         var begun = RehearsalRecorder.Begun(candidate, from, node.Name, time.GetUtcNow());
         var request = await RequestAsync(api, candidate, cancellationToken);
         var report = await UpgradeRehearsal.RunAsync(request, error.WriteLine, cancellationToken);

@@ -20,7 +20,7 @@ internal static class DegradedConditionRule
             .. RepeatedFailureRules.Problems(inputs.Nodes.Concat(inputs.Workers), inputs.Now),
         ];
         return problems.Length == 0
-            ? ConditionResult.False(ConditionTypes.Degraded, ConditionReasons.AsExpected, "no problems")
+            ? ConditionResult.False(ConditionTypes.Degraded, ConditionReasons.AsExpected, "no lasting problems")
             : ConditionResult.True(ConditionTypes.Degraded, problems[0].Reason, string.Join("; ", problems.Select(Remedies.Complete)));
     }
 

@@ -19,6 +19,13 @@ internal static class ProgressingConditionRule
                 ConditionReasons.Starting,
                 "the operator has just started to lead"
             ),
+            { RevisionMismatch: { } why }
+                when inputs.ControlPlane.Status?.Upgrade?.Trial is { Phase: TrialPhases.RollingOut, KnownProblems: null } trial =>
+                ConditionResult.True(
+                    ConditionTypes.Progressing,
+                    ConditionReasons.RevisionPending,
+                    $"{why}: the trial of {UpgradeText.OfTrial(trial)}"
+                ),
             { RevisionMismatch: { } why } => ConditionResult.True(ConditionTypes.Progressing, ConditionReasons.RevisionPending, why),
             { Step: { RehearsalReason: { } reason } held } => new(
                 ConditionTypes.Progressing,

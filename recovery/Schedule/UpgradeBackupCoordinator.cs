@@ -52,7 +52,7 @@ public sealed class UpgradeBackupCoordinator(
             StartClock();
             return IsOver(prefix, new BackupHistory(backups(), time.GetUtcNow()))
                 ? null
-                : new RolloutStep.Wait($"the upgrade waits for the backup {prefix}, for at most {LongestWait.TotalMinutes:0} minutes")
+                : new RolloutStep.Wait($"the rollout waits for the backup {prefix}, for at most {LongestWait.TotalMinutes:0} minutes")
                 {
                     Backup = prefix,
                 };

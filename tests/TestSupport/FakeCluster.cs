@@ -59,6 +59,9 @@ internal sealed class FakeCluster
 
     public ManifestsReport? Manifests { get; set; }
 
+    /// <summary>The delay after which the status controller last asked to run again.</summary>
+    public TimeSpan? StatusRequeue { get; private set; }
+
     public FakeGateStore Gate { get; } = new();
 
     public ClusterView Etcd
@@ -199,7 +202,7 @@ internal sealed class FakeCluster
                 Time,
                 NullLogger<ControlPlaneStatusController>.Instance
             );
-            await controller.ReconcileAsync(TestContext.Current.CancellationToken);
+            StatusRequeue = (await controller.ReconcileAsync(TestContext.Current.CancellationToken)).RequeueAfter;
         });
 
     public Task ReconcileLabelsAsync(string name) =>

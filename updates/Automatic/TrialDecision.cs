@@ -85,7 +85,7 @@ internal static class TrialDecision
         if (TrialVersions.IsNewerMinor(input.Settings.Version, trial.From))
             return Commit(trial, "a revision without emulation exists");
         if (!TrialVersions.IsNewerMinor(wanted.Version, trial.From))
-            return Undo(trial, $"{wanted.Version} is asked for again") with { Rejected = false };
+            return Undo(trial, "the version was set back") with { Rejected = false };
         if (TrialRequest.IsMade(input.ControlPlane, TrialRequest.Undo, trial))
             return Undo(trial, "`cpctl upgrade undo` asked for it");
 
@@ -115,7 +115,7 @@ internal static class TrialDecision
         Problems(trial, result) is [var obstacle, ..] && result.Elapsed < Timeout(input)
             ? trial with
             {
-                Message = $"the trial waits, because the cluster can't be verified: {VerificationResult.Text(obstacle)}",
+                Message = $"the cluster can't be verified: {VerificationResult.Text(obstacle)}",
             }
             : trial with
             {

@@ -14,8 +14,9 @@ public static class UpgradeText
         var end = trial.EndsAt is { } at ? $"until {ReadableTime.Minutes(at)}" : "until you decide";
         var state = trial.Phase switch
         {
-            TrialPhases.RollingOut => $"is rolled out and emulates {trial.EmulatedVersion}; `cpctl upgrade undo` returns to {trial.From}",
-            TrialPhases.Running => $"emulates {trial.EmulatedVersion} {end}; `cpctl upgrade commit` completes the upgrade, "
+            TrialPhases.RollingOut when trial.KnownProblems is null => "waits to start until `verify` has run",
+            TrialPhases.RollingOut => $"is being rolled out; `cpctl upgrade undo` returns to {trial.From}",
+            TrialPhases.Running => $"runs and emulates {trial.EmulatedVersion} {end}; `cpctl upgrade commit` completes the upgrade, "
                 + $"`cpctl upgrade undo` returns to {trial.From}",
             TrialPhases.Committing => "is being committed",
             TrialPhases.Undoing => $"is being undone, back to {trial.From}",

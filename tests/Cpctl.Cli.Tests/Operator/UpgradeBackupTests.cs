@@ -111,7 +111,7 @@ public sealed class UpgradeBackupTests : IDisruptionGateStore
         await EndBackupAsync(BackupPhases.Running);
 
         await PassAsync(TimeSpan.FromMinutes(14));
-        Assert.Equal("the upgrade waits for the backup before-upgrade-2, for at most 15 minutes", _progress.Step!.Reason);
+        Assert.Equal("the rollout waits for the backup before-upgrade-2, for at most 15 minutes", _progress.Step!.Reason);
         Assert.Equal(1, _caches.Nodes.List().Max(node => node.Spec.TargetRevision));
         await PassAsync(TimeSpan.FromMinutes(1));
 

@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Status;
 using Cpctl.Cli.Terminal;
 using Cpctl.Cluster.Status;
@@ -89,5 +90,25 @@ public sealed class StatusTableTests
         using var terminal = new TerminalWriter(output);
         StatusTable.Write(terminal, StatusReportBuilder.OfCluster(cluster, [ReportedCluster.Node("cp1")], Now));
         Assert.Contains("revision 3; generation 2 of the spec has no revision yet\n", output.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Write_DuringATrial_NamesTheReleaseThatServes()
+    {
+        using var output = new StringWriter();
+        var cluster = ReportedControlPlane();
+        cluster.Status!.Upgrade = new()
+        {
+            Trial = new()
+            {
+                Version = "v1.21.3",
+                From = "v1.20.2",
+                EmulatedVersion = "1.20",
+                Phase = TrialPhases.Running,
+            },
+        };
+        using var terminal = new TerminalWriter(output);
+        StatusTable.Write(terminal, StatusReportBuilder.OfCluster(cluster, [ReportedCluster.Node("cp1")], Now));
+        Assert.Contains("Kubernetes v1.21.3 emulating 1.20, revision 3", output.ToString(), StringComparison.Ordinal);
     }
 }

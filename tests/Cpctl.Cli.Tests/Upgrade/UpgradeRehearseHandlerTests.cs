@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Upgrade;
 
 namespace Cpctl.Cli.Tests.Upgrade;
@@ -18,5 +19,20 @@ public sealed class UpgradeRehearseHandlerTests
         var error = Record.Exception(() => UpgradeRehearseHandler.CheckStep(from, version));
 
         Assert.Equal(refusal, error is null ? null : Assert.IsType<CpctlException>(error).What.Split(": ", 2)[1]);
+    }
+
+    [Fact]
+    public void RefusalWarning_NamesTheFieldThatValidationRefuses()
+    {
+        var spec = new ControlPlaneSpec { Version = "v1.34.3" };
+        Assert.Null(UpgradeRehearseHandler.RefusalWarning(spec));
+
+        spec.Scheduler.ExtraArgs = new Dictionary<string, string>(StringComparer.Ordinal) { ["feature-gates"] = "Gone=true" };
+
+        Assert.StartsWith(
+            "warning: the upgrade to v1.34.3 would be refused: spec.scheduler.extraArgs",
+            UpgradeRehearseHandler.RefusalWarning(spec),
+            StringComparison.Ordinal
+        );
     }
 }

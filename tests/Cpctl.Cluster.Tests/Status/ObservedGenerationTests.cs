@@ -91,4 +91,51 @@ public sealed class ObservedGenerationTests
             (_cluster.Condition(ConditionTypes.Progressing).Status, _cluster.Condition(ConditionTypes.Progressing).Reason)
         );
     }
+
+    [Fact]
+    public async Task Reconcile_ATrialWaitsForItsVerification_ProgressingSaysWhy()
+    {
+        await _cluster.WellAsync();
+        await _cluster.ReconcileStatusAsync();
+        _cluster.SetSpec(StatusSteps.Changed("2h"));
+        var stored = _cluster.ControlPlane;
+        stored.Status!.Upgrade = new()
+        {
+            Trial = new()
+            {
+                Version = "v1.21.0",
+                From = "v1.20.2",
+                Phase = TrialPhases.RollingOut,
+                Message = "a webhook is down",
+            },
+        };
+        _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, stored);
+        await _cluster.ReconcileStatusAsync();
+
+        Assert.Equal(
+            "generation 2 of the spec has no revision yet: the trial of v1.21.0 waits to start until `verify` has run (a webhook is down)",
+            _cluster.Condition(ConditionTypes.Progressing).Message
+        );
+    }
+
+    [Fact]
+    public async Task Reconcile_BetweenTwoRenewals_ComesBackWhenTheNextIsDue()
+    {
+        await _cluster.WellAsync();
+        await _cluster.ReconcileStatusAsync();
+        await _cluster.ReconcileStatusAsync();
+        _cluster.Time.Advance(TimeSpan.FromSeconds(7));
+        await _cluster.ReconcileStatusAsync();
+
+        Assert.Equal(TimeSpan.FromSeconds(3), _cluster.StatusRequeue);
+    }
+
+    [Fact]
+    public async Task Reconcile_NothingIsDegraded_ClaimsOnlyThatNoProblemLasts()
+    {
+        await _cluster.WellAsync();
+        await _cluster.ReconcileStatusAsync();
+
+        Assert.Equal("no lasting problems", _cluster.Condition(ConditionTypes.Degraded).Message);
+    }
 }

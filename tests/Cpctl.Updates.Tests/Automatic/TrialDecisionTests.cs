@@ -61,6 +61,17 @@ public sealed class TrialDecisionTests
     }
 
     [Fact]
+    public void OldVersionInTheSpec_UndoesTheTrial_AndSaysSo()
+    {
+        var input = Input(Begun, Well);
+        input.ControlPlane.Spec.Version = "v1.33.4";
+
+        var next = TrialDecision.Next(input)!;
+
+        Assert.Equal((TrialPhases.Undoing, "the version was set back"), (next.Phase, next.Message));
+    }
+
+    [Fact]
     public void JoinFails_DoesNotUndoTheTrial()
     {
         var joining = Well with { Name = "cp2", Current = null, LastGood = null, Failed = 2 };

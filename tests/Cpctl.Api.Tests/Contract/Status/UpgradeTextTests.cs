@@ -9,9 +9,10 @@ public sealed class UpgradeTextTests
     [Theory]
     [InlineData(
         TrialPhases.Running,
-        "v1.34.3 emulates 1.33 until 1970-01-01 00:00Z; `cpctl upgrade commit` completes the upgrade, "
+        "v1.34.3 runs and emulates 1.33 until 1970-01-01 00:00Z; `cpctl upgrade commit` completes the upgrade, "
             + "`cpctl upgrade undo` returns to v1.33.4"
     )]
+    [InlineData(TrialPhases.RollingOut, "v1.34.3 is being rolled out; `cpctl upgrade undo` returns to v1.33.4")]
     [InlineData(TrialPhases.Undone, "v1.34.3 was undone, back to v1.33.4")]
     [InlineData(TrialPhases.Committed, null)]
     public void OfTrial_SaysWhatRunsAndWhatEndsIt(string phase, string? expected)
@@ -23,6 +24,7 @@ public sealed class UpgradeTextTests
             EmulatedVersion = "1.33",
             Phase = phase,
             EndsAt = DateTimeOffset.UnixEpoch,
+            KnownProblems = [],
         };
 
         Assert.Equal(expected, UpgradeText.OfTrial(trial));
