@@ -80,9 +80,7 @@ internal sealed class StepExecutor(
                 break;
             case ApplyStep.StartKubeletProof:
                 await exited.ForgetAsync(KubeletTestPodManifest.PodName, cancellationToken);
-                parts.Manifests.Write(
-                    node.Target.ProofPod(KubeletTestPodManifest.PodName, node.Target.Number, KubeletSteps.UnprovedPaths(node))
-                );
+                parts.Manifests.Write(KubeletSteps.TestPod(node));
                 break;
             case ApplyStep.NoteKubeletProof:
                 parts.Memory.Update(state => state with { KubeletProvedFor = node.Target.Number });

@@ -68,6 +68,9 @@ internal static class KubeletSteps
     public static IReadOnlyList<HostPath> UnprovedPaths(NodeObservation node) =>
         [.. UnprovedPods(node).SelectMany(pod => pod.ExtraPaths).Distinct()];
 
+    public static DesiredStaticPod TestPod(NodeObservation node) =>
+        node.Target.ProofPod(KubeletTestPodManifest.PodName, node.Target.Number, UnprovedPaths(node));
+
     private static IEnumerable<DesiredStaticPod> UnprovedPods(NodeObservation node) =>
         node.Target.Pods.Where(pod =>
             pod.ExtraPaths.Count > 0
@@ -129,9 +132,10 @@ internal static class KubeletSteps
 
         if (node.Manifest(KubeletTestPodManifest.PodName) is not null)
         {
-            return node.HasStarted(KubeletTestPodManifest.PodName, node.Target.Number)
-                ? new ApplyStep.NoteKubeletProof()
-                : NotStarted(node);
+            // A test pod of an earlier target revision proves nothing, and would keep this revision's from being written.
+            return node.HasStarted(KubeletTestPodManifest.PodName, node.Target.Number) ? new ApplyStep.NoteKubeletProof()
+                : node.IsWritten(TestPod(node)) ? NotStarted(node)
+                : new ApplyStep.RemoveManifest(KubeletTestPodManifest.PodName);
         }
 
         return node.KubeletIsRewritten && WaitTimerKeys.For(node, WaitTimerKeys.KubeletRestart) < RestartTakes

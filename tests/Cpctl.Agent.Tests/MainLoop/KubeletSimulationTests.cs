@@ -78,6 +78,25 @@ public sealed class KubeletSimulationTests : IDisposable
         Assert.DoesNotContain("maxPods", KubeletText, StringComparison.Ordinal);
     }
 
+    /// <summary>Every join makes a revision, so this happens when a cluster grows while its kubelets change.</summary>
+    [Fact]
+    public async Task NewRevision_AnotherComesWhileTheTestPodStarts_GetsItsOwnTestPod()
+    {
+        await _node.AfterFirstRevisionAsync();
+        _node.Node.KubeletStartsNothingWith = text => text.Contains("maxPods", StringComparison.Ordinal);
+        _node.Offer(KubeletChanged);
+        await _node.UntilAsync(() => File.Exists(_node.Paths.Manifest(KubeletTestPodManifest.PodName)));
+
+        var kubelet = new KubeletSpec { Configuration = new JsonObject { ["maxPods"] = 1 } };
+        _node.Offer(Simulation.Next(KubeletChanged, spec => spec with { Kubelet = kubelet, Version = "v1.20.3" }));
+        _node.Node.KubeletStartsNothingWith = _ => false;
+        await _node.ConvergeAsync();
+
+        Assert.Null(_node.State.Failed);
+        Assert.Equal(3, _node.State.LastGood);
+        Assert.Empty(_node.Node.Violations);
+    }
+
     [Fact]
     public async Task NewRevision_KubeletAnswersAndStartsNoPod_GoesBackWithoutAnApi()
     {
