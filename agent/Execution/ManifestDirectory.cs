@@ -13,7 +13,7 @@ internal sealed class ManifestDirectory(NodePaths paths, TimeProvider time)
     /// </summary>
     private const int MostOfAFile = 256 * 1024;
 
-    /// <summary>Reads cpctl's manifests and ignores other static pods.</summary>
+    /// <summary>Reads cpctl's manifests, without the UIDs that <see cref="PinUid"/> has added, and ignores other static pods.</summary>
     public IReadOnlyList<ManifestFile> Read()
     {
         if (!Directory.Exists(paths.ManifestsDirectory))
@@ -26,7 +26,7 @@ internal sealed class ManifestDirectory(NodePaths paths, TimeProvider time)
                 .EnumerateFiles(paths.ManifestsDirectory, "*.yaml")
                 .Where(path => !Path.GetFileName(path).StartsWith('.'))
                 .Order(StringComparer.Ordinal)
-                .Select(path => new ManifestFile(Path.GetFileNameWithoutExtension(path), File.ReadAllText(path)))
+                .Select(path => new ManifestFile(Path.GetFileNameWithoutExtension(path), ManifestFile.WithoutUid(File.ReadAllText(path))))
                 .Where(manifest =>
                     manifest.Component is not null || manifest.PodName is ManifestFile.BootstrapEtcd or KubeletTestPodManifest.PodName
                 ),
@@ -51,6 +51,16 @@ internal sealed class ManifestDirectory(NodePaths paths, TimeProvider time)
     public void Archive(StrayManifest stray) => new Archive(paths, time).Move(Path.Combine(paths.ManifestsDirectory, stray.FileName));
 
     public void Write(DesiredStaticPod pod) => AtomicFile.Write(paths.Manifest(pod.PodName), pod.Manifest, FileModes.Secret);
+
+    /// <summary>
+    /// Writes a running pod's UID into its manifest. The kubelet sees the same pod and restarts nothing. The UID stays until the manifest
+    /// is written again, so a changed manifest still gets a new UID.
+    /// </summary>
+    public void PinUid(string podName, string uid)
+    {
+        var path = paths.Manifest(podName);
+        AtomicFile.Write(path, ManifestFile.WithUid(File.ReadAllText(path), uid), FileModes.Secret);
+    }
 
     private static string Beginning(string path)
     {

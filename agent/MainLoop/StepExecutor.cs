@@ -71,6 +71,8 @@ internal sealed class StepExecutor(
                 await PullAsync(image, node.Target.KubeletBinary, cancellationToken);
                 break;
             case ApplyStep.WriteKubeletFiles(var onTrial):
+                foreach (var (name, uid) in KubeletSteps.UidsToPin(node))
+                    parts.Manifests.PinUid(name, uid);
                 if (onTrial)
                     parts.KubeletRollbackGuard.Begin(node.Target, node.Settings.VerifyTimeout);
                 WriteKubeletFiles(node.Target);

@@ -26,11 +26,11 @@ internal sealed class PodObserver(ICri cri, string nodeName)
             .. sandboxes
                 .Where(sandbox => Namespaces.Contains(sandbox.Namespace, StringComparer.Ordinal) && IsOurs(sandbox.Name))
                 .GroupBy(sandbox => (Name: BareName(sandbox.Name), Revision: RevisionOf(sandbox)))
-                .Select(pod => ToRun(pod.Key.Name, pod.Key.Revision, pod.SelectMany(sandbox => containers[sandbox.Id]))),
+                .Select(pod => ToRun(pod.Key.Name, pod.Key.Revision, pod, pod.SelectMany(sandbox => containers[sandbox.Id]))),
         ];
     }
 
-    private static RuntimePod ToRun(string name, long? revision, IEnumerable<CriContainer> all)
+    private static RuntimePod ToRun(string name, long? revision, IEnumerable<CriSandbox> sandboxes, IEnumerable<CriContainer> all)
     {
         var containers = all.OrderBy(container => container.CreatedAt).ToList();
         var running = containers.FindLast(container => container.State == CriContainerState.Running);
@@ -44,7 +44,10 @@ internal sealed class PodObserver(ICri cri, string nodeName)
             live?.Id,
             containers.Count == 0 ? 0 : containers[^1].Attempt,
             exited is null ? null : new ExitedContainer(exited.Id, exited.CreatedAt)
-        );
+        )
+        {
+            Uid = sandboxes.FirstOrDefault(sandbox => sandbox.Id == running?.SandboxId)?.Uid,
+        };
     }
 
     private static long? RevisionOf(CriSandbox sandbox) =>

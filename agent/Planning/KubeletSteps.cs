@@ -71,6 +71,17 @@ internal static class KubeletSteps
     public static DesiredStaticPod TestPod(NodeObservation node) =>
         node.Target.ProofPod(KubeletTestPodManifest.PodName, node.Target.Number, UnprovedPaths(node));
 
+    /// <summary>
+    /// The running pods whose UIDs must be written into their manifests before the kubelet restarts. A kubelet of another minor version may
+    /// hash a manifest to another UID, as 1.33 and 1.34 do, and would then kill the running pod as an orphan within a second.
+    /// </summary>
+    public static IEnumerable<(string PodName, string Uid)> UidsToPin(NodeObservation node) =>
+        node.Target.KubeletBinary is { } wanted && ReleaseVersion.TryParse(node.StartedKubelet?.Version)?.Minor != wanted.Version.Minor
+            ? node
+                .Pods.Where(run => run.Uid is { Length: > 0 } && node.Manifest(run.PodName)?.Component is not null)
+                .Select(run => (run.PodName, run.Uid!))
+            : [];
+
     private static IEnumerable<DesiredStaticPod> UnprovedPods(NodeObservation node) =>
         node.Target.Pods.Where(pod =>
             pod.ExtraPaths.Count > 0

@@ -28,6 +28,15 @@ public sealed partial record ManifestFile(string PodName, string Text)
             .All.FirstOrDefault(pod => pod.Component == podName || (pod.SideBySide && IsRevisionOf(podName, pod.Component)))
             ?.Component;
 
+    /// <summary>Gives a manifest a UID, unless it has one. The kubelet then uses that UID instead of a hash of the manifest.</summary>
+    internal static string WithUid(string text, string uid) =>
+        text.Contains("\n  uid:", StringComparison.Ordinal)
+            ? text
+            : text.Replace("\nmetadata:\n", $"\nmetadata:\n  uid: '{uid}'\n", StringComparison.Ordinal);
+
+    /// <summary>Undoes <see cref="WithUid"/>, so that a manifest on disk can be compared with a revision's.</summary>
+    internal static string WithoutUid(string text) => PinnedUid().Replace(text, "\nmetadata:\n");
+
     private static bool IsRevisionOf(string podName, string component) =>
         podName.StartsWith(component + "-r", StringComparison.Ordinal)
         && podName.Length > component.Length + 2
@@ -35,4 +44,7 @@ public sealed partial record ManifestFile(string PodName, string Text)
 
     [GeneratedRegex(@"--secure-port=(?<port>\d{1,5})", RegexOptions.ExplicitCapture, RegexTimeout.Milliseconds)]
     private static partial Regex SecurePort();
+
+    [GeneratedRegex(@"\nmetadata:\n  uid: '[0-9a-f]+'\n", RegexOptions.ExplicitCapture, RegexTimeout.Milliseconds)]
+    private static partial Regex PinnedUid();
 }

@@ -18,6 +18,9 @@ internal sealed record RuntimePod(
     ExitedContainer? LastExit
 )
 {
+    /// <summary>The UID of the pod whose container runs; null when none runs.</summary>
+    public string? Uid { get; init; }
+
     public bool IsRunning => RunningSince is not null;
 }
 

@@ -92,7 +92,7 @@ internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, FileR
             )
             ?.Number;
 
-        static bool Holds(string path, string text) => File.Exists(path) && File.ReadAllText(path) == text;
+        static bool Holds(string path, string text) => File.Exists(path) && ManifestFile.WithoutUid(File.ReadAllText(path)) == text;
     }
 
     private sealed record Step(string Text, long Revision);

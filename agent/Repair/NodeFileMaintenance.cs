@@ -180,7 +180,7 @@ internal sealed class NodeFileMaintenance(
         foreach (var pod in running.Pods.Where(pod => File.Exists(paths.Manifest(pod.PodName))))
         {
             // Skip a pod whose manifest differs: during a fallback, the manifest and its files may still be those of the failed revision.
-            if (File.ReadAllText(paths.Manifest(pod.PodName)) != pod.Manifest)
+            if (ManifestFile.WithoutUid(File.ReadAllText(paths.Manifest(pod.PodName))) != pod.Manifest)
                 continue;
 
             _files.KeepAccess(paths.Manifest(pod.PodName), FileModes.Secret);

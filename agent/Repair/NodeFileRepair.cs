@@ -328,6 +328,6 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         if (!agents.Exists(pod => Holds(paths.Manifest(pod.PodName), pod.Manifest)))
             _files.Restore(paths.Manifest(agents[0].PodName), agents[0].Manifest);
 
-        static bool Holds(string path, string text) => File.Exists(path) && File.ReadAllText(path) == text;
+        static bool Holds(string path, string text) => File.Exists(path) && ManifestFile.WithoutUid(File.ReadAllText(path)) == text;
     }
 }

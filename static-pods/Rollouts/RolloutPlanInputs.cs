@@ -26,8 +26,8 @@ internal sealed record RolloutPlanInputs
     public required IReadOnlyDictionary<long, string> EtcdHashes { get; init; }
 
     /// <summary>
-    /// The minor version of a node's kubelet in a revision; null unless it comes from an image. Another minor version may compute other
-    /// UIDs for static pods, as 1.33 and 1.34 do, and then restarts all of them.
+    /// The minor version of a node's kubelet in a revision; null unless it comes from an image. Another minor version may restart all
+    /// static pods: 1.31 hashes containers differently, and 1.34 computes other UIDs, which an older agent does not pin.
     /// </summary>
     public Func<long, string, int?> KubeletMinor { get; init; } = (_, _) => null;
 

@@ -11,6 +11,8 @@ public sealed class KubeletBinarySimulationTests : IDisposable
 {
     private readonly Simulation _node = new();
 
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
     private string Started => File.ReadAllText(_node.Paths.KubeletStartedFile);
 
     private string[] Programs =>
@@ -48,6 +50,28 @@ public sealed class KubeletBinarySimulationTests : IDisposable
         Assert.Contains(reason, _node.State.FailureReason, StringComparison.Ordinal);
         Assert.Equal("/usr/bin/kubelet\nKubernetes v1.20.2\n", Started);
         Assert.Equal(1, _node.State.LastGood);
+    }
+
+    [Theory]
+    [InlineData("v1.19.0", true)]
+    [InlineData("v1.20.2", false)]
+    public async Task NewKubelet_OnlyOfAnotherMinorVersion_FindsTheUidsOfTheRunningPodsInTheirManifests(string before, bool isPinned)
+    {
+        await _node.AfterFirstRevisionAsync();
+        await File.WriteAllTextAsync(_node.Paths.KubeletStartedFile, $"/usr/bin/kubelet\nKubernetes {before}\n", Cancellation);
+        var pods = _node.Node.Alive.ToList();
+        Offer(Simulation.First, "v1.20.3");
+
+        await _node.ConvergeAsync();
+
+        Assert.Equal(2, _node.State.LastGood);
+        Assert.Contains(pods, pod => pod.Name == "etcd-r1");
+        foreach (var pod in pods)
+        {
+            var text = await File.ReadAllTextAsync(_node.Paths.Manifest(pod.Name), Cancellation);
+            Assert.Equal(isPinned, text.Contains($"\nmetadata:\n  uid: '{pod.Id}'\n", StringComparison.Ordinal));
+            Assert.True(pod.IsRunning);
+        }
     }
 
     [Fact]

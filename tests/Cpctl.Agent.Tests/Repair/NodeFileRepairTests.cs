@@ -1,3 +1,4 @@
+using Cpctl.Agent.Execution;
 using Cpctl.Agent.MainLoop;
 using Cpctl.Agent.Repair;
 using Cpctl.Agent.State;
@@ -138,6 +139,19 @@ public sealed class NodeFileRepairTests : IDisposable
         await _node.ConvergeAsync();
 
         Assert.All(["cpctl-agent-r1", "etcd-r1", "kube-apiserver-r1"], pod => Assert.NotNull(_node.Node.Running(pod)));
+    }
+
+    [Fact]
+    public async Task Manifest_WithAPinnedUid_IsNotRepaired()
+    {
+        await _node.AfterFirstRevisionAsync();
+        new ManifestDirectory(Paths, TimeProvider.System).PinUid("cpctl-agent-r1", "0a1b");
+
+        Assert.Empty(Repair.RestoreLostAgent(TestSpecs.Node));
+        await _node.ConvergeAsync();
+
+        var text = await File.ReadAllTextAsync(Paths.Manifest("cpctl-agent-r1"), TestContext.Current.CancellationToken);
+        Assert.Contains("uid: '0a1b'", text, StringComparison.Ordinal);
     }
 
     [Fact]

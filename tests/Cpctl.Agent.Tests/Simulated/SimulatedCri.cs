@@ -138,6 +138,6 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
         if (pod.Revision is { } revision)
             labels["cpctl.dev/revision"] = revision.ToString(System.Globalization.CultureInfo.InvariantCulture);
 
-        return new CriSandbox(Id(pod), pod.Name + "-cp1", "kube-system", "", 0, pod.IsAlive, "", At(pod.Id), labels, Empty);
+        return new CriSandbox(Id(pod), pod.Name + "-cp1", "kube-system", Id(pod), 0, pod.IsAlive, "", At(pod.Id), labels, Empty);
     }
 }
