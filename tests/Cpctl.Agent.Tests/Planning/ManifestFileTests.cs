@@ -32,17 +32,14 @@ public sealed class ManifestFileTests
 
     [Fact]
     public void WithUid_OfEveryRenderedManifest_IsAddedOnceAndCanBeUndone() =>
-        Assert.All(
-            TestSpecs.Filled(TestSpecs.Spec()).Where(file => file.IsManifest),
-            file =>
-            {
-                var pinned = ManifestFile.WithUid(file.Text, "0123");
+        Assert.All(TestSpecs.Filled(TestSpecs.Spec()).Where(file => file.IsManifest), file =>
+        {
+            var pinned = ManifestFile.WithUid(file.Text, "0123");
 
-                Assert.Equal("0123", (string?)Yaml.Read(pinned)!["metadata"]!["uid"]);
-                Assert.Equal(pinned, ManifestFile.WithUid(pinned, "abcd"));
-                Assert.Equal(file.Text, ManifestFile.WithoutUid(pinned));
-            }
-        );
+            Assert.Equal("0123", (string?)Yaml.Read(pinned)!["metadata"]!["uid"]);
+            Assert.Equal(pinned, ManifestFile.WithUid(pinned, "abcd"));
+            Assert.Equal(file.Text, ManifestFile.WithoutUid(pinned));
+        });
 
     [Fact]
     public void Images_OfEveryRenderedManifest_AreFound()

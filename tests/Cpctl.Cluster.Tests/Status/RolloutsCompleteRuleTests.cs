@@ -13,7 +13,18 @@ public sealed class RolloutsCompleteRuleTests
     [InlineData(BatchRolloutSummary.Complete, true, false)]
     public void Decide_HeldUpgrade_ExplainsOnlyAWait(string phase, bool isHeld, bool namesTheHold)
     {
-        var result = RolloutsCompleteRule.Decide([new() { Name = "dns", Phase = phase, ObservedGeneration = 1 }], 1, isHeld);
+        var result = RolloutsCompleteRule.Decide(
+            [
+                new()
+                {
+                    Name = "dns",
+                    Phase = phase,
+                    ObservedGeneration = 1,
+                },
+            ],
+            1,
+            isHeld
+        );
 
         Assert.Equal(namesTheHold, result.Message.Contains("held upgrade", StringComparison.Ordinal));
     }
