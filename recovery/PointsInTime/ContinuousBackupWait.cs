@@ -6,7 +6,7 @@ using Cpctl.Recovery.Destinations;
 namespace Cpctl.Recovery.PointsInTime;
 
 /// <summary>Waits until the continuous backup has stored what has happened in the running cluster so far.</summary>
-public static class ContinuousBackupWait
+internal static class ContinuousBackupWait
 {
     public static string Progress => "checking that the backup has the cluster's latest changes";
 
@@ -14,7 +14,7 @@ public static class ContinuousBackupWait
     private static readonly TimeSpan UploadTime = TimeSpan.FromSeconds(2);
 
     /// <summary>Says why the cluster's backup may lack its latest changes, and what to do; null if nothing suggests that.</summary>
-    internal static async Task<string?> WhyStaleAsync(BackupOpenDependencies access, string location, CancellationToken cancellationToken)
+    public static async Task<string?> WhyStaleAsync(BackupOpenDependencies access, string location, CancellationToken cancellationToken)
     {
         if (BackupRepository.IsBundle(location))
             return null;
@@ -31,7 +31,7 @@ public static class ContinuousBackupWait
     /// Returns when the backup has the cluster's present revision, or after one interval: changes that are not stored by then are
     /// heartbeats, for which no segment is written.
     /// </summary>
-    internal static async Task RunAsync(BackupOpenDependencies access, string location, CancellationToken cancellationToken)
+    public static async Task RunAsync(BackupOpenDependencies access, string location, CancellationToken cancellationToken)
     {
         var (opener, time) = (new BundleStoreOpener(access), access.Services.Time);
         var cluster = BackupRepository.IsBundle(location) ? null : await opener.ConfiguredAsync(cancellationToken);

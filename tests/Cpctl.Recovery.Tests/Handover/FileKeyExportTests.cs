@@ -11,11 +11,13 @@ using Cpctl.Recovery.Deletions;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Handover;
 using Cpctl.Recovery.Inspection;
+using Cpctl.Recovery.Objects;
 using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Quorum;
 using Cpctl.Recovery.Segments;
 using Cpctl.Recovery.Tests.Age;
 using Cpctl.Recovery.Tests.Bundles;
+using Cpctl.Recovery.Tests.Objects;
 using Cpctl.Recovery.Tests.PointsInTime;
 using Microsoft.Extensions.Time.Testing;
 
@@ -280,9 +282,12 @@ public sealed class FileKeyExportTests : IDisposable
         var identity = await HandOverAsync(new([new BackupSource(chain.Place, null, [chain.KeyFile])]) { SearchedBundles = bundles });
 
         var notes = new List<string>();
-        var finder = new DeletionFinder(Access, new(chain.Place, null, [identity]), null, notes.Add);
+        var kind = new ObjectKind("cpctl.dev", "v1beta1", "ControlPlane", "controlplanes", IsNamespaced: false);
+        using var cluster = new ObjectServer(new ApiObject(kind, JsonNode.Parse("""{"metadata": {"name": "cluster"}}""")!.AsObject()));
+        var finder = new DeletionFinder(Access with { Connect = cluster.Connect }, new(chain.Place, null, [identity]), null, notes.Add);
         Assert.Equal(deletions, (await finder.ListAsync("cm", "shop", Cancellation)).Count);
         Assert.EndsWith(" to 2026-01-02T03:12:00Z", notes[0], StringComparison.Ordinal);
+        Assert.Contains("The continuous backup is off", notes[^1], StringComparison.Ordinal);
     }
 
     [Fact]

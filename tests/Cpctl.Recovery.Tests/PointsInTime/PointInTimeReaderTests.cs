@@ -33,7 +33,7 @@ public sealed class PointInTimeReaderTests
         using var bundle = await StoredChain.OpenAsync(chain.Place, at, chain.KeyFile);
 
         Assert.Equal((revision, objects), (bundle.Revision, Later(bundle)));
-        Assert.StartsWith(at, bundle.Moment!.Derivation, StringComparison.Ordinal);
+        Assert.StartsWith(at == $"{revision}" ? $"revision {at}," : at, bundle.Moment!.Derivation, StringComparison.Ordinal);
         Assert.Equal($"{revision}", PointInTimeReader.Resumed("10m ago", bundle.Display));
     }
 
