@@ -11,7 +11,6 @@ using Cpctl.Recovery.Deletions;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Handover;
 using Cpctl.Recovery.Inspection;
-using Cpctl.Recovery.Objects;
 using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Quorum;
 using Cpctl.Recovery.Segments;
@@ -282,8 +281,8 @@ public sealed class FileKeyExportTests : IDisposable
         var identity = await HandOverAsync(new([new BackupSource(chain.Place, null, [chain.KeyFile])]) { SearchedBundles = bundles });
 
         var notes = new List<string>();
-        var kind = new ObjectKind("cpctl.dev", "v1beta1", "ControlPlane", "controlplanes", IsNamespaced: false);
-        using var cluster = new ObjectServer(new ApiObject(kind, JsonNode.Parse("""{"metadata": {"name": "cluster"}}""")!.AsObject()));
+        var kind = new Recovery.Objects.ObjectKind("cpctl.dev", "v1beta1", "ControlPlane", "controlplanes", IsNamespaced: false);
+        using var cluster = new ObjectServer([new(kind, JsonNode.Parse("""{"metadata": {"name": "cluster"}}""")!.AsObject())]);
         var finder = new DeletionFinder(Access with { Connect = cluster.Connect }, new(chain.Place, null, [identity]), null, notes.Add);
         Assert.Equal(deletions, (await finder.ListAsync("cm", "shop", Cancellation)).Count);
         Assert.EndsWith(" to 2026-01-02T03:12:00Z", notes[0], StringComparison.Ordinal);
