@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal.Tests;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
@@ -281,7 +282,13 @@ public sealed class FileKeyExportTests : IDisposable
         var identity = await HandOverAsync(new([new BackupSource(chain.Place, null, [chain.KeyFile])]) { SearchedBundles = bundles });
 
         var notes = new List<string>();
-        var kind = new Recovery.Objects.ObjectKind("cpctl.dev", "v1beta1", "ControlPlane", "controlplanes", IsNamespaced: false);
+        var kind = new Recovery.Objects.ObjectKind(
+            "cpctl.dev",
+            CpctlApiGroup.RequestedVersion,
+            "ControlPlane",
+            "controlplanes",
+            IsNamespaced: false
+        );
         using var cluster = new ObjectServer([new(kind, JsonNode.Parse("""{"metadata": {"name": "cluster"}}""")!.AsObject())]);
         var finder = new DeletionFinder(Access with { Connect = cluster.Connect }, new(chain.Place, null, [identity]), null, notes.Add);
         Assert.Equal(deletions, (await finder.ListAsync("cm", "shop", Cancellation)).Count);
