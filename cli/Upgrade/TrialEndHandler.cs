@@ -102,23 +102,23 @@ internal sealed class TrialEndHandler(IKubernetesClient api, CliConsole console,
 
     private async Task UntilAsync(Func<ControlPlaneStatus, bool> isDone, CancellationToken cancellationToken)
     {
-        var started = time.GetTimestamp();
-        while (time.GetElapsedTime(started) < AnswerTimeout)
+        if (await new Polling(time, TimeSpan.FromSeconds(1)).TryUntilAsync(AnswerTimeout, CheckAsync, null, cancellationToken) is { } why)
+            throw new CpctlException(ExitCode.Failed, "the trial has not ended", why, "Run `cpctl status`.");
+
+        async Task<string?> CheckAsync(CancellationToken token)
         {
             try
             {
-                var stored = await api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+                var stored = await api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, token);
                 if (stored.Status is { } status && isDone(status))
-                    return;
+                    return null;
             }
             catch (Exception e) when (TransientApiFailure.Is(e))
             {
                 await console.Error.WriteLineAsync("the API server does not answer at the moment");
             }
 
-            await Task.Delay(TimeSpan.FromSeconds(1), time, cancellationToken);
+            return "the operator has not acted on it";
         }
-
-        throw new CpctlException(ExitCode.Failed, "the trial has not ended", "the operator has not acted on it", "Run `cpctl status`.");
     }
 }

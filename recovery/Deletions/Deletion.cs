@@ -53,7 +53,7 @@ internal sealed record TrackedObject(ObjectName Name, StoredMetadata Metadata, l
 
 /// <summary>A deletion in the list of <c>cpctl undelete</c>.</summary>
 /// <param name="Cause">The object whose deletion caused this one, if the filter does not select it.</param>
-/// <param name="TookAlong">The number of objects that the deletion caused to be deleted, by kind.</param>
+/// <param name="TookAlong">How many objects of each kind were deleted along with this one.</param>
 /// <param name="ExistsAgain">Whether the backup's latest state has another object of that name.</param>
 public sealed record DeletionSummary(
     ObjectName Name,

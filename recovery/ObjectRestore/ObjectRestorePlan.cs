@@ -123,7 +123,7 @@ internal static class ObjectRestorePlan
             ObjectKind.Claims when ObjectGraph.VolumeOf(past) is null => "it gets a new volume",
             ObjectKind.Services when ServiceAddresses.OfLoadBalancer(past.Json) is { } address =>
                 $"its load balancer may not get {address} again",
-            _ => RestoreRequestBody.IsToken(past) ? "it gets a new token" : null,
+            _ => past.IsAccountToken ? "it gets a new token" : null,
         };
 }
 

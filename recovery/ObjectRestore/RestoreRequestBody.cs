@@ -9,9 +9,6 @@ internal static class RestoreRequestBody
 {
     private const string NameLabel = "kubernetes.io/metadata.name";
 
-    public static bool IsToken(ApiObject obj) =>
-        obj.Kind.Id == ObjectKind.Secrets && obj.Text("type") == "kubernetes.io/service-account-token";
-
     /// <summary>
     /// Returns a copy of the object for another namespace. The copy shares no address, volume or owner with the original, and grants
     /// to its own namespace what the original grants to the original's.

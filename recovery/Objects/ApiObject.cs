@@ -15,6 +15,8 @@ internal sealed record ApiObject(ObjectKind Kind, JsonObject Json)
 
     public bool IsBeingDeleted => Metadata["deletionTimestamp"] is not null;
 
+    public bool IsAccountToken => Kind.Id == ObjectKind.Secrets && Text("type") == "kubernetes.io/service-account-token";
+
     public IEnumerable<JsonObject> Owners => ObjectJson.Items(Metadata["ownerReferences"]);
 
     /// <summary>The value of a field as text; null if the field is absent.</summary>

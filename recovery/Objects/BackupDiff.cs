@@ -12,7 +12,7 @@ namespace Cpctl.Recovery.Objects;
 /// <param name="From">Describes the first point in time.</param>
 /// <param name="To">Describes the second.</param>
 /// <param name="Unreadable">The kinds that were not compared, each with the reason.</param>
-public sealed record BackupDiff(string From, string To, IReadOnlyList<ObjectChange> Changes, IReadOnlyList<string> Unreadable)
+public sealed record BackupDiff(string From, string To, IReadOnlyList<ObjectDifference> Changes, IReadOnlyList<string> Unreadable)
 {
     /// <summary>A message that lists the selected namespaces and names that neither compared state has; null if there are none.</summary>
     public string? Unmatched { get; private init; }

@@ -82,7 +82,7 @@ internal static class ExplainedFields
             ],
 
             // The token controller deletes a Secret with the ServiceAccount's old uid, and issues a new token if there is none.
-            ObjectKind.Secrets when obj.Text("type") == "kubernetes.io/service-account-token" =>
+            _ when obj.IsAccountToken =>
             [
                 .. Below(["data"], "token", "ca.crt", "namespace"),
                 .. Annotations("kubernetes.io/service-account.uid"),

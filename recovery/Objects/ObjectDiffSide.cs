@@ -43,7 +43,7 @@ internal sealed class ObjectDiffSide(ObjectReader reader)
     }
 
     /// <summary>The objects that differ between this state and a later one, by name. Skips what one side can't read.</summary>
-    public IEnumerable<ObjectChange> ChangesTo(ObjectDiffSide later, bool showsSecrets, bool hidesExplained = false) =>
+    public IEnumerable<ObjectDifference> ChangesTo(ObjectDiffSide later, bool showsSecrets, bool hidesExplained = false) =>
         from name in _selected.Union(later._selected).OrderBy(name => name.ToString(), StringComparer.Ordinal)
         where !reader.IsUnreadable(name) && !later.Reader.IsUnreadable(name)
         let before = Find(name)
@@ -55,7 +55,7 @@ internal sealed class ObjectDiffSide(ObjectReader reader)
             : ObjectComparison.HideExplained(new(kind, before), new(kind, after))
         let diff = ObjectDiff.Between(name, shown, after, showsSecrets)
         where diff.Length > 0
-        select new ObjectChange(
+        select new ObjectDifference(
             name,
             before is null ? "created"
                 : after is null ? "deleted"
@@ -68,4 +68,4 @@ internal sealed class ObjectDiffSide(ObjectReader reader)
 
 /// <param name="Change">"created", "changed" or "deleted".</param>
 /// <param name="Diff">In the unified format.</param>
-public sealed record ObjectChange(ObjectName Name, string Change, string Diff);
+public sealed record ObjectDifference(ObjectName Name, string Change, string Diff);

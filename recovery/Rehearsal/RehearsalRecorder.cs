@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
@@ -57,10 +56,7 @@ public static class RehearsalRecorder
         CancellationToken cancellationToken
     )
     {
-        // Set absent fields to null explicitly, because a merge patch keeps a field that it does not name.
-        var json = JsonSerializer.SerializeToNode(status, ApiJson.Default.RehearsalStatus)!.AsObject();
-        foreach (var property in ApiJson.Default.RehearsalStatus.Properties)
-            json.TryAdd(property.Name, null);
+        var json = MergePatchValue.Whole(status, ApiJson.Default.RehearsalStatus);
         var patch = new JsonObject { ["status"] = new JsonObject { ["upgrade"] = new JsonObject { ["rehearsal"] = json } } };
         if (seen is not null)
             patch["metadata"] = new JsonObject { ["resourceVersion"] = seen };

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 using Cpctl.Api.Contract.Resources;
@@ -9,23 +8,11 @@ namespace Cpctl.StaticPods.NodeObjects;
 /// <summary>Merge patches of a ControlPlaneNode's spec.</summary>
 public static class NodePatch
 {
-    /// <summary>
-    /// Replaces one field as a whole. Absent properties are set to null, because a merge patch would otherwise keep them.
-    /// </summary>
+    /// <summary>Replaces one field as a whole.</summary>
     /// <param name="field">The field's name in the spec.</param>
     /// <param name="value">The new value; null removes the field.</param>
     public static JsonObject Of<T>(string field, T? value, JsonTypeInfo<T> type)
-        where T : class
-    {
-        var json = value is null ? null : JsonSerializer.SerializeToNode(value, type);
-        if (json is JsonObject fields)
-        {
-            foreach (var property in type.Properties)
-                fields.TryAdd(property.Name, null);
-        }
-
-        return new JsonObject { ["spec"] = new JsonObject { [field] = json } };
-    }
+        where T : class => new() { ["spec"] = new JsonObject { [field] = value is null ? null : MergePatchValue.Whole(value, type) } };
 
     /// <summary>Sends the patch with the node's resourceVersion, so that it fails if the object has changed since it was read.</summary>
     public static Task<ControlPlaneNode> SendAsync(

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
@@ -124,14 +123,7 @@ public sealed partial class TrialController : ControlPlaneController
         return true;
     }
 
-    /// <summary>Builds the merge patch, in which a removed field must be written as null.</summary>
-    private static JsonObject Patch(TrialStatus trial)
-    {
-        var json = JsonSerializer.SerializeToNode(trial, ApiJson.Default.TrialStatus)!.AsObject();
-        foreach (var property in ApiJson.Default.TrialStatus.Properties)
-            json.TryAdd(property.Name, null);
-        return json;
-    }
+    private static JsonNode Patch(TrialStatus trial) => MergePatchValue.Whole(trial, ApiJson.Default.TrialStatus);
 
     [LoggerMessage(4209, LogLevel.Information, "The trial of {Version} is in phase {Phase}. {Message}")]
     private static partial void LogChanged(ILogger logger, string version, string phase, string? message);

@@ -118,7 +118,7 @@ public sealed class TrialTests(FreshNodes fresh)
                 await cluster.ControlPlane.ServeAsync(next.Kubernetes.Version, next.Kubernetes.Version);
             });
 
-            // A kubelet of another minor version restarts the only API server, which answers before it is ready for the load balancer.
+            // Wait for the whole rollout, because a restarted API server answers before it is ready for the load balancer.
             async Task SettlesAsync(Toolchain servers, Toolchain rest)
             {
                 await RunsAsync(cluster, servers, rest);
