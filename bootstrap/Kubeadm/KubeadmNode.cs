@@ -17,13 +17,15 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
 
     public ComponentPod? Etcd => StaticPodManifestFile.PodOf(Manifests, ComponentNames.Etcd);
 
-    public ILookup<string, string> KubeletFlags { get; init; } = ComponentPod.FlagsOf([]);
+    public RunningKubelet? Kubelet { get; init; }
+
+    public ILookup<string, string> KubeletFlags => Kubelet?.Flags ?? ComponentPod.FlagsOf([]);
 
     /// <summary>The socket of the kubelet's container runtime, from a flag or from its configuration; null for none.</summary>
     public string? RuntimeSocket =>
         (
             KubeletFlags["container-runtime-endpoint"].LastOrDefault()
-            ?? KubeletSettings.TryRead(Paths)?["containerRuntimeEndpoint"]?.ToString()
+            ?? Kubelet?.Configuration?["containerRuntimeEndpoint"]?.ToString()
         )
             is { Length: > 0 } socket
             ? socket.Replace("unix://", "", StringComparison.Ordinal)
@@ -82,20 +84,14 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
     /// <summary>Reads kubeadm's files on a control-plane node or a worker.</summary>
     public static KubeadmNode Read(NodePaths paths, IHost host)
     {
-        // Each file has a line such as KUBELET_KUBEADM_ARGS="--a=b --c=d".
-        var words = KubeletFlagFiles(paths)
-            .Where(StaticPodManifestFile.IsConfiguration)
-            .SelectMany(File.ReadLines)
-            .Where(line => !line.TrimStart().StartsWith('#'))
-            .SelectMany(line => line.Split('=', 2)[^1].Split(['"', '\'', ' '], StringSplitOptions.RemoveEmptyEntries));
-        var flags = ComponentPod.FlagsOf([.. words]);
+        var kubelet = RunningKubelet.TryRead(paths, host);
         return new(
             paths,
-            flags["hostname-override"].LastOrDefault() ?? host.HostName.ToLowerInvariant(),
+            kubelet?.Flags["hostname-override"].LastOrDefault()?.ToLowerInvariant() ?? host.HostName.ToLowerInvariant(),
             StaticPodManifestFile.ReadAll(paths)
         )
         {
-            KubeletFlags = flags,
+            Kubelet = kubelet,
         };
     }
 

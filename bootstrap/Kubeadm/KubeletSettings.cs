@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
-using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
 
 namespace Cpctl.Bootstrap.Kubeadm;
@@ -28,10 +27,12 @@ public static class KubeletSettings
 
     private static readonly string[] StandardFlags =
     [
-        "cgroup-driver",
+        "bootstrap-kubeconfig",
+        "config",
+        "config-dir",
         "container-runtime",
-        "container-runtime-endpoint",
         "hostname-override",
+        "kubeconfig",
         "network-plugin",
         "node-ip",
         "pod-infra-container-image",
@@ -42,7 +43,7 @@ public static class KubeletSettings
 
     /// <param name="inPlace">Whether the kubelet stays on its machine and keeps its pods.</param>
     internal static IEnumerable<TranslatedKubeadmSetting> Of(KubeadmNode node, bool inPlace) =>
-        TryRead(node.Paths) is not { } fields
+        node.Kubelet?.Configuration is not { } fields
             ? [TranslatedKubeadmSetting.Impossible("the kubelet's configuration", "its file can't be read")]
             :
             [
@@ -55,7 +56,7 @@ public static class KubeletSettings
                     : Array.Empty<TranslatedKubeadmSetting>(),
                 .. from flag in node.KubeletFlags
                 let source = $"--{flag.Key} of the kubelet"
-                where !StandardFlags.Contains(flag.Key, StringComparer.Ordinal)
+                where !StandardFlags.Contains(flag.Key, StringComparer.Ordinal) && !KubeletFlagFields.Has(flag.Key)
                 where !inPlace || !OfRegistration.Contains(flag.Key, StringComparer.Ordinal)
                 select inPlace
                     ? TranslatedKubeadmSetting.Of(source, flag.Last(), "kubelet", "extraArgs", flag.Key)
@@ -67,19 +68,6 @@ public static class KubeletSettings
         Of(node, inPlace: true).Aggregate(new JsonObject(), (spec, setting) => SpecPatch.Merge(spec, setting.Fields ?? []))["kubelet"]
             as JsonObject
         ?? [];
-
-    /// <returns>Null if the kubelet's configuration file is missing or malformed.</returns>
-    public static JsonObject? TryRead(NodePaths paths)
-    {
-        try
-        {
-            return KubectlDocumentReader.FirstDocument(File.ReadAllText(paths.KubeletConfigFile)) as JsonObject;
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or YamlFormatException)
-        {
-            return null;
-        }
-    }
 
     private static TranslatedKubeadmSetting Field(string name, JsonNode value) =>
         TranslatedKubeadmSetting.Of($"{name} of the kubelet", value, "kubelet", name);

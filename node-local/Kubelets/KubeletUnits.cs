@@ -23,7 +23,7 @@ public static class KubeletUnits
     public const string Mark = "# Written by cpctl.";
 
     /// <summary>The directories in which packages and administrators put systemd units (systemd.unit(5)).</summary>
-    private static readonly string[] Folders =
+    public static IReadOnlyList<string> Folders { get; } =
     [
         Folder,
         "run/systemd/system/",

@@ -1,0 +1,91 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+
+namespace Cpctl.Bootstrap.Kubeadm;
+
+/// <summary>
+/// The kubelet's flags that set a field of its configuration (AddKubeletConfigFlags in the kubelet's options). An entry is the field's
+/// path, preceded by "flag=" unless the flag is the same name with dashes.
+/// </summary>
+public static class KubeletFlagFields
+{
+    private const string Texts = """
+        address authorization.mode cgroupDriver cgroupRoot client-ca-file=authentication.x509.clientCAFile clusterDomain containerLogMaxSize
+        containerRuntimeEndpoint cpuCFSQuotaPeriod cpuManagerPolicy cpuManagerReconcilePeriod evictionPressureTransitionPeriod
+        fileCheckFrequency hairpinMode healthzBindAddress httpCheckFrequency imageServiceEndpoint kubeletCgroups kubeReservedCgroup
+        memoryManagerPolicy minimum-image-ttl-duration=imageMinimumGCAge nodeStatusUpdateFrequency podCIDR pod-manifest-path=staticPodPath
+        providerID reserved-cpus=reservedSystemCPUs resolvConf runtimeRequestTimeout streamingConnectionIdleTimeout syncFrequency
+        systemCgroups systemReservedCgroup tlsCertFile tlsMinVersion tlsPrivateKeyFile topologyManagerPolicy topologyManagerScope
+        volumePluginDir volumeStatsAggPeriod
+        """;
+
+    private const string Numbers = """
+        containerLogMaxFiles eventBurst event-qps=eventRecordQPS evictionMaxPodGracePeriod healthzPort
+        image-gc-high-threshold=imageGCHighThresholdPercent image-gc-low-threshold=imageGCLowThresholdPercent kubeAPIBurst kubeAPIQPS
+        maxOpenFiles maxPods nodeStatusMaxImages oomScoreAdj pod-max-pids=podPidsLimit podsPerCore port readOnlyPort registryBurst
+        registry-qps=registryPullQPS
+        """;
+
+    private const string Switches = """
+        anonymous-auth=authentication.anonymous.enabled authentication-token-webhook=authentication.webhook.enabled cgroupsPerQOS
+        cpuCFSQuota enableControllerAttachDetach enableDebuggingHandlers enableServer failCgroupV1 failSwapOn kernelMemcgNotification
+        makeIPTablesUtilChains protectKernelDefaults rotateCertificates rotate-server-certificates=serverTLSBootstrap seccompDefault
+        serializeImagePulls
+        """;
+
+    private const string Lists = "allowedUnsafeSysctls clusterDNS enforceNodeAllocatable tlsCipherSuites";
+
+    private const string Maps = """
+        cpuManagerPolicyOptions evictionHard evictionMinimumReclaim evictionSoft evictionSoftGracePeriod featureGates kubeReserved
+        qosReserved systemReserved topologyManagerPolicyOptions
+        """;
+
+    private static readonly Dictionary<string, (string Kind, string[] Path)> Fields = (
+        from kind in new[] { Texts, Numbers, Switches, Lists, Maps }
+        from entry in kind.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)
+        let parts = entry.Split('=')
+        select KeyValuePair.Create(Key(parts[0]), (Kind: kind, Path: parts[^1].Split('.')))
+    ).ToDictionary(StringComparer.OrdinalIgnoreCase);
+
+    public static bool Has(string flag) => Fields.ContainsKey(Key(flag));
+
+    /// <summary>Returns the configuration with the flags' values. A flag replaces its field, except that feature gates add up.</summary>
+    internal static JsonObject Apply(JsonObject configuration, ILookup<string, string> flags)
+    {
+        foreach (var flag in flags.Where(flag => Has(flag.Key)))
+        {
+            var (kind, path) = Fields[Key(flag.Key)];
+            var isGates = flag.Key == "feature-gates";
+            var items = flag.SelectMany(one => one.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
+            JsonNode value = kind switch
+            {
+                Numbers when long.TryParse(flag.Last(), CultureInfo.InvariantCulture, out var number) => JsonNode.Parse(
+                    number.ToString(CultureInfo.InvariantCulture)
+                )!,
+                Switches => Switch(flag.Last()),
+                Lists => TranslatedKubeadmSetting.List(items),
+                Maps => Map(items, isGates),
+                _ => JsonValue.Create(flag.Last()),
+            };
+            if (kind == Maps && !isGates)
+                configuration.Remove(path[0]);
+            configuration = SpecPatch.Merge(configuration, TranslatedKubeadmSetting.Of(flag.Key, value, path).Fields!);
+        }
+
+        return configuration;
+    }
+
+    private static JsonObject Map(IEnumerable<string> items, bool isGates)
+    {
+        var map = new JsonObject();
+        foreach (var pair in items.Select(item => item.Split(['=', '<'], 2, StringSplitOptions.TrimEntries)))
+            map[pair[0]] = isGates ? Switch(pair[^1]) : JsonValue.Create(pair[^1]);
+        return map;
+    }
+
+    private static JsonValue Switch(string text) => JsonValue.Create(text is ['t' or 'T' or '1', ..]);
+
+    private static string Key(string name) =>
+        name.Replace("-", "", StringComparison.Ordinal).Replace(".", "", StringComparison.Ordinal);
+}
