@@ -25,6 +25,9 @@ public sealed record ComponentPod
 
     public bool IsReady { get; init; }
 
+    /// <summary>Whether the component is a service, which sees the host's files without volumes.</summary>
+    public bool IsOnHost { get; init; }
+
     public string Image { get; init; } = "";
 
     /// <summary>The values of each flag in their order, by the flag's name without dashes. A flag without a value has "true".</summary>
@@ -119,7 +122,10 @@ public sealed record ComponentPod
     public string? HostFile(string flag) => Flag(flag) is { } file ? HostPath(file) : null;
 
     /// <summary>The path on the node of a file in the container; null if no hostPath volume has it.</summary>
-    internal string? HostPath(string file) => MountOf(file) is { } mount ? mount.HostPath + file[mount.MountPath.Length..] : null;
+    internal string? HostPath(string file) =>
+        IsOnHost && file.StartsWith('/') ? file
+        : MountOf(file) is { } mount ? mount.HostPath + file[mount.MountPath.Length..]
+        : null;
 
     /// <summary>The volume in which the container finds a file; null if no hostPath volume has it.</summary>
     public ExtraVolume? MountOf(string file) =>

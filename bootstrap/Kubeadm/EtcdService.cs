@@ -1,0 +1,120 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Host;
+
+namespace Cpctl.Bootstrap.Kubeadm;
+
+/// <summary>An etcd member that runs as a systemd service on a control-plane node, as Kubespray and KubeKey install it.</summary>
+/// <param name="Unit">The unit's full name, such as etcd.service.</param>
+/// <param name="Version">The program's version, such as 3.5.21; empty if the program does not tell it.</param>
+/// <param name="User">The user that the unit runs as.</param>
+public sealed record EtcdService(string Unit, string Version, string User)
+{
+    private const string Prefix = "ETCD_";
+
+    /// <summary>The member's flags, from its command line, its environment or its configuration file. Paths are the host's.</summary>
+    public ComponentPod Pod { get; init; } = new();
+
+    /// <summary>Finds the service on this machine, running or stopped, that serves one of the API server's URLs for etcd.</summary>
+    internal static EtcdService? Find(NodePaths paths, IHost host, IReadOnlyList<string> servers)
+    {
+        var processes = host.FindProcesses("etcd");
+        foreach (var unit in processes.Select(one => one.Unit).OfType<string>().Append("etcd.service").Distinct(StringComparer.Ordinal))
+        {
+            var service = SystemdService.TryRead(paths, unit, host.HostName);
+            var process = processes.FirstOrDefault(one => one.Unit == unit);
+            if ((process?.Arguments ?? service?.Command) is not [var program, ..] command)
+                continue;
+
+            var variables = process is null ? null : HostFileReader.TryRead(paths.At($"proc/{process.Id}/environ"))?.Split('\0');
+            var pod = new ComponentPod
+            {
+                Component = ComponentNames.Etcd,
+                IsOnHost = true,
+                Flags = Flags(paths, command, variables is null ? service?.Environment : SystemdService.Assignments(variables), service),
+            };
+            if (!servers.Any(server => Serves(pod, server, host)))
+                continue;
+
+            var version = VersionOf(paths, host, program);
+            return new(unit, version, service?.Settings["User"].LastOrDefault() ?? "root") { Pod = pod with { Image = $"etcd:{version}" } };
+        }
+
+        return null;
+    }
+
+    /// <summary>Merges the sources as etcd does: flags win over variables, and a configuration file replaces both.</summary>
+    private static ILookup<string, string> Flags(
+        NodePaths paths,
+        IReadOnlyList<string> command,
+        IReadOnlyDictionary<string, string>? variables,
+        SystemdService? service
+    )
+    {
+        var flags = (variables ?? SystemdService.Assignments([]))
+            .Where(one => one.Key.StartsWith(Prefix, StringComparison.Ordinal) && one.Value.Length > 0)
+            .ToDictionary(one => one.Key[Prefix.Length..].ToLowerInvariant().Replace('_', '-'), one => one.Value, StringComparer.Ordinal);
+        foreach (var flag in ComponentPod.FlagsOf(command))
+            flags[flag.Key] = flag.Last();
+        if (flags.TryGetValue("config-file", out var file))
+            flags = Configured(HostFileReader.TryRead(paths.At(file)) ?? "");
+
+        var directory = service?.Settings["WorkingDirectory"].LastOrDefault()?.TrimStart('-') ?? "/";
+        var data = flags.GetValueOrDefault("data-dir", $"{flags.GetValueOrDefault("name", "default")}.etcd");
+        flags["data-dir"] = Path.Combine(directory, data).TrimEnd('/');
+        return flags.ToLookup(flag => flag.Key, flag => flag.Value, StringComparer.Ordinal);
+    }
+
+    /// <summary>Translates etcd's configuration file, whose keys are the flags' names except in the two blocks for TLS.</summary>
+    private static Dictionary<string, string> Configured(string text)
+    {
+        var flags = new Dictionary<string, string>(StringComparer.Ordinal);
+        try
+        {
+            Add("", Yaml.Read(text) as JsonObject);
+        }
+        catch (YamlFormatException)
+        {
+            // etcd can't start with this file, so it has no flags.
+        }
+
+        return flags;
+
+        void Add(string prefix, JsonObject? block)
+        {
+            foreach (var (name, value) in block ?? [])
+            {
+                if (value is JsonObject inner)
+                    Add(name == "peer-transport-security" ? "peer-" : "", inner);
+                else if ((value is JsonArray list ? string.Join(',', list) : value?.ToString()) is { Length: > 0 } setting)
+                    flags[prefix + name] = setting;
+            }
+        }
+    }
+
+    /// <summary>Whether the member answers at a URL. Another etcd on the machine, such as one for Events, has another port.</summary>
+    private static bool Serves(ComponentPod pod, string server, IHost host) =>
+        Uri.TryCreate(server, UriKind.Absolute, out var url)
+        && $"{pod.Flag("advertise-client-urls")},{pod.Flag("listen-client-urls")}"
+            .Split(',')
+            .Any(one =>
+                Uri.TryCreate(one, UriKind.Absolute, out var own)
+                && (own.Scheme, own.Port) == (url.Scheme, url.Port)
+                && (
+                    own.Host == url.Host
+                    || url.IsLoopback
+                    || (IPAddress.TryParse(url.IdnHost, out var address) && host.Addresses.Contains(address))
+                )
+            );
+
+    /// <summary>Asks the program, unless it is a script: Kubespray's script for Docker would start a second container.</summary>
+    private static string VersionOf(NodePaths paths, IHost host, string program)
+    {
+        if (StaticPodManifestFile.IsConfiguration(paths.At(program)))
+            return "";
+        var line = host.FirstLineAsync(program, ["--version"], CancellationToken.None).GetAwaiter().GetResult();
+        return line?.Split(' ') is ["etcd", "Version:", var version] ? version.Trim() : "";
+    }
+}
