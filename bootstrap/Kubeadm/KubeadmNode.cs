@@ -13,9 +13,34 @@ namespace Cpctl.Bootstrap.Kubeadm;
 /// </summary>
 public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<StaticPodManifestFile> Manifests)
 {
+    private static readonly string[] KeyEndings = [".key", "-key.pem"];
+
     public ComponentPod? ApiServer => StaticPodManifestFile.PodOf(Manifests, ComponentNames.ApiServer);
 
-    public ComponentPod? Etcd => StaticPodManifestFile.PodOf(Manifests, ComponentNames.Etcd);
+    /// <summary>This node's etcd member, whether it is a static pod or a service.</summary>
+    public ComponentPod? Etcd => StaticPodManifestFile.PodOf(Manifests, ComponentNames.Etcd) ?? EtcdService?.Pod;
+
+    /// <summary>The service that runs this node's etcd member; null for a static pod, and for etcd on other machines.</summary>
+    public EtcdService? EtcdService { get; init; }
+
+    /// <summary>
+    /// The files of etcd's CA. The key, which may be absent, is ca.key beside ca.crt, or ca-key.pem beside ca.pem. The API server may
+    /// have only a copy of the certificate, so the member's own file is tried too.
+    /// </summary>
+    public (string Certificate, string Key) EtcdAuthority
+    {
+        get
+        {
+            string[] files = [EtcdClient.Authority, FileOf(Etcd, "trusted-ca-file", "etcd/ca.crt")];
+            (string Certificate, string Key)[] pairs =
+            [
+                .. from file in files.Take(Etcd is null ? 1 : 2)
+                from ending in KeyEndings
+                select (file, Path.ChangeExtension(file, null) + ending),
+            ];
+            return pairs.FirstOrDefault(pair => File.Exists(pair.Key), pairs[files[0].EndsWith(".pem", StringComparison.Ordinal) ? 1 : 0]);
+        }
+    }
 
     public RunningKubelet? Kubelet { get; init; }
 
@@ -48,7 +73,7 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
     public IReadOnlyList<string> EtcdServers =>
         (ApiServer?.Flag("etcd-servers") ?? Etcd?.Flag("advertise-client-urls") ?? EtcdUrls.Local).Split(',');
 
-    /// <summary>Whether etcd runs outside the control-plane nodes' static pods.</summary>
+    /// <summary>Whether etcd runs on other machines.</summary>
     public bool HasExternalEtcd =>
         Etcd is null && !EtcdServers.Any(server => Uri.TryCreate(server, UriKind.Absolute, out var url) && url.IsLoopback);
 
@@ -85,14 +110,14 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
     public static KubeadmNode Read(NodePaths paths, IHost host)
     {
         var kubelet = RunningKubelet.TryRead(paths, host);
-        return new(
+        return new KubeadmNode(
             paths,
             kubelet?.Flags["hostname-override"].LastOrDefault()?.ToLowerInvariant() ?? host.HostName.ToLowerInvariant(),
             StaticPodManifestFile.ReadAll(paths)
         )
         {
             Kubelet = kubelet,
-        };
+        }.WithEtcdService(host);
     }
 
     /// <summary>The files with the kubelet's flags: kubeadm's file, and the user's override files on Debian and Red Hat.</summary>
@@ -102,4 +127,12 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
     /// <summary>Returns the path that a component's flag names, or else kubeadm's default path in the PKI directory.</summary>
     internal string FileOf(ComponentPod? pod, string flag, string standard) =>
         pod?.HostFile(flag) is { } file ? Paths.At(file) : Path.Combine(Paths.PkiDirectory, standard);
+
+    private KubeadmNode WithEtcdService(IHost host) =>
+        Etcd is null && (ApiServer is not null || File.Exists(Paths.AdminKubeconfig))
+            ? this with
+            {
+                EtcdService = EtcdService.Find(Paths, host, EtcdServers),
+            }
+            : this;
 }

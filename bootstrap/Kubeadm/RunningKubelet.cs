@@ -1,7 +1,5 @@
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using Cpctl.Api.Contract.Configuration;
-using Cpctl.Api.Contract.Text;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
 using Cpctl.NodeLocal.Kubelets;
@@ -13,7 +11,7 @@ namespace Cpctl.Bootstrap.Kubeadm;
 /// The file of --config, merged with those of --config-dir and with the flags that are fields; null if a file can't be read.
 /// </param>
 /// <param name="ConfigFiles">The files that make up the configuration, in the order in which the kubelet reads them.</param>
-public sealed partial record RunningKubelet(ILookup<string, string> Flags, JsonObject? Configuration, IReadOnlyList<string> ConfigFiles)
+public sealed record RunningKubelet(ILookup<string, string> Flags, JsonObject? Configuration, IReadOnlyList<string> ConfigFiles)
 {
     /// <summary>The defaults that differ for a kubelet without --config (applyLegacyDefaults in the kubelet's options).</summary>
     private const string WithoutFile = """
@@ -32,7 +30,8 @@ public sealed partial record RunningKubelet(ILookup<string, string> Flags, JsonO
         var process = host.FindProcesses("kubelet")
             .Where(one => (one.Flag("config") ?? one.Flag("kubeconfig")) is not null)
             .MaxBy(one => one.Unit == KubeletUnits.Kubelet);
-        return (process?.Arguments ?? OfUnit(paths) ?? OfKubeadm(paths)) is { } words ? Of(paths, words) : null;
+        var ofUnit = SystemdService.TryRead(paths, KubeletUnits.Kubelet, host.HostName)?.Command is [_, ..] command ? command : null;
+        return (process?.Arguments ?? ofUnit ?? OfKubeadm(paths)) is { } words ? Of(paths, words) : null;
     }
 
     private static RunningKubelet Of(NodePaths paths, IReadOnlyList<string> words)
@@ -67,54 +66,12 @@ public sealed partial record RunningKubelet(ILookup<string, string> Flags, JsonO
         static JsonObject Document(string file) => KubectlDocumentReader.FirstDocument(File.ReadAllText(file)) as JsonObject ?? [];
     }
 
-    /// <summary>Expands ExecStart of kubelet.service as systemd does: variables from files override those in the unit.</summary>
-    private static string[]? OfUnit(NodePaths paths)
-    {
-        string[] units = [.. KubeletUnits.Folders.Select(folder => paths.At(folder + KubeletUnits.Kubelet))];
-        var dropIns = units
-            .Where(unit => Directory.Exists($"{unit}.d"))
-            .SelectMany(unit => Directory.EnumerateFiles($"{unit}.d", "*.conf"))
-            .DistinctBy(file => Path.GetFileName(file), StringComparer.Ordinal)
-            .OrderBy(file => Path.GetFileName(file), StringComparer.Ordinal);
-        var settings = Assignments(units.Where(File.Exists).Take(1).Concat(dropIns));
-        var inUnit = Values("Environment")
-            .SelectMany(line => Word().Matches(line))
-            .Select(word => word.Value.Replace("\"", "", StringComparison.Ordinal).Split('=', 2))
-            .ToLookup(pair => pair[0], pair => pair[^1], StringComparer.Ordinal);
-        var inFiles = Assignments(Values("EnvironmentFile").Select(file => paths.At(file.TrimStart('-'))));
-        return Values("ExecStart").LastOrDefault() is { } command ? Words(Variable().Replace(command, Expand)) : null;
-
-        // An empty assignment resets a list.
-        IEnumerable<string> Values(string name) => settings[name].Reverse().TakeWhile(value => value.Length > 0).Reverse();
-
-        string Expand(Match use) => inUnit[use.Groups["name"].Value].Concat(inFiles[use.Groups["name"].Value]).LastOrDefault("");
-    }
-
     private static string[]? OfKubeadm(NodePaths paths)
     {
-        string[] words = [.. Assignments(KubeadmNode.KubeletFlagFiles(paths)).SelectMany(values => values).SelectMany(Words)];
+        var variables = SystemdService.Assignments(KubeadmNode.KubeletFlagFiles(paths).SelectMany(SystemdService.Lines));
+        string[] words = [.. variables.Values.SelectMany(SystemdService.Words)];
         return words.Length > 0 || File.Exists(paths.KubeletConfigFile)
             ? [$"--config={paths.OnNode(paths.KubeletConfigFile)}", .. words]
             : null;
     }
-
-    /// <summary>Reads the NAME=VALUE lines of units and environment files, in which a backslash continues a line.</summary>
-    private static ILookup<string, string> Assignments(IEnumerable<string> files) =>
-        files
-            .Where(StaticPodManifestFile.IsConfiguration)
-            .SelectMany(file => File.ReadAllText(file).Replace("\\\n", " ", StringComparison.Ordinal).Split('\n'))
-            .Select(line => line.Split('=', 2, StringSplitOptions.TrimEntries))
-            .Where(pair => pair is [not ['#' or ';', ..], _])
-            .ToLookup(pair => pair[0], pair => pair[1], StringComparer.Ordinal);
-
-    private static string[] Words(string text) =>
-        text.Replace("\"", "", StringComparison.Ordinal)
-            .Replace("'", "", StringComparison.Ordinal)
-            .Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
-
-    [GeneratedRegex("""(?:"[^"]*"|[^\s"])+""", RegexOptions.None, RegexTimeout.Milliseconds)]
-    private static partial Regex Word();
-
-    [GeneratedRegex(@"\$\{?(?<name>\w+)\}?", RegexOptions.ExplicitCapture, RegexTimeout.Milliseconds)]
-    private static partial Regex Variable();
 }

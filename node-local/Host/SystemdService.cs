@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using Cpctl.Api.Contract.Text;
+using Cpctl.NodeLocal.Kubelets;
 
 namespace Cpctl.NodeLocal.Host;
 
@@ -6,16 +8,7 @@ namespace Cpctl.NodeLocal.Host;
 /// <param name="Settings">The values of each setting in their order. An empty assignment has discarded those before it.</param>
 public sealed partial record SystemdService(NodePaths Paths, ILookup<string, string> Settings)
 {
-    /// <summary>systemd's search path for units, in the order of precedence.</summary>
-    private static readonly string[] Folders =
-    [
-        "run/systemd/transient",
-        "etc/systemd/system",
-        "run/systemd/system",
-        "usr/local/lib/systemd/system",
-        "usr/lib/systemd/system",
-        "lib/systemd/system",
-    ];
+    private static readonly string[] Folders = ["run/systemd/transient/", .. KubeletUnits.Folders];
 
     /// <summary>The variables that the unit sets. Those from environment files win.</summary>
     public IReadOnlyDictionary<string, string> Environment =>
@@ -43,26 +36,24 @@ public sealed partial record SystemdService(NodePaths Paths, ILookup<string, str
         }
     }
 
-    [GeneratedRegex(@"\$\{(?<name>\w+)\}", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"\$\{(?<name>\w+)\}", RegexOptions.ExplicitCapture, RegexTimeout.Milliseconds)]
     private static partial Regex Variable { get; }
 
-    [GeneratedRegex("""(?:"[^"]*"|'[^']*'|[^\s"'])+""", RegexOptions.NonBacktracking)]
+    [GeneratedRegex("""(?:"[^"]*"|'[^']*'|[^\s"'])+""", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Word { get; }
 
     /// <returns>Null if the machine has no such unit.</returns>
     public static SystemdService? TryRead(NodePaths paths, string unit, string hostName)
     {
-        if (Folders.Select(folder => paths.At($"{folder}/{unit}")).FirstOrDefault(File.Exists) is not { } file)
-            return null;
-
-        var dropIns = Folders
-            .Select(folder => paths.At($"{folder}/{unit}.d"))
+        string[] files = [.. Folders.Select(folder => paths.At(folder + unit))];
+        var dropIns = files
+            .Select(file => $"{file}.d")
             .Where(Directory.Exists)
             .SelectMany(folder => Directory.EnumerateFiles(folder, "*.conf"))
             .DistinctBy(one => Path.GetFileName(one), StringComparer.Ordinal)
             .OrderBy(one => Path.GetFileName(one), StringComparer.Ordinal);
         List<string[]> settings = [];
-        foreach (var line in dropIns.Prepend(file).SelectMany(Lines))
+        foreach (var line in files.Where(File.Exists).Take(1).Concat(dropIns).SelectMany(Lines))
         {
             var setting = line.Replace("%H", hostName, StringComparison.Ordinal)
                 .Replace("%p", Path.GetFileNameWithoutExtension(unit), StringComparison.Ordinal)
@@ -73,7 +64,7 @@ public sealed partial record SystemdService(NodePaths Paths, ILookup<string, str
                 settings.Add(setting);
         }
 
-        return new(paths, settings.ToLookup(setting => setting[0], setting => setting[1], StringComparer.Ordinal));
+        return settings.Count == 0 ? null : new(paths, settings.ToLookup(pair => pair[0], pair => pair[1], StringComparer.Ordinal));
     }
 
     /// <summary>Parses NAME=value, with or without quotes around the value. The last assignment of a name wins.</summary>
@@ -86,10 +77,10 @@ public sealed partial record SystemdService(NodePaths Paths, ILookup<string, str
 
     private static string Unquoted(string value) => value is ['"', .., '"'] or ['\'', .., '\''] ? value[1..^1] : value;
 
-    private static string[] Words(string text) => [.. Word.Matches(text).Select(word => string.Concat(word.Value.Split('"', '\'')))];
+    public static string[] Words(string text) => [.. Word.Matches(text).Select(word => string.Concat(word.Value.Split('"', '\'')))];
 
     /// <summary>Reads a file without its comments, and joins the lines that end in a backslash.</summary>
-    private static string[] Lines(string file)
+    public static string[] Lines(string file)
     {
         var lines = (HostFileReader.TryRead(file) ?? "").Split('\n', StringSplitOptions.TrimEntries);
         var text = string.Join('\n', lines.Where(line => line is not ['#' or ';', ..]));
