@@ -39,8 +39,9 @@ internal static class AdoptionRules
     ) =>
         [
             .. from member in view.Members
-            join node in nodes on member.Info.Name equals node.Metadata.Name
-            orderby member.Info.Name != own, member.Info.Name
+            let node = NodeOf(member, nodes)
+            where node is not null
+            orderby node.Metadata.Name != own, node.Metadata.Name
             select NodeAt(node, ClusterAdminAccess.AddressOf(member.Info) ?? "", isWorker: false, spec),
         ];
 
@@ -72,13 +73,13 @@ internal static class AdoptionRules
         if (!view.IsLinearizable)
             return [$"etcd has no quorum: {view.Problem}"];
 
-        var named = nodes.ToDictionary(node => node.Metadata.Name!, StringComparer.Ordinal);
         return
         [
-            .. view.Members.Select(member => Refusal(member, named.GetValueOrDefault(member.Info.Name))).OfType<string>(),
+            .. view.Members.Select(member => Refusal(member, NodeOf(member, nodes))).OfType<string>(),
             .. from node in nodes
-            where NodeLabels.IsControlPlane(node.Metadata.Labels) && view.Members.All(member => member.Info.Name != node.Metadata.Name)
-            select $"the control-plane Node {node.Metadata.Name} has no etcd member of its name: join it, or delete the Node",
+            where NodeLabels.IsControlPlane(node.Metadata.Labels)
+            where !view.Members.Any(member => ReferenceEquals(NodeOf(member, nodes), node))
+            select $"the control-plane Node {node.Metadata.Name} has no etcd member of its name or address: join it, or delete the Node",
             .. view
                 .Alarms.Select(alarm => $"etcd has raised the alarm {alarm.Kind}: `cpctl doctor` names the remedy")
                 .Distinct(StringComparer.Ordinal),
@@ -115,12 +116,23 @@ internal static class AdoptionRules
         : flags[flag].Any(value => SensitiveValues.Is(flag, value)) ? SensitiveValues.Hidden
         : string.Join(' ', flags[flag]);
 
+    /// <summary>Finds a member's Node by name, or else by peer address: installers name their members etcd1, etcd2 and so on.</summary>
+    private static KubeNode? NodeOf(ObservedMember member, IReadOnlyList<KubeNode> nodes) =>
+        nodes.FirstOrDefault(node => node.Metadata.Name == member.Info.Name)
+        ?? nodes.FirstOrDefault(node =>
+            NodeLabels.IsControlPlane(node.Metadata.Labels)
+            && Addresses(node).Any(address => address == ClusterAdminAccess.AddressOf(member.Info))
+        );
+
     private static string? Refusal(ObservedMember member, KubeNode? node) =>
-        node is null ? $"etcd member {member.Info.Display} has no Node of its name: remove the member, or start its node"
+        node is null
+            ? $"etcd member {member.Info.Display} has no Node of its name, and no control-plane Node is at its peer URL "
+                + $"{string.Join(',', member.Info.PeerUrls)}: correct the URL with `etcdctl member update`, or start the member's node, "
+                + "or remove the member"
         : member.IsLearner ? $"etcd member {member.Info.Name} is a learner: promote it, or remove it"
         : !member.IsHealthy ? $"etcd member {member.Info.Name} is not healthy: {member.Problem}"
-        : !(node.IsReady() || node.LacksNetworkPlugin()) ? $"Node {member.Info.Name} is not Ready"
-        : !NodeName.IsValid(member.Info.Name) ? $"cpctl can't use the node name {member.Info.Name}"
+        : !(node.IsReady() || node.LacksNetworkPlugin()) ? $"Node {node.Metadata.Name} is not Ready"
+        : !NodeName.IsValid(node.Metadata.Name!) ? $"cpctl can't use the node name {node.Metadata.Name}"
         : member.Info.PeerUrls is not [var url]
         || ClusterAdminAccess.AddressOf(member.Info) is not { } address
         || !IPAddress.TryParse(address, out _)

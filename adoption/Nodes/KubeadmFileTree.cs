@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.NodeLocal;
 
@@ -30,6 +31,9 @@ internal sealed class KubeadmFileTree(NodePaths node)
     public NodePaths Paths { get; } = new(node.KubeadmFilesDirectory);
 
     public bool Exists => Directory.Exists(Paths.Root);
+
+    /// <summary>Whether the tree has a manifest of etcd. It has none if the member ran as a service.</summary>
+    public bool HasEtcdPod => File.Exists(LinkedManifest(ComponentNames.Etcd) ?? Paths.Manifest(ComponentNames.Etcd));
 
     private string Partial => Paths.Root + ".partial";
 

@@ -71,7 +71,12 @@ internal sealed class NodeAdoption(NodeTaskContext work)
         if (work.Task.Failure is null)
         {
             if (!_originals.Exists)
+            {
+                if (cluster is not null && KubeadmNode.Read(_paths, work.Services.Host).EtcdService is { } service)
+                    await new EtcdServiceUnit(_paths, service.Unit).YieldAsync(cancellationToken);
                 await _originals.KeepOriginalsAsync(cancellationToken);
+            }
+
             work.Save(work.Task with { IsBegun = true });
             try
             {
@@ -108,8 +113,15 @@ internal sealed class NodeAdoption(NodeTaskContext work)
         if (!File.Exists(_paths.KubeletEnvironmentFile))
             await WriteFilesAsync(cluster, cancellationToken);
 
+        // The agent does not know etcd's service, and goes on to the API server. So the quorum must be able to spare the member already.
+        var (member, service) = (new LocalEtcdMember(work, cluster), _originals.HasEtcdPod ? null : EtcdServiceUnit.Find(_paths));
+        if (service is not null && await service.IsActiveAsync(cancellationToken))
+            await member.LeaveAsync(cancellationToken);
+
         work.Report("restarting the kubelet");
         await work.Kubelet.EnsureRunningAsync(cancellationToken);
+        if (service is not null)
+            await member.TakeFromAsync(service, cancellationToken);
         await work.WaitAsync(
             "the node to become healthy",
             _suspects,

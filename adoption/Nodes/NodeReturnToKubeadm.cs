@@ -12,8 +12,6 @@ using Cpctl.Bootstrap.Nodes;
 using Cpctl.Bootstrap.Reset;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
-using Cpctl.Etcd.Membership;
-using Cpctl.Etcd.Observation;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Host;
@@ -89,61 +87,46 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
     }
 
     /// <summary>
-    /// Replaces the etcd pod. This must precede the kubelet's restart: a kubelet calls the API before it starts or removes a static pod,
-    /// and would hang while the only etcd member is down. Until its restart it calls the stopped agent's proxy, which fails at once.
+    /// Replaces the etcd pod with kubeadm's, or with the service that ran the member before. This must precede the kubelet's restart: a
+    /// kubelet calls the API before it starts or removes a static pod, and would hang while the only etcd member is down. Until its
+    /// restart it calls the stopped agent's proxy, which fails at once.
     /// </summary>
     private async Task EtcdAsync(ClusterAdminAccess cluster, CancellationToken cancellationToken)
     {
         using var failover = new EtcdFailover(_paths, work.Time, NullLogger.Instance);
         await failover.CloseAsync(cancellationToken);
         var pods = new StaticPodState(work.Cri, _paths, work.Node.Name);
-        if (!_tree.IsPlaced(ComponentNames.Etcd) || !await pods.IsRunningAsync(ComponentNames.Etcd, cancellationToken))
-            await LeaveMemberAsync(cluster, failover, cancellationToken);
+        var member = new LocalEtcdMember(work, cluster);
+        var service = _tree.HasEtcdPod ? null : EtcdServiceUnit.Find(_paths);
+        var isBack = _tree.HasEtcdPod
+            ? _tree.IsPlaced(ComponentNames.Etcd) && await pods.IsRunningAsync(ComponentNames.Etcd, cancellationToken)
+            : service is null || await service.IsActiveAsync(cancellationToken);
+        if (!isBack && await member.LeaveAsync(cancellationToken) is { } other && File.Exists(EtcdCredentialFiles.Agent(_paths).Key))
+            await failover.OpenAsync([other], cancellationToken);
 
         work.Report("replacing etcd");
         var grace = TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds);
         await RemoveAsync([ComponentNames.Etcd], grace, cancellationToken);
-        await StartAsync(ComponentNames.Etcd, grace, cancellationToken);
+        if (_tree.HasEtcdPod)
+            await StartAsync(ComponentNames.Etcd, grace, cancellationToken);
+        else if (service is not null)
+            await service.StartAsync(_paths.EtcdDataDirectory, cancellationToken);
         await work.WaitAsync(
-            "kubeadm's etcd",
+            service?.Name ?? "kubeadm's etcd",
             [ComponentNames.Etcd],
             async token =>
-                Own(await cluster.ObserveAsync(token)) is { IsHealthy: true } ? null : await pods.DescribeAsync(ComponentNames.Etcd, token),
+                await member.IsHealthyAsync(token) ? null
+                : service is null ? await pods.DescribeAsync(ComponentNames.Etcd, token)
+                : $"its member is not healthy yet; `journalctl -u {service.Name}` has its log",
             cancellationToken
         );
+        if (service is not null)
+            await service.ReleaseAsync(cancellationToken);
         await failover.CloseAsync(cancellationToken);
 
         // Wait a second, so that requests that are still being relayed can finish.
         await Task.Delay(TimeSpan.FromSeconds(1), work.Time, cancellationToken);
     }
-
-    /// <summary>
-    /// Prepares to stop this node's etcd member: waits until the quorum can spare it, moves etcd leadership away, and connects the API
-    /// server to another member.
-    /// </summary>
-    private async Task LeaveMemberAsync(ClusterAdminAccess cluster, EtcdFailover failover, CancellationToken cancellationToken)
-    {
-        var view = ClusterView.Unknown("");
-        await work.WaitAsync(
-            "etcd to spare this node's member",
-            [],
-            async token =>
-                Own(view = await cluster.ObserveAsync(token)) is { IsHealthy: true } own
-                && QuorumRules.MayRestart(view, own.Id, work.Task.Spec.Rollout.AllowOutage) is { IsAllowed: false } refusal
-                    ? refusal.Reason
-                    : null,
-            cancellationToken
-        );
-        if (Own(view) is not { } member || view.SuccessorOf(member.Id) is not { } successor)
-            return;
-
-        if (view.Leader?.Id == member.Id)
-            await cluster.Etcd.At(member.Info.ClientUrl!).MoveLeaderAsync(successor.Id, cancellationToken);
-        if (File.Exists(EtcdCredentialFiles.Agent(_paths).Key))
-            await failover.OpenAsync([successor.Info.ClientUrl!], cancellationToken);
-    }
-
-    private ObservedMember? Own(ClusterView view) => view.FindByPeerUrl(EtcdUrls.Peer(work.Node.Ip));
 
     /// <summary>
     /// Switches to kubeadm's API server. It starts on port 6443 behind cpctl's redirect, and gets traffic once it is ready.

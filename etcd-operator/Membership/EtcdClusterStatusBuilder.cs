@@ -31,7 +31,7 @@ public static class EtcdClusterStatusBuilder
             Members =
             [
                 .. view
-                    .Members.Select(m => m.Info.HasStarted ? Of(m, view) : Of(m, view) with { Name = NodeNameOf(m, nodes) })
+                    .Members.Select(m => Of(m, view) with { Name = NameOf(m, nodes) })
                     .OrderBy(m => m.Name, StringComparer.Ordinal)
                     .ThenBy(m => m.Id, StringComparer.Ordinal),
             ],
@@ -60,6 +60,14 @@ public static class EtcdClusterStatusBuilder
             Healthy = member.IsHealthy,
         };
 
-    private static string NodeNameOf(ObservedMember member, IReadOnlyList<ControlPlaneNode> nodes) =>
-        nodes.FirstOrDefault(n => member.Info.HasPeerUrl(EtcdUrls.Peer(n)))?.Metadata.Name ?? "";
+    /// <summary>
+    /// A member goes by the name of the node at its peer URL until it has started under that name. That applies to a new member, and to
+    /// one that an installer has named and that awaits its adoption.
+    /// </summary>
+    private static string NameOf(ObservedMember member, IReadOnlyList<ControlPlaneNode> nodes)
+    {
+        var node = nodes.FirstOrDefault(n => member.Info.HasPeerUrl(EtcdUrls.Peer(n)));
+        var awaitsAdoption = member.IsHealthy && node?.Status?.Etcd is null && nodes.All(n => n.Metadata.Name != member.Info.Name);
+        return (!member.Info.HasStarted || awaitsAdoption ? node?.Metadata.Name : null) ?? member.Info.Name;
+    }
 }

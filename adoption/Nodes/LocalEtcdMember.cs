@@ -1,0 +1,67 @@
+using Cpctl.Adoption.Access;
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Bootstrap.Nodes;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
+using Cpctl.NodeLocal;
+
+namespace Cpctl.Adoption.Nodes;
+
+/// <summary>Restarts this node's etcd member in an adoption or a return. The member is found by its peer URL, whatever its name.</summary>
+internal sealed class LocalEtcdMember(NodeTaskContext work, ClusterAdminAccess cluster)
+{
+    public async Task<bool> IsHealthyAsync(CancellationToken cancellationToken) =>
+        Own(await cluster.ObserveAsync(cancellationToken)) is { IsHealthy: true };
+
+    /// <summary>Prepares to stop the member: waits until the quorum can spare it, and moves etcd leadership away.</summary>
+    /// <returns>The client URL of a member that stays; null if there is none.</returns>
+    public async Task<string?> LeaveAsync(CancellationToken cancellationToken)
+    {
+        var view = ClusterView.Unknown("");
+        await work.WaitAsync(
+            "etcd to spare this node's member",
+            [],
+            async token =>
+                Own(view = await cluster.ObserveAsync(token)) is { IsHealthy: true } own
+                && QuorumRules.MayRestart(view, own.Id, work.Task.Spec.Rollout.AllowOutage) is { IsAllowed: false } refusal
+                    ? refusal.Reason
+                    : null,
+            cancellationToken
+        );
+        if (Own(view) is not { } member || view.SuccessorOf(member.Id) is not { } successor)
+            return null;
+
+        if (view.Leader?.Id == member.Id)
+            await cluster.Etcd.At(member.Info.ClientUrl!).MoveLeaderAsync(successor.Id, cancellationToken);
+        return successor.Info.ClientUrl;
+    }
+
+    /// <summary>Stops etcd's service once cpctl's pod runs beside it. The pod's launcher waits for the ports and the database.</summary>
+    public async Task TakeFromAsync(EtcdServiceUnit service, CancellationToken cancellationToken)
+    {
+        var pods = new StaticPodState(work.Cri, work.Paths, work.Node.Name);
+        await work.WaitAsync(
+            "cpctl's etcd pod",
+            [ComponentNames.Etcd, ComponentNames.Agent],
+            async token =>
+                ManifestFolder
+                    .Files(work.Paths)
+                    .Select(file => Path.GetFileNameWithoutExtension(file))
+                    .FirstOrDefault(name => ManifestFile.ComponentOf(name) == ComponentNames.Etcd)
+                    is not { } pod
+                    ? "the agent has not written etcd's manifest yet"
+                : await pods.IsRunningAsync(pod, token) ? null
+                : await pods.DescribeAsync(pod, token),
+            cancellationToken
+        );
+        var hasOthers = await service.IsActiveAsync(cancellationToken) && await LeaveAsync(cancellationToken) is not null;
+        work.Report($"stopping {service.Name}");
+
+        // etcd closes one listener after the other, and may need a second for each. Requests wait while an only member stops.
+        await service.StopAsync(hasOthers ? 3 : 1, cancellationToken);
+    }
+
+    private ObservedMember? Own(ClusterView view) => view.FindByPeerUrl(EtcdUrls.Peer(work.Node.Ip));
+}
