@@ -158,6 +158,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
             [
                 .. doctor.Findings.Where(one => one.Severity < Severity.Notice).Select(one => one.What),
                 .. skipped,
+                .. EtcdServiceRules.Changes(node.EtcdService, spec),
                 .. Changes(spec, signers, members),
             ],
             refusals

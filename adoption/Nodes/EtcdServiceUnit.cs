@@ -97,6 +97,8 @@ internal sealed class EtcdServiceUnit(NodePaths paths, string name)
     private async Task<string> RequireAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {
         var run = await Run(program, arguments, cancellationToken);
-        return run.ExitCode == 0 ? run.Output : throw new IOException($"{program} {string.Join(' ', arguments)} failed: {run.Error.Trim()}");
+        return run.ExitCode == 0
+            ? run.Output
+            : throw new IOException($"{program} {string.Join(' ', arguments)} failed: {run.Error.Trim()}");
     }
 }

@@ -139,6 +139,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
     {
         var origin = work.Task.Origin!;
         problems.AddRange(Layout(_node, work.Node.Ip));
+        problems.AddRange(EtcdServiceRules.Problems(_node, work.Node.Ip));
         if (ComponentPod.Components.Any(component => StaticPodManifestFile.PodOf(_node.Manifests, component) is null))
             return;
 

@@ -36,7 +36,12 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         if (!_tree.Exists && !File.Exists(_paths.NodeIdentityFile))
+        {
+            // An adoption that was interrupted while it saved kubeadm's files has already written the drop-in for etcd's service.
+            if (!File.Exists(_paths.Manifest(ComponentNames.Etcd)) && EtcdServiceUnit.Find(_paths) is { } service)
+                await service.ReleaseAsync(cancellationToken);
             return;
+        }
 
         using var cluster = work.Node.IsWorker
             ? null
