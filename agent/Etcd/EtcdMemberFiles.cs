@@ -73,6 +73,9 @@ internal sealed class EtcdMemberFiles(NodePaths paths, NodeIdentity node, TimePr
     public void SkipContentCheck(bool skip) =>
         (MemberIdentity.Load(paths.MembershipFile) with { SkipsContentCheck = skip }).Save(paths.MembershipFile);
 
+    public void SetRoom(long bytes) =>
+        (MemberIdentity.Load(paths.MembershipFile) with { RoomBytes = bytes > 0 ? bytes : null }).Save(paths.MembershipFile);
+
     /// <summary>Archives etcd's data, and membership.json too if <paramref name="identity"/> is true.</summary>
     public void Archive(bool identity)
     {

@@ -3,10 +3,13 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
+using Cpctl.Etcd.Maintenance;
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
+using Cpctl.KubeClient.Runtime;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Cri;
+using static System.FormattableString;
 
 namespace Cpctl.Agent.Etcd;
 
@@ -102,6 +105,8 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
             HasOtherVoters = id is { } self && _view.SuccessorOf(self) is not null,
             Backends = [.. Backends(id)],
             Gate = id is { } member ? QuorumRules.MayRestart(_view, member, hints.AllowOutage) : GateDecision.Allow("it is not a member"),
+            RestartWithRoom = own is { IsHealthy: true } ? await ObserveRoomAsync(own.Id, identity?.RoomBytes, cancellationToken) : null,
+            IsFull = _view.Alarms.Any(alarm => alarm.Kind == EtcdAlarmKind.NoSpace),
             BootstrapMemberLeads = _view.Leader?.Info.Name == MembershipRequests.BootstrapName,
             BootstrapMemberIsGone = TemporaryEtcdCleaner.IsGone(_view, _node),
         };
@@ -112,6 +117,8 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
     public void MarkStarted() => _files.MarkStarted();
 
     public void SkipContentCheck(bool skip) => _files.SkipContentCheck(skip);
+
+    public void SetRoom(long bytes) => _files.SetRoom(bytes);
 
     public void Archive(bool identity) => _files.Archive(identity);
 
@@ -127,6 +134,40 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
     {
         _pool.Dispose();
         _epochProbePool.Dispose();
+    }
+
+    /// <summary>Reports a temporary quota as a notice, and returns the one with which the member must restart now.</summary>
+    private async Task<long?> ObserveRoomAsync(ulong member, long? recorded, CancellationToken cancellationToken)
+    {
+        var quota = _hints.QuotaBytes;
+        if (quota == 0 || await EtcdRoom.ObserveAsync(_pool, _view, always: recorded is not null, cancellationToken) is not { } room)
+            return null;
+
+        var running = room.Quotas[member];
+        if (running > quota && recorded is not null)
+        {
+            Notice(
+                "returning etcd to its quota",
+                Invariant($"`cpctl etcd make-room` has raised it from {quota >> 20} to {running >> 20} MiB"),
+                Invariant($"It returns by itself after --keep, when the data is below {EtcdRoom.DataPercent} %. See `cpctl etcd usage`.")
+            );
+        }
+        else if (running == quota && recorded <= quota)
+        {
+            // The spec's quota has caught up with the room.
+            _files.SetRoom(0);
+        }
+
+        var next = room.RestartWith(member, quota, _hints.AllowOutage, _time.GetUtcNow());
+        var missing = next is { } bytes and > 0 ? room.DiskNeededFor(bytes) - FileSystemSpace.FreeIn(_paths.EtcdDataDirectory) : 0;
+        if (missing <= 0)
+            return next;
+
+        Notice("making room in etcd", Invariant($"its disk lacks {(missing >> 20) + 1} MiB"), "Free that space.");
+        return null;
+
+        static void Notice(string activity, string error, string remedy) =>
+            FailureTracker.Current?.Notice(activity, new FailingActivityStatus { Error = error, Remedy = remedy }, TimeSpan.FromMinutes(1));
     }
 
     private IEnumerable<string> Backends(ulong? own) =>

@@ -29,8 +29,9 @@ internal sealed class NodeDisruptionGate(string node, IAgentApi api, GateClient?
     /// <returns>Why the node must not act, as a clause; null if it may.</returns>
     public async Task<string?> ObjectionAsync(NeededDisruptionPermit grant, bool allowOutage, CancellationToken cancellationToken)
     {
-        // Check that the operation was not cancelled. A rollout can't be, and a single-node cluster's API may be down during one.
-        if (grant.Operation != DisruptionKinds.Rollout && await WithdrawalAsync(grant, cancellationToken) is { } withdrawal)
+        // Check that the operation was not cancelled. A rollout or a change of quota can't be, and the API may be down during one.
+        var canBeCancelled = grant.Operation is not (DisruptionKinds.Rollout or DisruptionKinds.QuotaChange);
+        if (canBeCancelled && await WithdrawalAsync(grant, cancellationToken) is { } withdrawal)
             return withdrawal;
 
         if (gate is null)

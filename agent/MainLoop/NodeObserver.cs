@@ -6,6 +6,7 @@ using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Cluster.Status;
 using Cpctl.Etcd.Launch;
+using Cpctl.Etcd.Versions;
 using Cpctl.NodeLocal;
 using Cpctl.StaticPods.Rendering;
 
@@ -119,9 +120,10 @@ internal sealed class NodeObserver(
             EtcdSteps.LacksFirstPod(node)
             && !File.Exists(parts.Paths.MembershipFile)
             && !new DataDirectory(parts.Paths.EtcdDataDirectory).HasLog;
+        var quota = EtcdFlags.QuotaIn(node.Target.Pod(ComponentNames.Etcd)?.Manifest ?? "");
         return parts.ControlPlane is null || isPodDue
             ? new ObservedEtcdMember()
-            : await parts.ControlPlane.Etcd.ObserveAsync(node.Pods, hints, cancellationToken);
+            : await parts.ControlPlane.Etcd.ObserveAsync(node.Pods, hints with { QuotaBytes = quota }, cancellationToken);
     }
 
     private async Task<IReadOnlyDictionary<string, PodHealth>> AskAllAsync(

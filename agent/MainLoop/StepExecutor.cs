@@ -186,6 +186,8 @@ internal sealed class StepExecutor(
         if (restart.ContainerId is not { } container)
             return;
 
+        if (restart.Room is { } room)
+            ControlPlane.Etcd.SetRoom(room);
         if (restart.Drains)
             await ControlPlane.Etcd.DrainAsync(container, cancellationToken);
         else

@@ -24,6 +24,7 @@ internal static class ApplyPlan
 
         var step = EtcdFailoverSteps.CloseWhenDone(node)
             ?? Preparing(node)
+            ?? EtcdRoomSteps.Next(node)
             ?? ComponentStartSteps.Next(node)
             ?? StaleMountSteps.Next(node)
             ?? Applying(node)

@@ -179,7 +179,10 @@ internal abstract record ApplyStep
         /// </summary>
         public bool Drains { get; init; }
 
-        public override string Text => $"restart {Component}";
+        /// <summary>The temporary quota with which etcd starts again: 0 for none, null if that does not change.</summary>
+        public long? Room { get; init; }
+
+        public override string Text => Room is null ? $"restart {Component}" : $"restart {Component} with another quota";
     }
 
     /// <summary>Stops a container for the machine's shutdown, and kills it after the grace period.</summary>

@@ -38,6 +38,8 @@ internal static class DisruptionPermitRule
                 ApplyStep.RemoveManifest(var pod) => pod == EtcdSteps.OwnerOf(node),
                 _ => false,
             };
+        if (EtcdRoomSteps.IsDue(node) && (leadsToStop || step is ApplyStep.Restart))
+            return new(DisruptionKinds.QuotaChange, ComponentNames.Etcd, StopsEtcd: true);
         if (!node.IsCommitted)
             return leadsToStop ? Rollout(node.Target.Number, stopsEtcd: true) : null;
 

@@ -63,6 +63,12 @@ internal sealed record ObservedEtcdMember
     /// <summary>Whether this etcd member may stop now without endangering the quorum.</summary>
     public GateDecision Gate { get; init; } = GateDecision.Refuse("not asked");
 
+    /// <summary>The temporary quota with which this member must restart now: 0 for none, null if no restart is due.</summary>
+    public long? RestartWithRoom { get; init; }
+
+    /// <summary>Whether a NOSPACE alarm is raised.</summary>
+    public bool IsFull { get; init; }
+
     /// <summary>Whether the temporary etcd member of a first install is etcd's leader.</summary>
     public bool BootstrapMemberLeads { get; init; }
 

@@ -17,6 +17,7 @@ internal static class EtcdCommand
             CreateDefragment(services),
             CreateMoveLeader(services),
             CreateAlarms(services),
+            MakeRoomCommand.Create(services),
             CreateRepair(services),
             CreateInspect(services),
         };
@@ -101,7 +102,7 @@ internal static class EtcdCommand
     private static CommandWithLongHelp CreateAlarms(CliServices services)
     {
         var dryRun = CommonOptions.DryRun("Show which alarms would be disarmed. Changes nothing.");
-        var disarm = new Command("disarm", "Disarm NOSPACE alarms, for example before you raise the quota.") { dryRun };
+        var disarm = new Command("disarm", "Disarm NOSPACE alarms.") { dryRun };
         disarm.SetAction(
             (parsed, cancellationToken) =>
                 new MemberMaintenance(services, services.Console.Out.WriteLineAsync).DisarmAsync(parsed.GetValue(dryRun), cancellationToken)
@@ -111,8 +112,7 @@ internal static class EtcdCommand
             "List or disarm the alarms that members have raised.",
             """
             When a database reaches its quota, etcd raises NOSPACE. The operator then compacts, defragments and disarms the alarm.
-            This does not help if the objects themselves fill the quota: delete objects, or disarm the alarm and raise
-            spec.etcd.quotaBackendBytes at once.
+            This does not help if the objects themselves fill the quota: then run `cpctl etcd make-room`.
 
             Examples:
               cpctl etcd alarms

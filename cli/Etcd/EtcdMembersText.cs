@@ -83,8 +83,8 @@ internal static class EtcdMembersText
                     + "If the alarm stays, the objects fill the quota:"
             );
             output.WriteLine(
-                "objects have to be deleted (deletions still work). "
-                    + "Or run `cpctl etcd alarms disarm` and raise spec.etcd.quotaBackendBytes at once."
+                "`cpctl etcd usage` names the writer. Scaling it down and deleting namespaces or objects with finalizers are writes, "
+                    + "so run `cpctl etcd make-room` first."
             );
         }
     }

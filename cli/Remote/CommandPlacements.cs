@@ -44,7 +44,7 @@ internal static class CommandPlacements
         ("backup log", Backups with { Inputs = ["location"] }),
         ("etcd inspect", new(CommandLocation.HereOrNode, "reads a directory here or on a node") { HasHost = true }),
         ("etcd status, etcd members, etcd alarms, etcd alarms disarm", Etcd),
-        ("etcd defrag, etcd move-leader, etcd repair", Etcd with { Continues = true }),
+        ("etcd defrag, etcd make-room, etcd move-leader, etcd repair", Etcd with { Continues = true }),
         ("backup create", Etcd with { Output = "--output" }),
         (
             "certs break-glass",

@@ -239,7 +239,7 @@ groups:
     annotations:
       summary: etcd has raised the alarm {{ $labels.alarm }}
       description: etcd rejects writes. NoSpace means that the database has reached its quota, Corrupt that members hold different keys.
-      runbook: "NoSpace: delete the objects that fill the database, or run `cpctl etcd alarms disarm` and raise spec.etcd.quotaBackendBytes at once. Corrupt: run `cpctl etcd repair`; it replaces the member that differs."
+      runbook: "NoSpace: `cpctl etcd usage` names the writer. Run `cpctl etcd make-room`, stop the writer and delete its objects. Corrupt: run `cpctl etcd repair`; it replaces the member that differs."
       runbook_page: docs/troubleshooting.md#cpctletcdalarm
   - alert: CpctlEtcdLeaderChanges
     expr: max(increase(cpctl_etcd_leader_changes_total[1h])) > 5

@@ -102,6 +102,7 @@ public static class EtcdLauncher
     internal static IReadOnlyList<string> CommandFor(EtcdLaunchOptions options, MemberIdentity identity) =>
         [
             .. identity.SkipsContentCheck ? EtcdFlags.WithoutContentCheck(options.Command) : options.Command,
+            .. EtcdFlags.RaisingQuota(options.Command, identity.RoomBytes),
             $"--data-dir={options.DataDirectory}",
             $"--name={identity.Name}",
             $"--initial-advertise-peer-urls={identity.PeerUrl}",

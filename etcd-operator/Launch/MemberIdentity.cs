@@ -24,6 +24,7 @@ namespace Cpctl.Etcd.Launch;
 /// Set by the agent while this member agrees with the majority and a peer differs. etcd's initial corruption check compares the member with
 /// every peer and would refuse to start.
 /// </param>
+/// <param name="RoomBytes">The temporary quota of <c>cpctl etcd make-room</c>. It applies if it is larger than the manifest's.</param>
 public sealed record MemberIdentity(
     string Name,
     string? ClusterId,
@@ -34,7 +35,8 @@ public sealed record MemberIdentity(
     string InitialClusterToken,
     string PeerUrl,
     bool HasStarted = false,
-    bool SkipsContentCheck = false
+    bool SkipsContentCheck = false,
+    long? RoomBytes = null
 )
 {
     public const string StateNew = "new";

@@ -19,6 +19,10 @@ public sealed class MaintenanceExecutor(EtcdClientPool pool)
             case MaintenanceStep.Compact compact:
                 await At(view, view.Leader!.Id).CompactAsync(compact.Revision, cancellationToken);
                 break;
+            case MaintenanceStep.EndRoom end:
+                foreach (var request in end.Requests)
+                    await At(view, view.Leader!.Id).DeleteRoleAsync(request.RoleName, cancellationToken);
+                break;
             case MaintenanceStep.Disarm disarm:
                 await At(view, view.Leader!.Id).DisarmAsync(disarm.Alarm, cancellationToken);
                 break;

@@ -53,8 +53,7 @@ internal static class MaintenancePlan
             : new MaintenanceStep.Wait(
                 $"the database of {full[0].Info.Display} holds {Megabytes(full[0].Status!.DbSizeInUse)} MB of data, "
                     + $"the quota is {Megabytes(rules.QuotaBytes)} MB: "
-                    + "objects have to be deleted (deletions still work); "
-                    + "`cpctl etcd alarms disarm` lets you raise spec.etcd.quotaBackendBytes at once"
+                    + "`cpctl etcd usage` names the writer, and `cpctl etcd make-room` lets you stop it and delete its objects"
             );
     }
 
@@ -123,6 +122,12 @@ public abstract record MaintenanceStep
     public sealed record Compact(long Revision) : MaintenanceStep
     {
         public override string Text => $"compact the history up to revision {Revision}: the database has reached its quota";
+    }
+
+    /// <summary>Deletes the requests of <c>cpctl etcd make-room</c>.</summary>
+    public sealed record EndRoom(IReadOnlyList<RoomRequest> Requests) : MaintenanceStep
+    {
+        public override string Text => "end the temporary quota: every member runs with spec.etcd.quotaBackendBytes again";
     }
 
     public sealed record Disarm(EtcdAlarm Alarm) : MaintenanceStep

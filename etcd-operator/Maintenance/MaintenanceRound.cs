@@ -61,7 +61,11 @@ internal sealed class MaintenanceRound(
                 Compacted = _compactedRevisions,
                 DefragmentedTo = _defragmentedTo,
             };
-            var step = MaintenancePlan.Next(view, MaintenanceRules.Of(controlPlane.Spec.Etcd), memory);
+            var rules = MaintenanceRules.Of(controlPlane.Spec.Etcd);
+            var room = await EtcdRoom.ObserveAsync(pool, view, always: false, cancellationToken);
+            var step =
+                room?.Next(rules.QuotaBytes, memory, time.GetUtcNow())
+                ?? MaintenancePlan.Next(view, rules with { QuotaBytes = room?.Quotas.Values.Min() ?? rules.QuotaBytes }, memory);
             var claim = Defragmentation.ClaimOf(step, view, claimant: ownEndpoint);
             var facts = DisruptionApiInputs.Of(controlPlane, nodes, time.GetUtcNow());
             if (claim is not null && await _gate.AskAsync(claim, view.ClientUrls, facts, cancellationToken) is { IsAllowed: false } refusal)

@@ -137,6 +137,7 @@ public static class DisruptionGate
         {
             DisruptionKinds.Defragmentation => QuorumRules.MayDefragment(view),
             DisruptionKinds.Removal or DisruptionKinds.Repair => QuorumRules.MayRemove(view, member),
+            DisruptionKinds.QuotaChange => QuorumRules.MayRestartForQuota(view, member, state.Facts.AllowOutage),
             _ => QuorumRules.MayRestart(view, member, state.Facts.AllowOutage),
         };
     }

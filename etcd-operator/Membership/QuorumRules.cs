@@ -44,6 +44,10 @@ public static class QuorumRules
             : AmongSeveral(view, member, voters, allowOutage);
     }
 
+    /// <summary>Whether a member may restart with another quota. NOSPACE is no obstacle, because the restart is what ends it.</summary>
+    public static GateDecision MayRestartForQuota(ClusterView view, ulong memberId, bool allowOutage) =>
+        MayRestart(view with { Alarms = [.. view.Alarms.Where(alarm => alarm.Kind != EtcdAlarmKind.NoSpace)] }, memberId, allowOutage);
+
     /// <summary>Whether the other voters keep a quorum among themselves after the member is removed.</summary>
     public static GateDecision MayRemove(ClusterView view, ulong memberId)
     {

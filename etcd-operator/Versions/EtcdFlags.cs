@@ -65,4 +65,15 @@ public static class EtcdFlags
     private static long Milliseconds(string duration) => (long)GoDuration.Parse(duration).TotalMilliseconds;
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>The quota in etcd's command line or manifest; 0 if it has none.</summary>
+    public static long QuotaIn(string text) =>
+        text.Split("--quota-backend-bytes=") is [_, .., var rest]
+        && long.TryParse(string.Concat(rest.TakeWhile(char.IsAsciiDigit)), CultureInfo.InvariantCulture, out var bytes)
+            ? bytes
+            : 0;
+
+    /// <summary>The flag to append so that etcd's quota is at least <paramref name="bytes"/>. The last of two equal flags counts.</summary>
+    internal static IReadOnlyList<string> RaisingQuota(IReadOnlyList<string> command, long? bytes) =>
+        bytes > QuotaIn(string.Join(' ', command)) ? [Invariant($"--quota-backend-bytes={bytes}")] : [];
 }

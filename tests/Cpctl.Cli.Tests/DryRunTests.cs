@@ -26,7 +26,8 @@ public sealed class DryRunTests : IDisposable
 
     private const string Writes = """
         adopt abort, adopt start, apply, archive prune, backup copy, backup create, backup pause, backup prune, backup resume, bootstrap,
-        certs break-glass, certs renew, certs rotate, config init, eject, endpoint move, etcd alarms disarm, etcd defrag, etcd move-leader,
+        certs break-glass, certs renew, certs rotate, config init, eject, endpoint move, etcd alarms disarm, etcd defrag, etcd make-room,
+        etcd move-leader,
         etcd repair, images build-kubelet, images load, images pull, images save, join, kubeconfig revoke, kubeconfig user, node demote,
         node pool, node promote, node reboot, node remove, node replace, node restart, node userdata, preflight, recover, recover quorum,
         release build, release publish, release sign, reset, restore, restore objects, rollout pause, rollout resume, rollout retry,

@@ -2027,7 +2027,7 @@ spec:
                         description: The node that the operation disrupts.
                       operation:
                         type: string
-                        description: Rollout, Restart, Reboot, MachineTrial, Defragmentation, Removal, Repair, Restore, Adoption or Ejection.
+                        description: Rollout, Restart, Reboot, MachineTrial, Defragmentation, Removal, Repair, Restore, Adoption, Ejection or QuotaChange.
                       reason:
                         type: string
                         description: What the node is disrupted for.

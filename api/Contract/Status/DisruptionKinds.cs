@@ -15,4 +15,5 @@ public static class DisruptionKinds
     public const string Restore = "Restore";
     public const string Adoption = "Adoption";
     public const string Ejection = "Ejection";
+    public const string QuotaChange = "QuotaChange";
 }

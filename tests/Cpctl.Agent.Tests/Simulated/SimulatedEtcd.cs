@@ -101,6 +101,8 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
 
     public void MarkStarted() => HasStarted = true;
 
+    public void SetRoom(long bytes) => throw new InvalidOperationException("the database is never full here");
+
     public void SkipContentCheck(bool skip) => throw new InvalidOperationException("members never differ here");
 
     public void Archive(bool identity)

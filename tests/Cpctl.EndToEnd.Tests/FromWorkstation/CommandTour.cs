@@ -45,6 +45,7 @@ internal static class CommandTour
         new(WithoutApi, "etcd alarms"),
         new(WithoutApi, "etcd alarms disarm", "no alarms"),
         new(WithoutApi, "etcd defrag --dry-run", "would defragment"),
+        new(WithoutApi, "etcd make-room --dry-run", "no room is needed"),
         new(WithoutApi, "etcd move-leader cp1", "leads already"),
         new(WithoutApi, "etcd repair --dry-run"),
         new(WithoutApi, "etcd inspect /var/lib/etcd --node cp1", "etcd is running on it", 3),

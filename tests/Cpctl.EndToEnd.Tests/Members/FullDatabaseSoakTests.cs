@@ -15,12 +15,12 @@ public sealed class FullDatabaseSoakTests(FreshNodes nodes)
         await nodes.WithFullNodeAsync("full2", FullNode.Needed, async node =>
         {
             await FullNode.StaysFullAsync(node);
-            Assert.Contains("have to be deleted", await node.BashAsync("cpctl etcd alarms || true"), StringComparison.Ordinal);
+            Assert.Contains("cpctl etcd make-room", await node.BashAsync("cpctl etcd alarms || true"), StringComparison.Ordinal);
             await node.EtcdctlAsync("del /full/1 /full/3");
             await FullNode.WritesWorkAsync(node);
 
             await FullNode.StaysFullAsync(node);
-            await node.BashAsync("cpctl etcd alarms disarm");
+            await node.BashAsync("cpctl etcd make-room --keep 1s");
             await node.KubectlAsync(
                 $"patch controlplane cluster --type merge -p '{{\"spec\":{{\"etcd\":{{\"quotaBackendBytes\":{RaisedQuota}}}}}}}'"
             );

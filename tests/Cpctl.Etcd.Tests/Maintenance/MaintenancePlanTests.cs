@@ -87,7 +87,7 @@ public sealed class MaintenancePlanTests
     {
         var full = Full(Db(1, 1000, 990), Db(2, 1000, 990), Db(3, 1000, 990));
         Assert.Contains(
-            "deletions still work",
+            "cpctl etcd make-room",
             Assert.IsType<MaintenanceStep.Wait>(MaintenancePlan.Next(full, Rules, Compacted)).Reason,
             StringComparison.Ordinal
         );

@@ -1,0 +1,106 @@
+using Cpctl.Api.Contract;
+using Cpctl.Bootstrap.Members;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Maintenance;
+using Cpctl.Etcd.Membership;
+using Cpctl.NodeLocal.Host;
+using static System.FormattableString;
+
+namespace Cpctl.Recovery.Repair;
+
+/// <summary>
+/// <c>cpctl etcd make-room</c>: stores the request and follows it. The agents restart the members and the operator also disarms the alarm,
+/// so the work goes on if this command ends early.
+/// </summary>
+/// <param name="report">Prints one line of progress.</param>
+public sealed class RoomMaker(NodeServices services, Func<string, Task> report)
+{
+    private static readonly TimeSpan LimitForEachMember = TimeSpan.FromMinutes(5);
+
+    /// <param name="keep">How long the room stays at least.</param>
+    public async Task RunAsync(TimeSpan keep, bool dryRun, CancellationToken cancellationToken)
+    {
+        using var etcd = NodeEtcdAccess.Open(services);
+        var view = await etcd.ObserveQuorumAsync(cancellationToken);
+        var room =
+            await EtcdRoom.ObserveAsync(etcd.Pool, view, always: true, cancellationToken)
+            ?? throw new CpctlException(ExitCode.Unreachable, "the quotas can't be read", "a member did not answer", "Try again.");
+        if (room.QuotaToRequest() is not { } quota)
+        {
+            await report("no room is needed: the database is well below its quota");
+            return;
+        }
+
+        Check(room, quota);
+        var members = string.Join(", ", view.Members.OrderBy(member => member.Id).Select(member => member.Info.Display));
+        var change = Invariant($"from {room.Quotas.Values.Min() >> 20} to {quota >> 20} MiB on {members}");
+        await report($"{(dryRun ? "would raise" : "raising")} the quota {change}; one member restarts at a time");
+        if (dryRun)
+            return;
+
+        var role = new RoomRequest(quota, services.Time.GetUtcNow() + keep).RoleName;
+        var leader = etcd.Pool.At(view.Leader!.Info.ClientUrl!);
+        if (!room.Requests.Any(request => request.RoleName == role))
+            await EtcdErrorTranslator.ExplainAsync(() => leader.AddRoleAsync(role, cancellationToken));
+
+        await FollowAsync(etcd, quota, LimitForEachMember * view.Members.Count, cancellationToken);
+        await report("etcd accepts writes. Stop the writer now and delete its objects; `cpctl etcd usage` names it.");
+        await report(Invariant($"The room goes back by itself when the data is below {EtcdRoom.DataPercent} % of the real quota."));
+    }
+
+    private void Check(EtcdRoom room, long quota)
+    {
+        // The agents know spec.rollout.allowOutage, which decides for two voters.
+        foreach (var voter in room.View.Voters)
+        {
+            if (QuorumRules.MayRestartForQuota(room.View, voter.Id, allowOutage: true) is { IsAllowed: false, Reason: var obstacle })
+                throw Refused($"{voter.Info.Display} can't restart: {obstacle}", "Check the members with `cpctl etcd status`.");
+        }
+
+        var directory = services.Paths.EtcdDataDirectory;
+        var missing = room.DiskNeededFor(quota) - services.Host.FreeBytes(directory);
+        if (missing > 0)
+            throw Refused(Invariant($"the disk of {directory} lacks {(missing >> 20) + 1} MiB"), "Free that space, and try again.");
+    }
+
+    private async Task FollowAsync(NodeEtcdAccess etcd, long quota, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var started = services.Time.GetTimestamp();
+        var awaited = "";
+        while (services.Time.GetElapsedTime(started) < limit)
+        {
+            try
+            {
+                var view = await etcd.ObserveQuorumAsync(cancellationToken);
+                if (await EtcdRoom.ObserveAsync(etcd.Pool, view, always: true, cancellationToken) is { } room)
+                {
+                    var left = view.Members.Where(member => room.Quotas.GetValueOrDefault(member.Id) < quota).MinBy(member => member.Id);
+                    if (left is null)
+                    {
+                        foreach (var alarm in view.Alarms.Where(one => one.Kind == EtcdAlarmKind.NoSpace))
+                            await etcd.Pool.At(view.Leader!.Info.ClientUrl!).DisarmAsync(alarm, cancellationToken);
+                        return;
+                    }
+
+                    if (awaited != left.Info.Display)
+                        await report($"waiting for {left.Info.Display}");
+                    awaited = left.Info.Display;
+                }
+            }
+            catch (Exception e) when (e is CpctlException or EtcdException)
+            {
+                // A single member does not answer while it restarts.
+            }
+
+            await Task.Delay(TimeSpan.FromSeconds(1), services.Time, cancellationToken);
+        }
+
+        throw Refused(
+            $"{(awaited.Length > 0 ? awaited : "etcd")} has not come back with the larger quota; the request stays",
+            "Its agent must run this release, and its disk needs the space: see `cpctl status` on that node. "
+                + "Two voters restart only with spec.rollout.allowOutage."
+        );
+    }
+
+    private static CpctlException Refused(string why, string remedy) => new(ExitCode.Refused, "no room was made", why, remedy);
+}
