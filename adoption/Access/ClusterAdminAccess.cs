@@ -72,32 +72,28 @@ internal sealed class ClusterAdminAccess : IDisposable
 
         var administrator = ShortLivedAdminCredentials.Of(
             ClusterConnectionConfig.FromKubeconfig(paths.AdminKubeconfig),
-            SignerSet.TryLoad(paths) ?? KubeadmSigners(paths, Guid.Empty, new EncryptionKeys { Active = EncryptionKey.None }, time),
+            SignerSet.TryLoad(paths)
+                ?? Usable(KubeadmNode.Read(paths, services.Host).ReadKeys(keepsEtcd: false, time))
+                    .ToSigners(Guid.Empty, new EncryptionKeys { Active = EncryptionKey.None }),
             $"cpctl:administrator:{services.Host.HostName}",
             Lifetime,
             time
         );
         var etcd = EtcdPool(paths);
-        var view = await new EtcdGateStore(etcd).ObserveAsync(EndpointsOf(known), cancellationToken);
+        string[] members = [.. EndpointsOf(known).Union(KubeadmApiServer(paths).EtcdServers, StringComparer.Ordinal)];
+        var view = await new EtcdGateStore(etcd).ObserveAsync(members, cancellationToken);
         string[] servers = [.. view.Members.Select(member => AddressOf(member.Info)).OfType<string>().Union(known, StringComparer.Ordinal)];
         Uri[] endpoints = [.. servers.Select(UrlOf), .. administrator.Endpoints];
         return new(administrator with { Endpoints = endpoints, TlsServerName = ServerName, Proxy = null }, etcd, servers, time);
     }
 
-    /// <summary>Loads the CAs and service-account keys from kubeadm's PKI directory into a <see cref="SignerSet"/>.</summary>
+    /// <summary>Loads the CAs and service-account keys from a kubeadm node's files into a <see cref="SignerSet"/>.</summary>
     /// <exception cref="CpctlException">Exit code 3: a CA or its key is missing or unusable.</exception>
-    public static SignerSet KubeadmSigners(NodePaths paths, Guid clusterId, EncryptionKeys encryption, TimeProvider time) =>
-        KubeadmPkiReader.Read(paths.PkiDirectory, time.GetUtcNow()) is var pki && pki.Problems.Count == 0
-            ? pki.ToSigners(clusterId, encryption)
-            : throw new CpctlException(
-                ExitCode.Refused,
-                "cpctl can't use this cluster's authorities",
-                string.Join('\n', pki.Problems),
-                $"Put every authority with its key into {paths.PkiDirectory} on each control-plane node. Nothing was changed."
-            );
+    public static SignerSet KubeadmSigners(KubeadmNode node, Guid clusterId, EncryptionKeys encryption, TimeProvider time) =>
+        Usable(node.ReadKeys(keepsEtcd: true, time)).ToSigners(clusterId, encryption);
 
-    /// <summary>Creates etcd clients with the API server's client certificate, which kubeadm and cpctl keep under the same name.</summary>
-    public static EtcdClientPool EtcdPool(NodePaths paths) => new(new KubeadmNode(paths, "", []).EtcdClient);
+    /// <summary>Creates etcd clients with the API server's client certificate: kubeadm's while its manifest exists, else cpctl's.</summary>
+    public static EtcdClientPool EtcdPool(NodePaths paths) => new(KubeadmApiServer(paths).EtcdClient);
 
     /// <summary>Returns the host in an etcd member's peer URL; null if it has none.</summary>
     public static string? AddressOf(EtcdMemberListEntry member) =>
@@ -142,6 +138,20 @@ internal sealed class ClusterAdminAccess : IDisposable
         Api.Dispose();
         Etcd.Dispose();
     }
+
+    private static ImportedClusterKeys Usable(ImportedClusterKeys keys) =>
+        keys.Problems.Count == 0
+            ? keys
+            : throw new CpctlException(
+                ExitCode.Refused,
+                "cpctl can't use this cluster's authorities",
+                string.Join('\n', keys.Problems),
+                "Put every authority's key beside its certificate on each control-plane node. Nothing was changed."
+            );
+
+    /// <summary>The node as kubeadm's API server sees it. Without that manifest it has the standard paths, which cpctl uses too.</summary>
+    private static KubeadmNode KubeadmApiServer(NodePaths paths) =>
+        new(paths, "", [.. StaticPodManifestFile.ReadAll(paths).Where(file => file.FileName == $"{ComponentNames.ApiServer}.yaml")]);
 
     private static string[] EndpointsOf(IEnumerable<string> servers) => [.. servers.Select(EtcdUrls.Client), EtcdUrls.Local];
 

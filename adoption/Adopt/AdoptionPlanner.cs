@@ -52,7 +52,12 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
                 "Run the command as root on a control-plane node that kubeadm manages."
             );
         if (node.HasExternalEtcd)
-            return Refused(["etcd is external, and cpctl runs a member on each control-plane node"]);
+        {
+            return Refused([
+                "etcd runs on other machines, and cpctl runs a member on each control-plane node: run `cpctl backup create` here and "
+                    + "`cpctl restore` on a new machine, or first move the members to the control-plane nodes with `etcdctl member add`",
+            ]);
+        }
 
         try
         {
@@ -89,6 +94,8 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
     {
         if (members.Count == 1)
             yield return "requests wait for a few seconds while the only etcd member restarts";
+        if (members.Count > 1 && spec.ControlPlaneEndpoint == new NodeNaming("", members[0].Ip).Endpoint(ComponentPorts.ApiServer))
+            yield return $"the endpoint is the address of {members[0].Name}, which joins need: --patch can set controlPlaneEndpoint";
         if (signers.Encryption.Active == EncryptionKey.None)
             yield return "Secrets stay unencrypted until you run `cpctl certs rotate encryption`";
         if (signers.Cluster.Active.Issuers.Count > 0)

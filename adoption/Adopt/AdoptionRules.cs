@@ -75,6 +75,7 @@ internal static class AdoptionRules
 
         return
         [
+            .. ClusterApiOwnership.Refusals(nodes),
             .. view.Members.Select(member => Refusal(member, NodeOf(member, nodes))).OfType<string>(),
             .. from node in nodes
             where NodeLabels.IsControlPlane(node.Metadata.Labels)

@@ -3,6 +3,8 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Host;
+using Cpctl.NodeLocal.Kubelets;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Validation;
 
@@ -31,12 +33,15 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
         "/usr/local/share/ca-certificates",
     ];
 
-    private static readonly string[] UnitDirectories = ["etc", "usr/lib", "lib", "usr/local/lib"];
-
     private readonly NodePaths _paths = work.Paths;
     private readonly KubeadmFileTree _tree = new(work.Paths);
 
     private string Socket => $"unix://{_paths.OnNode(_paths.RuntimeSocket)}";
+
+    /// <summary>The kubelet's unit as its package or an installer made it. The kubelet returns to it.</summary>
+    private SystemdService? Unit => SystemdService.TryRead(_paths, KubeletUnits.Kubelet, work.Services.Host.HostName, withoutOwn: true);
+
+    private ILookup<string, string> UnitFlags => ComponentPod.FlagsOf(Unit?.Command ?? []);
 
     private bool IsPrepared => File.Exists(_tree.Paths.At(Configuration));
 
@@ -120,19 +125,16 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
             );
         }
 
-        var dropIns = UnitDirectories.Select(top => _paths.At($"{top}/systemd/system/kubelet.service.d")).Where(Directory.Exists);
-        if (!host.HasSystemd || !dropIns.SelectMany(Directory.EnumerateFiles).Any(ReadsKubeadmFlags))
+        if (!host.HasSystemd || !UnitFlags.Contains("config") || !UnitFlags.Contains("kubeconfig"))
             problems.Add("kubelet.service lacks 10-kubeadm.conf, the drop-in of kubeadm's package");
 
         // Check the version of the kubelet installed on the host. It may be older than the running one, which may come from an image.
         var own = ReleaseVersion.TryParse(
-            ReleaseVersion.InKubeletOutput(await host.FirstLineAsync("kubelet", ["--version"], cancellationToken))
+            ReleaseVersion.InKubeletOutput(await host.FirstLineAsync(work.Kubelet.Program, ["--version"], cancellationToken))
         );
         if (own is null || KubeletSkew.TooOld(own, cluster) is not null || own.IsNewerMinorThan(cluster))
             problems.Add($"install the package kubelet of {cluster.Major}.{cluster.Minor}: the machine has {own?.ToString() ?? "none"}");
         return problems;
-
-        static bool ReadsKubeadmFlags(string file) => File.ReadAllText(file).Contains("kubeadm-flags.env", StringComparison.Ordinal);
     }
 
     private async Task<NodePaths> BuildAsync(CancellationToken cancellationToken)
@@ -189,7 +191,10 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
     {
         const string Current = KubeadmFileTree.KubeletClient;
         const string First = "kubelet-client-ejected.pem";
-        Write(tree.KubeletConfigFile, KubeletConfiguration(File.ReadAllText(_paths.KubeletConfigFile)));
+
+        // An installer's unit may read its configuration from another file than kubeadm's.
+        foreach (var file in UnitFlags["config"].TakeLast(1).Select(tree.At).Append(tree.KubeletConfigFile))
+            Write(file, KubeletConfiguration(File.ReadAllText(_paths.KubeletConfigFile)));
         Write(Path.Combine(tree.KubeletDirectory, "instance-config.yaml"), $"containerRuntimeEndpoint: \"{Socket}\"\n");
 
         // Omit the flags for the configuration file and the kubeconfig, because kubeadm's systemd drop-in sets them.

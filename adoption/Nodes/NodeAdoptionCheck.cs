@@ -29,7 +29,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
     /// <exception cref="InvalidDataException">cpctl can't encrypt as the API server does.</exception>
     /// <exception cref="CpctlException">Exit code 3: a CA can't be used.</exception>
     public static SignerSet Signers(KubeadmNode node, Guid clusterId, TimeProvider time) =>
-        ClusterAdminAccess.KubeadmSigners(node.Paths, clusterId, ApiServerEncryptionConfig.Read(node.Paths, node.ApiServer!).InUse(), time);
+        ClusterAdminAccess.KubeadmSigners(node, clusterId, ApiServerEncryptionConfig.Read(node.Paths, node.ApiServer!).InUse(), time);
 
     public static string Fingerprint(SignerSet signers) => Convert.ToHexStringLower(SHA256.HashData(signers.ToJson()));
 
@@ -144,7 +144,8 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
             return;
 
         var own = SpecFromKubeadmNode.Of(_node, _node.ReadEndpoint(), inPlace: true);
-        losses.AddRange([.. own.LeftOut, .. RestorePatch.Differences(own.Fields, origin.Derived)]);
+        var fields = PerNodeAddresses.Aligned(own.Fields, origin.Derived, _node, work.Task.Spec.ControlPlaneEndpoint!);
+        losses.AddRange([.. own.LeftOut, .. RestorePatch.Differences(fields, origin.Derived)]);
         foreach (
             var (what, version, wanted) in new[]
             {

@@ -14,8 +14,31 @@ public sealed record EtcdService(string Unit, string Version, string User)
 {
     private const string Prefix = "ETCD_";
 
+    /// <summary>Flags that say nothing about a static pod: cpctl issues its certificates, and Kubernetes needs no v2 API.</summary>
+    private static readonly string[] OfService =
+    [
+        "cert-file",
+        "trusted-ca-file",
+        "peer-cert-file",
+        "peer-trusted-ca-file",
+        "initial-cluster-token",
+        "enable-v2",
+        "proxy",
+        "unsupported-arch",
+    ];
+
     /// <summary>The member's flags, from its command line, its environment or its configuration file. Paths are the host's.</summary>
     public ComponentPod Pod { get; init; } = new();
+
+    /// <summary>The member as kubeadm would run it, with the image tag that Kubernetes' registry gives to its version.</summary>
+    internal ComponentPod AsStaticPod(string repository) =>
+        Pod with
+        {
+            Image = $"{repository}/etcd:{Version}-0",
+            Flags = Pod
+                .Flags.Where(flag => !OfService.Contains(flag.Key, StringComparer.Ordinal))
+                .ToLookup(flag => flag.Key, flag => flag.Last(), StringComparer.Ordinal),
+        };
 
     /// <summary>Finds the service on this machine, running or stopped, that serves one of the API server's URLs for etcd.</summary>
     internal static EtcdService? Find(NodePaths paths, IHost host, IReadOnlyList<string> servers)

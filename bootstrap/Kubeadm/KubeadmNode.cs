@@ -4,6 +4,7 @@ using Cpctl.Etcd.Client;
 using Cpctl.KubeClient.Access;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
+using Cpctl.Pki.Import;
 
 namespace Cpctl.Bootstrap.Kubeadm;
 
@@ -68,6 +69,13 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
 
     /// <summary>The node's PKI directory, which kubeadm's configuration calls certificatesDir.</summary>
     public string PkiDirectory => Path.GetDirectoryName(FileOf(ApiServer, "service-account-signing-key-file", "sa.key"))!;
+
+    /// <summary>Reads the cluster's CAs and service-account keys.</summary>
+    /// <param name="keepsEtcd">Whether the running members must trust the result. If not, a new etcd CA may replace a keyless one.</param>
+    public ImportedClusterKeys ReadKeys(bool keepsEtcd, TimeProvider time) =>
+        keepsEtcd || File.Exists(EtcdAuthority.Key) || (EtcdService is null && !HasExternalEtcd)
+            ? KubeadmPkiReader.Read(PkiDirectory, EtcdAuthority, time.GetUtcNow())
+            : KubeadmPkiReader.ReadWithNewEtcdAuthority(PkiDirectory, time);
 
     /// <summary>The client URLs at which this node's API server reaches etcd.</summary>
     public IReadOnlyList<string> EtcdServers =>

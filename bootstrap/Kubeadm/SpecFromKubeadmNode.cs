@@ -21,14 +21,15 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
     /// <exception cref="System.Security.Cryptography.CryptographicException">The API server's certificate is damaged.</exception>
     public static SpecFromKubeadmNode Of(KubeadmNode node, Uri? endpoint, bool inPlace = false)
     {
-        (string Field, ComponentPod Pod)[] components =
+        var (server, manager) = (Pod(node, ComponentNames.ApiServer), Pod(node, ComponentNames.ControllerManager));
+        List<(string Field, ComponentPod Pod)> components =
         [
-            ("etcd", Pod(node, ComponentNames.Etcd)),
-            ("apiServer", Pod(node, ComponentNames.ApiServer)),
-            ("controllerManager", Pod(node, ComponentNames.ControllerManager)),
+            ("apiServer", server),
+            ("controllerManager", manager),
             ("scheduler", Pod(node, ComponentNames.Scheduler)),
         ];
-        var (server, manager) = (components[1].Pod, components[2].Pod);
+        if (!node.HasExternalEtcd)
+            components.Insert(0, ("etcd", node.EtcdService?.AsStaticPod(Repository(server)) ?? Pod(node, ComponentNames.Etcd)));
         var names = CertifiedNames(node);
         var basis = Basis(server, manager, names);
         return Accepted(
@@ -85,7 +86,6 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
     /// <summary>The base spec: the settings that must be kept for the cluster's existing data to be usable.</summary>
     private static JsonObject Basis(ComponentPod server, ComponentPod manager, IReadOnlyList<string> names)
     {
-        var repository = ImageTag.Repository(server.Image);
         var networking = new JsonObject
         {
             ["serviceSubnet"] =
@@ -101,10 +101,13 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
         return new JsonObject
         {
             ["version"] = $"v{Version(server)}",
-            ["imageRepository"] = repository[..Math.Max(repository.LastIndexOf('/'), 0)],
+            ["imageRepository"] = Repository(server),
             ["networking"] = networking,
         };
     }
+
+    private static string Repository(ComponentPod pod) =>
+        ImageTag.Repository(pod.Image) is var name && name.LastIndexOf('/') is >= 0 and var end ? name[..end] : "";
 
     private static string Version(ComponentPod pod) =>
         ImageTag.Version(pod.Image) is { } version
@@ -136,15 +139,23 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
     {
         var own = node.ApiUrl?.IdnHost;
         var isShared = endpoint is { IsLoopback: false } && (inPlace || endpoint.IdnHost != own);
-        yield return isShared
-            ? TranslatedKubeadmSetting.Of("the endpoint", $"{endpoint!.Host}:{endpoint.Port}", "controlPlaneEndpoint")
-            : TranslatedKubeadmSetting.Impossible(
+
+        // In place, an endpoint on localhost is no loss: the port answers there as before, and the workers keep their proxies.
+        if (isShared)
+        {
+            yield return TranslatedKubeadmSetting.Of("the endpoint", $"{endpoint!.Host}:{endpoint.Port}", "controlPlaneEndpoint");
+        }
+        else if (!inPlace)
+        {
+            yield return TranslatedKubeadmSetting.Impossible(
                 $"the endpoint {endpoint?.Authority ?? own}",
-                inPlace
-                    ? "other machines can't reach it, so this node's address becomes the endpoint"
-                    : "it is the old machine's own address, so the new machine's becomes the endpoint; "
-                        + "workers and kubeconfigs still name the old one"
+                "it is the old machine's own address, so the new machine's becomes the endpoint; "
+                    + "workers and kubeconfigs still name the old one"
             );
+        }
+
+        // Installers that add localhost also list every node in every certificate, so the other nodes need this node's names.
+        string?[] listed = inPlace && names.Contains("localhost", StringComparer.Ordinal) ? [node.Name, own] : [];
 
         // Unless the endpoint is carried over, keep the old node's address in certSANs: users may route that address to the new machine.
         var service = ServiceNetwork.Address((string)basis["networking"]!["serviceSubnet"]!, 1);
@@ -158,7 +169,8 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
             .. isShared ? [own, endpoint!.IdnHost] : Array.Empty<string?>(),
         ];
         var further = names.Where(name =>
-            !usual.Contains(name, StringComparer.Ordinal) && !name.StartsWith(ServiceName, StringComparison.Ordinal)
+            !usual.Except(listed, StringComparer.Ordinal).Contains(name, StringComparer.Ordinal)
+            && !name.StartsWith(ServiceName, StringComparison.Ordinal)
         );
         if (TranslatedKubeadmSetting.List(further) is { Count: > 0 } list)
             yield return TranslatedKubeadmSetting.Of("the names in the API server's certificate", list, "certSANs");

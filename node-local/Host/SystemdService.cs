@@ -42,18 +42,13 @@ public sealed partial record SystemdService(NodePaths Paths, ILookup<string, str
     [GeneratedRegex("""(?:"[^"]*"|'[^']*'|[^\s"'])+""", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Word { get; }
 
+    /// <param name="withoutOwn">Whether to read the unit as it is without the files that cpctl wrote.</param>
     /// <returns>Null if the machine has no such unit.</returns>
-    public static SystemdService? TryRead(NodePaths paths, string unit, string hostName)
+    public static SystemdService? TryRead(NodePaths paths, string unit, string hostName, bool withoutOwn = false)
     {
-        string[] files = [.. Folders.Select(folder => paths.At(folder + unit))];
-        var dropIns = files
-            .Select(file => $"{file}.d")
-            .Where(Directory.Exists)
-            .SelectMany(folder => Directory.EnumerateFiles(folder, "*.conf"))
-            .DistinctBy(one => Path.GetFileName(one), StringComparer.Ordinal)
-            .OrderBy(one => Path.GetFileName(one), StringComparer.Ordinal);
+        var parts = Folders.Select(folder => paths.At(folder + unit)).Where(File.Exists).Take(1).Concat(DropIns(paths, unit));
         List<string[]> settings = [];
-        foreach (var line in files.Where(File.Exists).Take(1).Concat(dropIns).SelectMany(Lines))
+        foreach (var line in parts.Where(file => !withoutOwn || !KubeletUnits.IsOurs(file)).SelectMany(Lines))
         {
             var setting = line.Replace("%H", hostName, StringComparison.Ordinal)
                 .Replace("%p", Path.GetFileNameWithoutExtension(unit), StringComparison.Ordinal)
@@ -66,6 +61,15 @@ public sealed partial record SystemdService(NodePaths Paths, ILookup<string, str
 
         return settings.Count == 0 ? null : new(paths, settings.ToLookup(pair => pair[0], pair => pair[1], StringComparer.Ordinal));
     }
+
+    /// <summary>A unit's drop-ins, in the order in which systemd applies them.</summary>
+    public static IEnumerable<string> DropIns(NodePaths paths, string unit) =>
+        Folders
+            .Select(folder => paths.At($"{folder}{unit}.d"))
+            .Where(Directory.Exists)
+            .SelectMany(folder => Directory.EnumerateFiles(folder, "*.conf"))
+            .DistinctBy(file => Path.GetFileName(file), StringComparer.Ordinal)
+            .OrderBy(file => Path.GetFileName(file), StringComparer.Ordinal);
 
     /// <summary>Parses NAME=value, with or without quotes around the value. The last assignment of a name wins.</summary>
     public static IReadOnlyDictionary<string, string> Assignments(IEnumerable<string> lines) =>

@@ -155,8 +155,13 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
         && File.ReadAllText(paths.KubeletEnvironmentFile)
             .Contains($"=\"{string.Join(' ', running.Arguments.Skip(1))}\"\n", StringComparison.Ordinal);
 
-    /// <summary>The path of the kubelet that is installed on the machine.</summary>
-    private string Program => host.FindProgram("kubelet") ?? "/usr/bin/kubelet";
+    /// <summary>The path of the installed kubelet: the one that its own unit starts, or else from $PATH.</summary>
+    public string Program =>
+        SystemdService.TryRead(paths, KubeletUnits.Kubelet, host.HostName, withoutOwn: true)?.Command is [['/', ..] program, ..]
+        && Path.GetFileName(program) == "kubelet"
+        && File.Exists(paths.At(program))
+            ? program
+            : host.FindProgram("kubelet") ?? "/usr/bin/kubelet";
 
     private IReadOnlyList<(string File, string Text)> Units(string kubelet) =>
         KubeletUnits.All(paths, kubelet, host.FindProgram("systemctl") ?? "/bin/systemctl");

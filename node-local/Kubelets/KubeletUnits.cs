@@ -17,6 +17,9 @@ public static class KubeletUnits
 
     private const string KubeletDropIn = Kubelet + ".d/20-cpctl.conf";
 
+    /// <summary>A drop-in that sorts last. It exists where a later drop-in, such as override.conf, sets ExecStart.</summary>
+    private const string LastDropIn = Kubelet + ".d/zz-cpctl.conf";
+
     private const string Folder = "etc/systemd/system/";
 
     /// <summary>The marker at the start of every file that cpctl writes for systemd.</summary>
@@ -50,6 +53,7 @@ public static class KubeletUnits
         [
             .. HasKubelet(paths) ? [] : new[] { (FileOf(paths, Kubelet), Service) },
             (FileOf(paths, KubeletDropIn), DropIn(paths, kubelet)),
+            .. IsOverridden(paths) ? new[] { (FileOf(paths, LastDropIn), $"{Mark}\n[Service]\n{ExecStart(kubelet)}\n") } : [],
             (FileOf(paths, RestartPath), Path(paths)),
             (FileOf(paths, RestartService), Restart(paths, systemctl)),
             (FileOf(paths, TrialPath), TrialWatch(paths)),
@@ -60,7 +64,7 @@ public static class KubeletUnits
     /// <summary>The existing unit files that cpctl wrote, in this or an earlier run.</summary>
     public static IReadOnlyList<string> Present(NodePaths paths) =>
         [
-            .. new[] { Kubelet, KubeletDropIn, RestartPath, RestartService, TrialPath, TrialService }
+            .. new[] { Kubelet, KubeletDropIn, LastDropIn, RestartPath, RestartService, TrialPath, TrialService }
                 .Concat(HostSystemdUnits.All(paths).Select(unit => unit.Unit))
                 .Select(unit => FileOf(paths, unit))
                 .Where(IsOurs),
@@ -90,7 +94,7 @@ public static class KubeletUnits
             .Select(folder => new FileInfo(paths.At(folder + Kubelet)))
             .Any(file => file is { Exists: true, Length: > 0 } && !IsOurs(file.FullName));
 
-    private static bool IsOurs(string file) =>
+    internal static bool IsOurs(string file) =>
         File.Exists(file) && File.ReadLines(file).FirstOrDefault()?.StartsWith(Mark, StringComparison.Ordinal) == true;
 
     /// <summary>
@@ -108,8 +112,7 @@ public static class KubeletUnits
             [Service]
             EnvironmentFile={paths.OnNode(paths.KubeletEnvironmentFile)}
             {KubeletPreStartHook.DropInLine(paths)}
-            ExecStart=
-            ExecStart=/bin/sh -c 'test -x "$$CPCTL_KUBELET" || CPCTL_KUBELET={kubelet}; exec "$$CPCTL_KUBELET" "$$@"' kubelet $CPCTL_KUBELET_ARGS
+            {ExecStart(kubelet)}
             SyslogIdentifier=kubelet
             Restart=always
             RestartSec=1
@@ -118,6 +121,19 @@ public static class KubeletUnits
             WantedBy=multi-user.target
 
             """;
+
+    private static string ExecStart(string kubelet) =>
+        $"""
+            ExecStart=
+            ExecStart=/bin/sh -c 'test -x "$$CPCTL_KUBELET" || CPCTL_KUBELET={kubelet}; exec "$$CPCTL_KUBELET" "$$@"' kubelet $CPCTL_KUBELET_ARGS
+            """;
+
+    private static bool IsOverridden(NodePaths paths) =>
+        SystemdService
+            .DropIns(paths, Kubelet)
+            .Where(file => string.CompareOrdinal($"{Kubelet}.d/{System.IO.Path.GetFileName(file)}", KubeletDropIn) > 0 && !IsOurs(file))
+            .SelectMany(SystemdService.Lines)
+            .Any(line => line.Split('=')[0].TrimEnd() == "ExecStart");
 
     private static string Path(NodePaths paths) =>
         $"""

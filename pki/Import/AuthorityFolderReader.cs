@@ -29,18 +29,26 @@ public static class AuthorityFolderReader
     public static ImportedAuthorities Read(string directory, AuthorityKind kind, DateTimeOffset now) =>
         Read(directory, [.. Pairs.Where(pair => pair.Kind == kind)], now, areInUse: false);
 
+    /// <summary>Reads the CAs of a running cluster whose etcd CA has files of its own. Null for those files leaves that CA out.</summary>
+    internal static ImportedAuthorities ReadInUse(string directory, (string Certificate, string Key)? etcd, DateTimeOffset now) =>
+        Read(directory, [.. Pairs.Where(pair => pair.Kind != AuthorityKind.Etcd || etcd is not null)], now, areInUse: true, etcd);
+
     private static ImportedAuthorities Read(
         string directory,
         IReadOnlyList<(AuthorityKind Kind, string Name)> pairs,
         DateTimeOffset now,
-        bool areInUse
+        bool areInUse,
+        (string Certificate, string Key)? etcd = null
     )
     {
         var problems = new List<string>();
         var found = new Dictionary<AuthorityKind, Authority>();
         foreach (var (kind, name) in pairs)
         {
-            var (certificate, key) = (Path.Combine(directory, $"{name}.crt"), Path.Combine(directory, $"{name}.key"));
+            var (certificate, key) =
+                kind == AuthorityKind.Etcd && etcd is { } own
+                    ? own
+                    : (Path.Combine(directory, $"{name}.crt"), Path.Combine(directory, $"{name}.key"));
             if (
                 (File.Exists(certificate), File.Exists(key)) is not (false, false)
                 && ReadPair(certificate, key, now, areInUse, problems) is { } authority

@@ -9,24 +9,36 @@ namespace Cpctl.Pki.Import;
 /// </summary>
 public static class KubeadmPkiReader
 {
-    private static readonly string[] Authorities = ["ca", "etcd/ca", "front-proxy-ca"];
-
     /// <returns>The keys, and all problems found.</returns>
-    public static ImportedClusterKeys Read(string directory, DateTimeOffset now)
+    public static ImportedClusterKeys Read(string directory, DateTimeOffset now) =>
+        Read(directory, (Path.Combine(directory, "etcd/ca.crt"), Path.Combine(directory, "etcd/ca.key")), now);
+
+    /// <summary>Reads the keys with a new etcd CA. A restore needs no other: it starts a new etcd, with new certificates.</summary>
+    public static ImportedClusterKeys ReadWithNewEtcdAuthority(string directory, TimeProvider time)
+    {
+        var (keys, settings) = (Read(directory, null, time.GetUtcNow()), new PkiSettings { Endpoint = "" });
+        var authorities = keys.Authorities.Authorities.ToDictionary();
+        authorities[AuthorityKind.Etcd] = Authority.Create(AuthorityKind.Etcd, settings.KeyAlgorithm, settings.AuthorityValidity, time);
+        return keys with { Authorities = keys.Authorities with { Authorities = authorities } };
+    }
+
+    /// <param name="etcd">The files of etcd's CA; null leaves that CA out.</param>
+    public static ImportedClusterKeys Read(string directory, (string Certificate, string Key)? etcd, DateTimeOffset now)
     {
         if (!Directory.Exists(directory))
             return new ImportedClusterKeys(ImportedAuthorities.None, null, [$"{directory}: does not exist, or is not a directory"]);
 
-        var missing = Authorities
-            .Where(name => !File.Exists(Path.Combine(directory, $"{name}.crt")) && !File.Exists(Path.Combine(directory, $"{name}.key")))
-            .ToList();
-        var authorities =
-            missing.Count == Authorities.Length ? ImportedAuthorities.None : AuthorityFolderReader.Read(directory, now, areInUse: true);
+        var pairs = new[] { Pair("ca"), etcd, Pair("front-proxy-ca") }.OfType<(string Certificate, string Key)>().ToList();
+        var missing = pairs.FindAll(pair => !File.Exists(pair.Certificate) && !File.Exists(pair.Key));
+        var authorities = missing.Count == pairs.Count ? ImportedAuthorities.None : AuthorityFolderReader.ReadInUse(directory, etcd, now);
         var problems = missing
-            .Select(name => $"{Path.Combine(directory, name)}.crt and {name}.key: do not exist")
+            .Select(pair => $"{pair.Certificate} and {Path.GetRelativePath(directory, pair.Key)}: do not exist")
             .Concat(authorities.Problems)
             .ToList();
         return new ImportedClusterKeys(authorities, TokenKeys(directory, problems), problems);
+
+        (string Certificate, string Key)? Pair(string name) =>
+            (Path.Combine(directory, $"{name}.crt"), Path.Combine(directory, $"{name}.key"));
     }
 
     private static ServiceAccountKeys? TokenKeys(string directory, List<string> problems)

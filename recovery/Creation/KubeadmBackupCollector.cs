@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -35,14 +36,15 @@ internal sealed class KubeadmBackupCollector
         (_node, _time) = (node, time);
         _endpoint = node.ReadEndpoint() ?? node.ApiUrl;
         _derived = SpecFromKubeadmNode.Of(node, _endpoint);
-        _pki = KubeadmPkiReader.Read(node.PkiDirectory, time.GetUtcNow());
+        _pki = node.ReadKeys(keepsEtcd: false, time);
         _encryptionFile = ApiServerEncryptionConfig.FileOf(node.Paths, node.ApiServer!);
         _encryption = ApiServerEncryptionConfig.Read(node.Paths, node.ApiServer!);
     }
 
     public string EtcdDataDirectory => _node.EtcdDataDirectory;
 
-    public IReadOnlyList<string> LeftOut => _derived.LeftOut;
+    public IReadOnlyList<string> LeftOut =>
+        _node.HasExternalEtcd ? [.. _derived.LeftOut, "the settings of etcd: it runs on other machines"] : _derived.LeftOut;
 
     /// <summary>Why <c>cpctl restore</c> would refuse the bundle; known once <see cref="Content"/> has run.</summary>
     public IReadOnlyList<string> Obstacles { get; private set; } = [];
@@ -50,9 +52,6 @@ internal sealed class KubeadmBackupCollector
     /// <exception cref="CpctlException">Exit code 3: the node lacks keys or manifests that a bundle needs.</exception>
     public static KubeadmBackupCollector Read(KubeadmNode node, TimeProvider time)
     {
-        if (node.HasExternalEtcd)
-            throw Refusal("its etcd is external");
-
         try
         {
             var backup = new KubeadmBackupCollector(node, time);
@@ -76,8 +75,9 @@ internal sealed class KubeadmBackupCollector
         CancellationToken cancellationToken
     )
     {
-        var problems = ConfigFile.ForeignClusterProblems(_derived.Fields);
-        var spec = problems.Count == 0 ? ConfigFile.ForeignCluster(_derived.Fields, BundleLayout.ControlPlane).Spec : null;
+        var fields = _node.HasExternalEtcd ? WithEtcdOf(view) : _derived.Fields;
+        var problems = ConfigFile.ForeignClusterProblems(fields);
+        var spec = problems.Count == 0 ? ConfigFile.ForeignCluster(fields, BundleLayout.ControlPlane).Spec : null;
         var prefix = _node.ApiServer!.Flag("etcd-prefix") ?? EtcdPrefix.Default;
 
         // Ignore the kubeadm-config ConfigMap, because the static pod manifests take precedence where the two differ.
@@ -94,7 +94,7 @@ internal sealed class KubeadmBackupCollector
             signers,
             [
                 Staged(BundleLayout.Signers, signers.ToJson()),
-                Staged(BundleLayout.ControlPlane, Encoding.UTF8.GetBytes(Yaml.Write(ClusterConfigReader.Document(_derived.Fields)))),
+                Staged(BundleLayout.ControlPlane, Encoding.UTF8.GetBytes(Yaml.Write(ClusterConfigReader.Document(fields)))),
                 .. _encryptionFile is null ? [] : new[] { new BundleInputFile(BundleLayout.EncryptionConfig, _encryptionFile) },
                 .. Originals().Select(file => new BundleInputFile(BundleLayout.Kubeadm + _node.Paths.OnNode(file).TrimStart('/'), file)),
             ]
@@ -128,7 +128,8 @@ internal sealed class KubeadmBackupCollector
             paths.KubeletConfigFile,
             Path.Combine(paths.KubeletDirectory, "instance-config.yaml"),
             .. KubeadmNode.KubeletFlagFiles(paths),
-            .. from pod in _node.Manifests.Select(manifest => manifest.Pod).OfType<ComponentPod>()
+            _node.EtcdAuthority.Key,
+            .. from pod in _node.Manifests.Select(manifest => manifest.Pod).Append(_node.EtcdService?.Pod).OfType<ComponentPod>()
             from flag in pod.Flags
             where pod.Component is not null && flag.Key is not ("audit-log-path" or "log-file")
             let file = pod.HostFile(flag.Key)
@@ -141,6 +142,14 @@ internal sealed class KubeadmBackupCollector
             .Where(file => !file.StartsWith(old, StringComparison.Ordinal) && StaticPodManifestFile.IsConfiguration(file))
             .Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal);
+    }
+
+    /// <summary>Adds the version of the members on other machines to the spec, unless cpctl refuses it.</summary>
+    private JsonObject WithEtcdOf(ClusterView view)
+    {
+        var version = view.Members.Select(member => ReleaseVersion.TryParse(member.Status?.Version)).Max();
+        var fields = SpecPatch.Merge(_derived.Fields, new JsonObject { ["etcd"] = new JsonObject { ["version"] = $"{version}-0" } });
+        return ConfigFile.ForeignClusterProblems(fields).Count == 0 ? fields : _derived.Fields;
     }
 
     private static CpctlException Refusal(string why) =>

@@ -117,10 +117,25 @@ public sealed class KubeadmBundleTests : IDisposable
         Assert.Empty(Directory.EnumerateFiles(_node.Paths.BackupDirectory));
     }
 
+    [Fact]
+    public async Task Make_WithEtcdOnOtherMachinesAndWithoutItsKey_CanBeRestored()
+    {
+        File.Delete(_node.Paths.Manifest("etcd"));
+        File.Delete(Path.Combine(_node.Paths.PkiDirectory, "etcd/ca.key"));
+        _node.SetFlags("kube-apiserver", "--etcd-servers=https://10.0.0.5:2379");
+
+        var (file, backup) = await MakeAsync();
+
+        using var bundle = await BackupFileOpener.OpenAsync(file, [], Cancellation);
+        Assert.Empty(backup.Obstacles);
+        Assert.Contains("the settings of etcd: it runs on other machines", backup.LeftOut);
+        Assert.Equal("3.5.30-0", DrillExpectedData.Read(bundle, Cancellation).ControlPlane.Spec.Etcd.Version);
+    }
+
     [Theory]
     [InlineData("pki/ca.key", "", "ca.key: does not exist")]
     [InlineData("manifests/kube-scheduler.yaml", "", "no manifest of kube-scheduler")]
-    [InlineData("manifests/etcd.yaml", "--etcd-servers=https://10.0.0.5:2379", "its etcd is external")]
+    [InlineData("pki/etcd/ca.key", "", "etcd/ca.key: does not exist")]
     [InlineData("none", "--service-cluster-ip-range=ten", "--service-cluster-ip-range")]
     public void Read_NodeLacksWhatABundleNeeds_IsRefused(string deleted, string flag, string why)
     {
