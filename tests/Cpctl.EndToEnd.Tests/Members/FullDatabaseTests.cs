@@ -1,18 +1,124 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Cpctl.DevCluster.Nodes;
+
 namespace Cpctl.EndToEnd.Tests.Members;
 
-/// <summary>An etcd database that has reached its quota is compacted and defragmented automatically, and accepts writes again.</summary>
+/// <summary>A runaway writer fills etcd's quota and keeps writing. The manual's commands name it and bring the cluster back.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 [Trait("Category", "Full")]
 public sealed class FullDatabaseTests(FreshNodes nodes)
 {
-    [Fact]
-    public async Task Quota_FilledByWrites_WritesWorkAgainAndTheAlarmIsGone() =>
-        await nodes.WithFullNodeAsync("full1", "/full/key", async node =>
+    private const string Scale = "scale deployment -n runaway reporter --replicas 0";
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
+
+    [Theory]
+    [InlineData("configmaps", """ "kind":"ConfigMap","data":{"text":"%s"} """)]
+    [InlineData("events", """ "kind":"Event","involvedObject":{"namespace":"runaway"},"message":"%s" """)]
+    public Task ManyObjects_MakeRoomLetsTheWriterBeStopped_AndTheRoomGoesBack(string resource, string fields) =>
+        WithWriterAsync($"full-{resource}", "create", "report-$i", fields, compaction: "20s", async node =>
         {
-            await FullNode.WritesWorkAsync(node);
-            Assert.Equal("no alarms", (await node.BashAsync("cpctl etcd alarms")).Trim());
-            await ControlPlaneHealth.IsWholeAsync([node]);
-            await node.KubectlAsync("create configmap -n default after");
+            await UsageAgreesAsync(node, resource, isSizeSteady: true);
+            Assert.Contains("would raise the quota", await node.BashAsync("cpctl etcd make-room --dry-run"), StringComparison.Ordinal);
+            Assert.Contains("etcd accepts writes", await node.BashAsync("cpctl etcd make-room --keep 1s"), StringComparison.Ordinal);
+            await KubectlSucceedsAsync(node, Scale);
+            await PrintsAsync(node, "cpctl status || true", "has raised it from 64");
+
+            await node.KubectlAsync("delete namespace runaway --wait=false");
+            await PrintsAsync(node, "cpctl etcd usage -o json | tr -d ' '", $"\"quotaBytes\":{FullNode.Quota},");
+            await Eventually.HoldsAsync("the request for room to be deleted", Limit, async () =>
+                (await node.EtcdctlAsync("role list")).Trim() is { Length: > 0 } roles ? roles : null
+            );
         });
+
+    [Fact]
+    public Task OneHotObject_TheOperatorClearsTheAlarm_SoThatTheWriterCanBeStopped() =>
+        WithWriterAsync("full-hot", "replace", "hot", """ "kind":"ConfigMap","data":{"text":"%s"} """, compaction: "5m", async node =>
+        {
+            await UsageAgreesAsync(node, "configmaps", isSizeSteady: false);
+            await KubectlSucceedsAsync(node, Scale);
+        });
+
+    private static Task UsageAgreesAsync(Node node, string resource, bool isSizeSteady) =>
+        Eventually.HoldsAsync("`cpctl etcd usage` to name the writer and agree with etcdctl", Limit, async () =>
+        {
+            var usage = JsonNode.Parse(await node.BashAsync("cpctl etcd usage -o json"))!;
+            var keys = await node.EtcdctlAsync("get /registry --prefix --keys-only | grep -c /runaway/");
+            var size = (long)JsonNode.Parse(await node.EtcdctlAsync("endpoint status -w json"))![0]!["Status"]!["dbSize"]!;
+            var agrees =
+                (string?)usage["top"]?["writer"] == "runaway-writer"
+                && (string?)usage["top"]?["resource"] == resource
+                && (string?)usage["namespaces"]![0]!["name"] == "runaway"
+                && (long)usage["namespaces"]![0]!["objects"]! == long.Parse(keys, CultureInfo.InvariantCulture)
+                && (!isSizeSteady || Math.Abs((long)usage["sizeBytes"]! - size) < size / 50);
+            return agrees ? null : string.Create(CultureInfo.InvariantCulture, $"etcdctl has {keys.Trim()} keys, {size} bytes: {usage}");
+        });
+
+    private static Task PrintsAsync(Node node, string command, string text) =>
+        Eventually.HoldsAsync($"`{command}` to print {text}", Limit, async () =>
+            await node.BashAsync(command) is var output && output.Contains(text, StringComparison.Ordinal) ? null : output
+        );
+
+    private static Task KubectlSucceedsAsync(Node node, string arguments) =>
+        Eventually.HoldsAsync($"`kubectl {arguments}` to succeed", Limit, async () =>
+        {
+            await node.KubectlAsync(arguments);
+            return null;
+        });
+
+    /// <summary>The writer is a unit on the node. It ends when a paused Deployment, which stands for its pods, is scaled down.</summary>
+    private static Task<string> StartWriterAsync(Node node, string verb, string name, string fields) =>
+        node.BashAsync(
+            $$"""
+            set -e
+            export KUBECONFIG=/etc/kubernetes/admin.conf
+            kubectl create namespace runaway
+            kubectl create configmap -n runaway hot
+            kubectl create deployment -n runaway reporter --image none --replicas 0
+            kubectl patch deployment -n runaway reporter --type merge -p '{"spec":{"paused":true} }'
+            kubectl delete replicasets -n runaway --all
+            kubectl scale deployment -n runaway reporter --replicas 1
+            cat > /root/writer.sh <<'END'
+            text=$(head -c 900000 /dev/zero | tr '\0' v)
+            i=0
+            until [ "$(kubectl get deployment -n runaway reporter -o 'jsonpath={.spec.replicas}')" = 0 ]; do
+              i=$((i + 1))
+              printf '{"apiVersion":"v1","metadata":{"name":"%s"},{{fields}} }' "{{name}}" "$i$text" |
+                kubectl {{verb}} -n runaway --validate=false --field-manager runaway-writer -f - 2>> /root/writer.log || sleep 1
+            done
+            END
+            systemd-run --unit runaway-writer --setenv KUBECONFIG=$KUBECONFIG --setenv HOME=/root --setenv PATH=$PATH bash /root/writer.sh
+            """
+        );
+
+    /// <param name="compaction">The API server's interval of compactions, which decides how long old revisions fill the database.</param>
+    private async Task WithWriterAsync(string nodeName, string verb, string name, string fields, string compaction, Func<Node, Task> wayOut)
+    {
+        var node = await nodes.AddAsync(nodeName);
+        try
+        {
+            await nodes.WriteConfigurationAsync(node, change: file =>
+            {
+                file["spec"]!["etcd"]!["quotaBackendBytes"] = FullNode.Quota;
+                var server = file["spec"]!["apiServer"] ??= new JsonObject();
+                (server["extraArgs"] ??= new JsonObject())["etcd-compaction-interval"] = compaction;
+            });
+            var bootstrap = await node.CpctlAsync("bootstrap", "--config", "/etc/cpctl/cluster.yaml");
+            Assert.True(bootstrap.ExitCode == 0, bootstrap.Error);
+            await StartWriterAsync(node, verb, name, fields);
+            await PrintsAsync(node, "tail -c 5000 /root/writer.log", "database space exceeded");
+
+            await wayOut(node);
+
+            await PrintsAsync(node, "cpctl etcd alarms", "no alarms");
+            await KubectlSucceedsAsync(node, "create configmap -n default after");
+            await ControlPlaneHealth.IsWholeAsync([node]);
+        }
+        finally
+        {
+            await Evidence.KeepAsync(node);
+            await nodes.RemoveAsync(node);
+        }
+    }
 }
