@@ -14,6 +14,7 @@ internal static class EtcdCommand
         {
             CreateStatus(services),
             CreateMembers(services),
+            EtcdUsageCommand.Create(services),
             CreateDefragment(services),
             CreateMoveLeader(services),
             CreateAlarms(services),

@@ -45,6 +45,7 @@ internal static class CommandPlacements
         ("etcd inspect", new(CommandLocation.HereOrNode, "reads a directory here or on a node") { HasHost = true }),
         ("etcd status, etcd members, etcd alarms, etcd alarms disarm", Etcd),
         ("etcd defrag, etcd make-room, etcd move-leader, etcd repair", Etcd with { Continues = true }),
+        ("etcd usage", Etcd with { Inputs = ["backup"], WithInput = CommandLocation.HereOrNode }),
         ("backup create", Etcd with { Output = "--output" }),
         (
             "certs break-glass",

@@ -32,7 +32,10 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
 
     private string? At => Line.Value("--at") ?? Line.Value("--until");
 
-    private bool ReadsBackup => parsed.CommandResult.Command.Options.Any(option => option.Name == Identity) && !Line.HasFlag("--abort");
+    private bool ReadsBackup =>
+        parsed.CommandResult.Command.Options.Any(option => option.Name == Identity)
+        && !Line.HasFlag("--abort")
+        && (placement.WithInput is null || Line.Value(placement.Inputs[0]) is not null);
 
     private bool Undeletes => CommandPath.Of(parsed.CommandResult.Command) == "undelete";
 

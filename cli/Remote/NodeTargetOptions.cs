@@ -85,6 +85,8 @@ internal sealed class NodeTargetOptions
 
         var (line, paths) = (new ParsedCommandLine(parsed), _services.Paths);
         var place = _placement.OnlyWith is var (flag, otherwise) && !line.HasFlag(flag) ? otherwise : _placement.Place;
+        if (_placement.WithInput is { } withInput && line.Value(_placement.Inputs[0]) is not null)
+            place = withInput;
         var (node, file, given) = (parsed.GetValue(_node), parsed.GetValue(_file), _kubeconfig.Of(parsed));
         var namesCluster = !_usesKubeconfig && (file is not null || !given.IsDefault);
 

@@ -7,6 +7,9 @@ internal sealed record Placement(CommandLocation Place, string Reason)
     /// <summary>If set, <see cref="Place"/> applies only when the user gives Flag; without it, the command runs at Otherwise.</summary>
     public (string Flag, CommandLocation Otherwise)? OnlyWith { get; init; }
 
+    /// <summary>If set, the first input is optional, and the command runs at this location when the user gives it.</summary>
+    public CommandLocation? WithInput { get; init; }
+
     /// <summary>Whether the command continues on the node when the connection is lost.</summary>
     public bool Continues { get; init; }
 

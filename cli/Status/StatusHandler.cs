@@ -1,11 +1,14 @@
 using Cpctl.Agent.LocalApi;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Cli.Etcd;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.Cluster.Status;
+using Cpctl.Etcd.Client;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Http;
+using Cpctl.Recovery.Inspection;
 using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cli.Status;
@@ -22,11 +25,29 @@ internal sealed class StatusHandler(CliServices services, ClusterChoice kubeconf
             StatusReportBuilder.OfNode,
             cancellationToken
         );
+        if ((await local)?.Etcd?.Alarms.Any(alarm => alarm.Kind is nameof(EtcdAlarmKind.NoSpace)) == true)
+            report = report with { Health = Health.Degraded, Problems = [await WriterAsync(cancellationToken), .. report.Problems] };
         if (format == OutputFormat.Table)
             StatusTable.Write(services.Console.Out, report);
         else
             ResultWriter.Write(services.Console.Out, format, report, StatusJson.Default.StatusReport);
         return (int)(report.Health == Health.Healthy ? ExitCode.Done : ExitCode.Failed);
+    }
+
+    /// <summary>Reads from etcd itself what fills it, because a full database rejects the operator's report.</summary>
+    private async Task<string> WriterAsync(CancellationToken cancellationToken)
+    {
+        const string full = "etcd's database has reached its quota";
+        const string remedy = "(run `cpctl etcd usage`; `cpctl etcd make-room` lets you stop the writer)";
+        try
+        {
+            var usage = await EtcdUsageReader.OfClusterAsync(services, cancellationToken);
+            return usage.Top is { } top ? $"{full}; its largest writer is {EtcdUsageText.Of(top)} {remedy}" : $"{full} {remedy}";
+        }
+        catch (CpctlException e)
+        {
+            return $"{full}; its writer is unknown, because {e.What} {remedy}";
+        }
     }
 
     private async Task<StatusReport> FromApiAsync(KubernetesClient api, Task<NodeReport?> local, CancellationToken cancellationToken)

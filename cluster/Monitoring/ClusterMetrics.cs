@@ -78,6 +78,12 @@ public sealed class ClusterMetrics
         "Maximum size of etcd's database from the spec; above it, etcd rejects writes."
     );
 
+    private static readonly MetricDefinition EtcdFull = new(
+        "cpctl_etcd_quota_forecast_timestamp_seconds",
+        MetricKind.Gauge,
+        "When etcd's database reaches its quota; absent unless that is within a day."
+    );
+
     private static readonly MetricDefinition ConditionMetric = new(
         "cpctl_controlplane_condition",
         MetricKind.Gauge,
@@ -119,6 +125,9 @@ public sealed class ClusterMetrics
                 : null
         );
         EtcdQuota.Observe(meter, () => leads() && controlPlanes.List() is [var one, ..] ? one.Spec.Etcd.QuotaBackendBytes : null);
+        EtcdFull.Observe(meter, () =>
+            leads() && controlPlanes.List() is [var one, ..] ? one.Status?.Etcd?.Growth?.FullAt?.ToUnixTimeSeconds() : null
+        );
         ConditionMetric.Observe(meter, () =>
             from controlPlane in leads() ? controlPlanes.List() : []
             from condition in controlPlane.Status?.Conditions ?? []
@@ -128,7 +137,22 @@ public sealed class ClusterMetrics
 
     /// <summary>All metric definitions of this class, for the generated metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } =
-    [Latest, Retained, Nodes, Target, Current, LastGood, Failed, Heartbeat, ClockOffset, Expiry, Unreachable, EtcdQuota, ConditionMetric];
+    [
+        Latest,
+        Retained,
+        Nodes,
+        Target,
+        Current,
+        LastGood,
+        Failed,
+        Heartbeat,
+        ClockOffset,
+        Expiry,
+        Unreachable,
+        EtcdQuota,
+        EtcdFull,
+        ConditionMetric,
+    ];
 
     /// <summary>
     /// Registers a metric with one value per control-plane node. Workers have no revisions, and there may be thousands of them.

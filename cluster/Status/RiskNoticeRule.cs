@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Cluster.Status;
@@ -13,12 +14,27 @@ public sealed class RiskNoticeRule(Func<IReadOnlyList<KubeNode>> listNodes) : IC
         EtcdMemberStatus[] voters = [.. (controlPlane.Status?.Etcd?.Members ?? []).Where(member => !member.IsLearner)];
         return
         [
+            .. Growth(controlPlane.Status?.Etcd?.Growth),
             .. Voters(voters.Length),
             .. Zone(voters),
             .. Endpoint(controlPlane, voters),
             .. Backups(controlPlane),
             .. Latency(controlPlane, voters),
         ];
+    }
+
+    private static IEnumerable<(string, string)> Growth(EtcdGrowthStatus? growth)
+    {
+        if (growth is not { FullAt: { } fullAt })
+            yield break;
+
+        var place = growth.Namespace.Length > 0 ? $" in namespace {growth.Namespace}" : "";
+        var writer = growth.Writer.Length > 0 ? $": {growth.Writer} writes most, to {growth.Resource}{place}" : "";
+        yield return (
+            NoticeReasons.EtcdFillingUp,
+            $"at its recent growth, etcd's database reaches its quota at {ReadableTime.Minutes(fullAt)}{EscapedText.OfLine(writer)} "
+                + "(run `cpctl etcd usage`, and stop the writer)"
+        );
     }
 
     private static IEnumerable<(string, string)> Voters(int count) =>

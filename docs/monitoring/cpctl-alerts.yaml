@@ -256,7 +256,7 @@ groups:
     annotations:
       summary: The database of etcd member {{ $labels.member }} has reached more than 80 % of its quota
       description: At 100 %, etcd rejects writes.
-      runbook: Compare with cpctl_etcd_member_db_in_use_bytes. If much less is in use, defragmentation frees the rest. Otherwise find out what fills the database (often Events, or a controller that writes continuously), or raise spec.etcd.quotaBackendBytes.
+      runbook: Compare with cpctl_etcd_member_db_in_use_bytes. If much less is in use, defragmentation frees the rest. Otherwise `cpctl etcd usage` names the writer. Stop it, or raise spec.etcd.quotaBackendBytes.
       runbook_page: docs/troubleshooting.md#cpctletcddatabasealmostfull
   - alert: CpctlEtcdDatabaseFragmented
     expr: max by (member) (cpctl_etcd_member_db_size_bytes - cpctl_etcd_member_db_in_use_bytes) > 500e6 and on (member) max by (member) (cpctl_etcd_member_db_in_use_bytes / cpctl_etcd_member_db_size_bytes) < 0.5

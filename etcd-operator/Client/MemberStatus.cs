@@ -29,4 +29,7 @@ public sealed record MemberStatus(
     public StorageVersionStatus? Storage { get; init; }
 
     public bool IsLeader => Leader != 0 && Leader == MemberId;
+
+    /// <summary>Whether any member has raised the alarm NOSPACE.</summary>
+    public bool IsFull => Errors.Any(error => error.Contains("NOSPACE", StringComparison.Ordinal));
 }

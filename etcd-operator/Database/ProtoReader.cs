@@ -15,6 +15,19 @@ public ref struct ProtoReader(ReadOnlySpan<byte> message)
     /// <summary>The value of the current field if it is bytes, a string or a message.</summary>
     public ReadOnlySpan<byte> Bytes { get; private set; }
 
+    /// <summary>Returns the bytes of a message's first field with this number; empty if it has none.</summary>
+    public static ReadOnlySpan<byte> Find(ReadOnlySpan<byte> bytes, int number)
+    {
+        var fields = new ProtoReader(bytes);
+        while (fields.Next())
+        {
+            if (fields.Field == number)
+                return fields.Bytes;
+        }
+
+        return [];
+    }
+
     /// <returns>False when the protobuf message has no more fields.</returns>
     /// <exception cref="InvalidDataException">The bytes are not a protobuf message, or use a wire type that etcd does not.</exception>
     public bool Next()

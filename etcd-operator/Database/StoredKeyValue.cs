@@ -22,6 +22,9 @@ public readonly ref struct StoredKeyValue
     /// <summary>Whether this write created the key.</summary>
     public bool IsFirst => Version == 1;
 
+    /// <summary>How often the key was written after its creation.</summary>
+    internal int Rewrites => (int)Math.Clamp(Version, 1UL, int.MaxValue) - 1;
+
     private ulong CreateRevision { get; init; }
 
     private ulong ModRevision { get; init; }

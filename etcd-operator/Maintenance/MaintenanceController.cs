@@ -34,8 +34,8 @@ public sealed class MaintenanceController(
                 new(
                     ["ControlPlane"],
                     "cluster",
-                    ["status.etcd.comparison", "status.etcd.latency"],
-                    "whether the members' data agree, and etcd's latency"
+                    ["status.etcd.comparison", "status.etcd.latency", "status.etcd.growth"],
+                    "whether the members' data agree, etcd's latency, and the forecast for its quota"
                 ),
                 MultiWriterDeclarations.Gate,
             ]

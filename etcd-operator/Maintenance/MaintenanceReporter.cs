@@ -77,6 +77,13 @@ public sealed partial class MaintenanceReporter(IKubernetesClient client, EventR
     internal Task MeasuredAsync(EtcdLatencyStatus latency, CancellationToken cancellationToken) =>
         PatchAsync("latency", JsonSerializer.SerializeToNode(latency, ApiJson.Default.EtcdLatencyStatus), cancellationToken);
 
+    internal Task ForecastAsync(EtcdGrowthStatus? growth, CancellationToken cancellationToken) =>
+        PatchAsync(
+            "growth",
+            growth is null ? null : JsonSerializer.SerializeToNode(growth, ApiJson.Default.EtcdGrowthStatus),
+            cancellationToken
+        );
+
     private async Task PatchAsync(string field, JsonNode? value, CancellationToken cancellationToken)
     {
         var patch = new JsonObject { ["status"] = new JsonObject { ["etcd"] = new JsonObject { [field] = value } } };

@@ -3,6 +3,7 @@ using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Consistency;
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
+using Cpctl.Etcd.Usage;
 using Cpctl.KubeClient.Runtime;
 
 namespace Cpctl.Etcd.Maintenance;
@@ -29,6 +30,7 @@ internal sealed class MaintenanceRound(
         reporter.MeasuredAsync,
         time
     );
+    private readonly GrowthMonitor _growth = new(reporter.ForecastAsync, time);
     private readonly Dictionary<ulong, DateTimeOffset> _defragmented = [];
     private readonly Dictionary<ulong, long> _defragmentedTo = [];
     private DateTimeOffset? _compacted;
@@ -48,7 +50,7 @@ internal sealed class MaintenanceRound(
         try
         {
             pool.Refresh();
-            if (!await LeadsAsync(cancellationToken))
+            if (!await LeadsAsync(controlPlane, cancellationToken))
             {
                 // Forget when the members' data was last compared, so that it is compared at once if this node's member leads etcd again.
                 _compared = null;
@@ -98,11 +100,14 @@ internal sealed class MaintenanceRound(
         return false;
     }
 
-    private async Task<bool> LeadsAsync(CancellationToken cancellationToken)
+    /// <summary>Asks this node's member whether it leads, and passes its size to the forecast.</summary>
+    private async Task<bool> LeadsAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         try
         {
-            return (await pool.At(ownEndpoint).StatusAsync(cancellationToken)).IsLeader;
+            var status = await pool.At(ownEndpoint).StatusAsync(cancellationToken);
+            await _growth.ObserveAsync(pool.At(ownEndpoint), status, controlPlane, cancellationToken);
+            return status.IsLeader;
         }
         catch (EtcdException)
         {

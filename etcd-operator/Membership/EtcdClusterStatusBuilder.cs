@@ -40,9 +40,9 @@ public static class EtcdClusterStatusBuilder
     /// <summary>Builds the merge patch. Equal statuses give equal JSON, so the caller can compare them to skip a write.</summary>
     internal static JsonObject ToPatch(EtcdClusterStatus status)
     {
-        // Leave out comparison and latency, which the maintenance controller writes. Write cleared fields as null, or they would stay.
+        // Leave out the fields that the maintenance controller writes. Write cleared fields as null, or they would stay.
         var etcd = JsonSerializer
-            .SerializeToNode(status with { Comparison = null, Latency = null }, ApiJson.Default.EtcdClusterStatus)!
+            .SerializeToNode(status with { Comparison = null, Latency = null, Growth = null }, ApiJson.Default.EtcdClusterStatus)!
             .AsObject();
         etcd.TryAdd("pending", null);
         return new JsonObject { ["status"] = new JsonObject { ["etcd"] = etcd } };

@@ -24,7 +24,7 @@ internal sealed record StoredMetadata(string Uid, DateTimeOffset? DeletedAt, IRe
         try
         {
             if (value.StartsWith("k8s\0"u8))
-                return OfProtobuf(Field(Field(value[4..], RawField), MetadataField));
+                return OfProtobuf(ProtoReader.Find(ProtoReader.Find(value[4..], RawField), MetadataField));
             return JsonField(value, "metadata") is not { } metadata
                 ? null
                 : new(
@@ -67,23 +67,11 @@ internal sealed record StoredMetadata(string Uid, DateTimeOffset? DeletedAt, IRe
         {
             var time = new ProtoReader(fields.Bytes);
             if (fields.Field == OwnerField)
-                owners.Add(Encoding.UTF8.GetString(Field(fields.Bytes, OwnerUidField)));
+                owners.Add(Encoding.UTF8.GetString(ProtoReader.Find(fields.Bytes, OwnerUidField)));
             else if (fields.Field == DeletionField && time.Next())
                 deletedAt = DateTimeOffset.FromUnixTimeSeconds((long)time.Number);
         }
 
-        return new(Encoding.UTF8.GetString(Field(metadata, UidField)), deletedAt, owners);
-    }
-
-    private static ReadOnlySpan<byte> Field(ReadOnlySpan<byte> message, int number)
-    {
-        var fields = new ProtoReader(message);
-        while (fields.Next())
-        {
-            if (fields.Field == number)
-                return fields.Bytes;
-        }
-
-        return [];
+        return new(Encoding.UTF8.GetString(ProtoReader.Find(metadata, UidField)), deletedAt, owners);
     }
 }

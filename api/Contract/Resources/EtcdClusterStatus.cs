@@ -28,6 +28,25 @@ public sealed record EtcdClusterStatus
 
     /// <summary>The latency of etcd's voting members; null before the first measurement.</summary>
     public EtcdLatencyStatus? Latency { get; set; }
+
+    /// <summary>The forecast for etcd's quota; null unless the database reaches it within a day.</summary>
+    public EtcdGrowthStatus? Growth { get; set; }
+}
+
+/// <summary>When etcd's database reaches its quota, and who writes most. It stays for ten minutes after the growth has ended.</summary>
+public sealed record EtcdGrowthStatus
+{
+    /// <summary>When the database reaches its quota at its recent growth.</summary>
+    public DateTimeOffset? FullAt { get; set; }
+
+    /// <summary>The field manager with the most bytes in samples of the newest writes; empty before the first sample.</summary>
+    public string Writer { get; set; } = "";
+
+    /// <summary>The resource that it writes.</summary>
+    public string Resource { get; set; } = "";
+
+    /// <summary>The namespace that gets most of those writes; empty for none.</summary>
+    public string Namespace { get; set; } = "";
 }
 
 /// <summary>The latency of etcd's voters. The operator updates it after a large change, and every five minutes.</summary>

@@ -12,6 +12,7 @@ public static class NoticeReasons
     public const string NoBackups = "NoBackups";
     public const string BackupOnOneMachine = "BackupOnOneMachine";
     public const string EtcdSlow = "EtcdSlow";
+    public const string EtcdFillingUp = "EtcdFillingUp";
     public const string SetKept = "SetKept";
     public const string UpkeepFailing = "UpkeepFailing";
     public const string WorkersSilent = ConditionReasons.WorkersSilent;

@@ -25,6 +25,7 @@ public sealed class RiskNoticeRuleTests
         Assert.Equal("NoBackups", Reasons("abc", cluster => cluster.Spec.Backup = null));
         Assert.Equal("NoBackups", Reasons("abc", cluster => cluster.Spec.Backup!.Paused = true));
         Assert.Equal("EndpointIsOneNode", Reasons("abc", cluster => cluster.Status!.Endpoint = "10.0.0.1:6443"));
+        Assert.Equal("EtcdFillingUp", Reasons("abc", cluster => cluster.Status!.Etcd!.Growth = new() { FullAt = ReportedCluster.Now }));
         Assert.Equal(
             "EtcdSlow",
             Reasons("abc", cluster => cluster.Status!.Etcd!.Latency = new() { Members = [new() { Id = "1", IsSlow = true }] })

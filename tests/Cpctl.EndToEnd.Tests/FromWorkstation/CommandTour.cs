@@ -42,6 +42,8 @@ internal static class CommandTour
         new(WithoutApi, "doctor", "checks on cp1", 0, 1, 4),
         new(WithoutApi, "etcd status", "cp1"),
         new(WithoutApi, "etcd members", "cp1"),
+        new(WithoutApi, "etcd usage", "largest writer"),
+        new(WithoutApi, "etcd usage {copy} -i recovery.key", "database of the backup"),
         new(WithoutApi, "etcd alarms"),
         new(WithoutApi, "etcd alarms disarm", "no alarms"),
         new(WithoutApi, "etcd defrag --dry-run", "would defragment"),

@@ -1,9 +1,10 @@
+using Cpctl.Dev.Benchmarks.Measuring;
 using Cpctl.Dev.Benchmarks.Results;
 using Cpctl.Dev.Benchmarks.Suite;
 
 namespace Cpctl.Dev.Benchmarks.Backups;
 
-/// <summary>Compares a verified backup with an unverified etcdctl snapshot while a client writes.</summary>
+/// <summary>Compares a verified backup with an unverified etcdctl snapshot while a client writes, and measures `etcd usage`.</summary>
 internal sealed class BackupGroup(SuiteOptions options) : IBenchmarkGroup
 {
     private const int WritesPerSecond = 100;
@@ -31,10 +32,18 @@ internal sealed class BackupGroup(SuiteOptions options) : IBenchmarkGroup
         Rival
     );
     private readonly Row _longest = new($"backup-{options.Large}-longest", "the longest of them", Unit.Milliseconds, null, Rival);
+    private readonly Row _usage = new(
+        $"usage-{options.Large}",
+        $"what fills {options.Large} MB of etcd",
+        Unit.Seconds,
+        Goal.TimesRival(1),
+        "etcdctl get --prefix"
+    );
+    private readonly Row _usageMemory = new($"usage-{options.Large}-memory", "its peak memory", Unit.Mebibytes, Goal.AtMost(150));
 
     public string Name => "backup";
 
-    public IReadOnlyList<Row> Rows => [_time, _latency, _sent, _longest];
+    public IReadOnlyList<Row> Rows => [_time, _latency, _sent, _longest, _usage, _usageMemory];
 
     public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
     {
@@ -54,6 +63,14 @@ internal sealed class BackupGroup(SuiteOptions options) : IBenchmarkGroup
             measured.Add(_latency, During(due, ours).P99Milliseconds, During(due, theirs).P99Milliseconds);
             measured.Add(_sent, During(turns, ours).P99Milliseconds, During(turns, theirs).P99Milliseconds);
             measured.Add(_longest, During(turns, ours).LongestMilliseconds, During(turns, theirs).LongestMilliseconds);
+        }
+
+        string[] get = [.. FilledCluster.Etcdctl, "--command-timeout=10m", "get", "--prefix", "/"];
+        for (var round = 0; round < options.Rounds; round++)
+        {
+            var usage = await MeasuredCommand.RunAsync(filled.Node, ["cpctl", "etcd", "usage"], cancellationToken);
+            measured.Add(_usage, usage.Seconds, (await MeasuredCommand.RunAsync(filled.Node, get, cancellationToken)).Seconds);
+            measured.Add(_usageMemory, usage.PeakMebibytes);
         }
 
         static WriteLatency During(BackupTurns turns, BackupTurn turn) =>

@@ -1,0 +1,103 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
+
+namespace Cpctl.Etcd.Usage;
+
+/// <summary>
+/// Warns before the database reaches its quota. At rest it only notes the size; while the quota is near, it samples the newest writes to
+/// name their writer. Every operator follows its own member, so the forecast outlasts a change of etcd's leader.
+/// </summary>
+/// <param name="publish">Writes status.etcd.growth; null removes it.</param>
+internal sealed class GrowthMonitor(Func<EtcdGrowthStatus?, CancellationToken, Task> publish, TimeProvider time)
+{
+    private const int SampledRevisions = 100;
+
+    /// <summary>How long a warning outlasts its cause, so that it does not come and go with each compaction.</summary>
+    private static readonly TimeSpan Hold = TimeSpan.FromMinutes(10);
+
+    private static readonly TimeSpan SampleLimit = TimeSpan.FromSeconds(3);
+
+    private readonly QuotaForecast _forecast = new();
+    private (DateTimeOffset At, DateTimeOffset FullAt)? _warned;
+    private UsageGroups? _writes;
+    private long _sampled;
+
+    /// <summary>Runs before the maintenance round, whose compaction under NOSPACE removes the writes that name the writer.</summary>
+    public async Task ObserveAsync(EtcdMemberClient member, MemberStatus status, ControlPlane cluster, CancellationToken cancellationToken)
+    {
+        // A learner grows by catching up.
+        if (status.IsLearner)
+            return;
+
+        var now = time.GetUtcNow();
+        var left = _forecast.Next(now, status.DbSizeInUse, cluster.Spec.Etcd.QuotaBackendBytes);
+        if ((status.IsFull ? TimeSpan.Zero : left) is { } soon)
+        {
+            _warned = (now, now + soon);
+            if (status.IsLeader)
+                await SampleAsync(member, status.Revision, countsRewrites: soon <= EtcdUsage.LongestHistory, cancellationToken);
+        }
+        else if (now - _warned?.At >= Hold)
+        {
+            _warned = null;
+            _writes = null;
+        }
+
+        var published = cluster.Status?.Etcd?.Growth;
+        var growth = _warned is { } warned ? StatusOf(warned.FullAt, _writes?.Top()) : null;
+        if (status.IsLeader && !status.IsFull && IsNews(growth, published, now))
+            await publish(growth, cancellationToken);
+    }
+
+    private static EtcdGrowthStatus StatusOf(DateTimeOffset fullAt, UsageSource? top) =>
+        new()
+        {
+            FullAt = Rfc3339.WholeSecond(fullAt),
+            Writer = top?.Writer ?? "",
+            Resource = top?.Resource ?? "",
+            Namespace = top is null or { Namespace: "-" } ? "" : top.Namespace,
+        };
+
+    /// <summary>A changed time is news only if it has moved by a minute and by a quarter of what is left.</summary>
+    private static bool IsNews(EtcdGrowthStatus? growth, EtcdGrowthStatus? published, DateTimeOffset now) =>
+        growth is { FullAt: { } after } && published is { FullAt: { } before }
+            ? growth with { FullAt = before } != published
+                || (after - before).Duration().TotalSeconds > Math.Max(60, (after - now).TotalSeconds / 4)
+            : growth != published;
+
+    /// <param name="countsRewrites">Whether rewrites fill the database before a compaction frees them.</param>
+    private async Task SampleAsync(EtcdMemberClient member, long revision, bool countsRewrites, CancellationToken cancellationToken)
+    {
+        var after = Math.Max(Math.Max(_sampled, 1), revision - SampledRevisions);
+        _sampled = revision;
+        if (after >= revision)
+            return;
+
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter(SampleLimit);
+        try
+        {
+            await foreach (var batch in member.WatchAllAsync(after, limit.Token))
+            {
+                foreach (var change in batch.Changes.Where(one => !one.IsDeletion))
+                    Count(change, countsRewrites);
+                if (batch.Changes is [.., var last] && last.Revision >= revision)
+                    return;
+            }
+        }
+        catch (Exception e) when (e is EtcdException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
+        {
+            // These revisions are compacted, or the member is slow. The next round samples later ones.
+        }
+    }
+
+    private void Count(EtcdChange change, bool countsRewrites)
+    {
+        var pair = StoredKeyValue.Parse(change.Pair.Span);
+        _writes ??= new UsageGroups();
+        var index = _writes.IndexOf(pair.Key, StoredWriter.Of(pair.Key, pair.Value).Name);
+        _writes.All[index].Bytes += countsRewrites || pair.IsFirst ? pair.Key.Length + pair.ValueSize : 1;
+    }
+}

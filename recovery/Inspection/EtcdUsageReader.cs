@@ -1,0 +1,127 @@
+using Cpctl.Api.Contract;
+using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.Bootstrap.Members;
+using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
+using Cpctl.Etcd.Usage;
+using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Host;
+using Cpctl.Recovery.Creation;
+using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Reading;
+using Cpctl.Recovery.Repair;
+
+namespace Cpctl.Recovery.Inspection;
+
+/// <summary>Reads what fills etcd, from a member or from a backup.</summary>
+public static class EtcdUsageReader
+{
+    private const string QuotaMetric = "etcd_server_quota_backend_bytes";
+
+    /// <summary>
+    /// Reads a member's snapshot, because only that has the old revisions, needs no quorum, and costs the member no memory.
+    /// </summary>
+    /// <exception cref="CpctlException">This is no control-plane node (exit code 2), its disk is full (3), or etcd is down (4).</exception>
+    public static async Task<EtcdUsage> OfClusterAsync(NodeServices services, CancellationToken cancellationToken)
+    {
+        var node = KubeadmNode.TryRead(services.Paths, services.Host);
+        using var etcd = node is null ? NodeEtcdAccess.Open(services) : NodeEtcdAccess.Open(node.EtcdClient, node.EtcdServers);
+        var view = await etcd.ObserveAsync(cancellationToken);
+        if (SnapshotMemberSelector.Choose(view) is not { Status: { } status, Info: { ClientUrl: { } url } info })
+        {
+            const string remedy = "Start a control-plane node, or name a backup: cpctl etcd usage BACKUP";
+            throw new CpctlException(ExitCode.Unreachable, "no etcd voter answers", view.Problem ?? "none could be reached", remedy);
+        }
+
+        // /tmp is often kept in memory.
+        var directory = services.Host.Variable("TMPDIR") is { Length: > 0 } given ? given : services.Paths.At("var/tmp");
+        var data = node?.EtcdDataDirectory ?? services.Paths.EtcdDataDirectory;
+        if (BackupDiskSpace.Missing([(directory, status.DbSize)], [data], FileSystemSpace.Of) is { } missing)
+            throw NoCopy(missing);
+
+        var member = etcd.Pool.At(url);
+        try
+        {
+            // The copy has every Secret. It loses its name at once, so that nothing stays even if this process is killed.
+            var path = Path.Combine(directory, $"cpctl-usage-{Guid.NewGuid():N}");
+            var options = new FileStreamOptions
+            {
+                Mode = FileMode.CreateNew,
+                Access = FileAccess.Write,
+                UnixCreateMode = FileModes.Secret,
+                BufferSize = 0,
+            };
+            await using var copy = new FileStream(path, options);
+            File.Delete(path);
+            await EtcdErrorTranslator.ExplainAsync(() => member.SnapshotAsync(copy, cancellationToken));
+            using var snapshot = new FileByteSource($"/proc/self/fd/{copy.SafeFileHandle.DangerousGetHandle()}");
+            return Tally(snapshot, $"the database of {info.Display}", cancellationToken) with
+            {
+                Member = info.Display,
+                SizeBytes = status.DbSize,
+                InUseBytes = status.DbSizeInUse,
+                QuotaBytes = await QuotaAsync(member, cancellationToken),
+                IsFull = status.IsFull,
+            };
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw NoCopy(e.Message);
+        }
+    }
+
+    /// <param name="backup">A path, "-" (standard input), or s3://BUCKET/NAME.</param>
+    /// <exception cref="CpctlException">The file can't be fetched or opened, is not a backup, or is damaged.</exception>
+    public static async Task<EtcdUsage> OfBackupAsync(
+        BackupOpenDependencies access,
+        string backup,
+        IReadOnlyList<string> identities,
+        CancellationToken cancellationToken
+    )
+    {
+        using var local = await LocalBundle.OpenAsync(access, backup, cancellationToken);
+        if (await BackupFileOpener.IsBundleAsync(local.Path, identities))
+        {
+            using var bundle = await BackupFileOpener.OpenAsync(local.Path, identities, cancellationToken, backup);
+            return Tally(bundle.Snapshot, backup, cancellationToken);
+        }
+
+        using var snapshot = new FileByteSource(local.Path);
+        return Tally(snapshot, backup, cancellationToken);
+    }
+
+    private static EtcdUsage Tally(IByteSource snapshot, string name, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return UsageTally.Read(snapshot, cancellationToken);
+        }
+        catch (Exception e) when (e is InvalidDataException or IOException)
+        {
+            const string remedy = "`cpctl backup inspect` lists the damage of a backup or an etcd snapshot.";
+            throw new CpctlException(ExitCode.Failed, $"{name} can't be read", e.Message, remedy, e);
+        }
+    }
+
+    private static async Task<long?> QuotaAsync(EtcdMemberClient member, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var metrics = await member.MetricsAsync([QuotaMetric], cancellationToken);
+            return metrics.TryGetValue(QuotaMetric, out var quota) && quota > 0 ? (long)quota : null;
+        }
+        catch (EtcdException)
+        {
+            // With --listen-client-http-urls, the client port serves no metrics.
+            return null;
+        }
+    }
+
+    private static CpctlException NoCopy(string why) =>
+        new(
+            ExitCode.Refused,
+            "a temporary copy of etcd's database can't be written",
+            why,
+            "Set TMPDIR to a directory with more space, use another node, or name a backup: cpctl etcd usage BACKUP"
+        );
+}
