@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Adoption.Adopt;
 
-/// <summary>Refuses a cluster whose machines Cluster API manages: it would replace those that no longer look like kubeadm's. Pure.</summary>
+/// <summary>Refuses a cluster whose machines Cluster API manages: it would replace those that differ from kubeadm's. Pure.</summary>
 internal static class ClusterApiOwnership
 {
     private const string Prefix = "cluster.x-k8s.io/";

@@ -113,6 +113,17 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
         await _tree.CompleteAsync(cancellationToken);
     }
 
+    /// <summary>Copies the generated kubelet configuration to the file that an installer's unit reads, and keeps the old file.</summary>
+    public void PlaceKubeletConfiguration()
+    {
+        if (!IsPrepared || UnitFlags["config"].Select(_paths.At).LastOrDefault() is not { } file || file == _paths.KubeletConfigFile)
+            return;
+
+        if (File.Exists(file) && !File.Exists($"{file}.before-cpctl"))
+            AtomicFile.Copy(file, $"{file}.before-cpctl", FileModes.Secret);
+        AtomicFile.Copy(_tree.Paths.KubeletConfigFile, file, FileModes.Secret);
+    }
+
     private async Task<List<string>> MachineAsync(CancellationToken cancellationToken)
     {
         var (host, cluster) = (work.Services.Host, ReleaseVersion.Parse(work.Task.Spec.Version));
@@ -170,6 +181,17 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
         void Write(string name, string text, UnixFileMode mode) => AtomicFile.Write(Path.Combine(tree.PkiDirectory, name), text, mode);
     }
 
+    /// <summary>Points a kubeconfig at the proxy on localhost that the kubelet used before its adoption, if it used one.</summary>
+    private string WithOriginalProxy(string kubeconfig)
+    {
+        var original = HostFileReader.TryRead(_tree.Paths.KubeletKubeconfig) is { } text ? Server(text) : null;
+        return Uri.TryCreate(original, UriKind.Absolute, out var url) && url.IsLoopback && Server(kubeconfig) is { } endpoint
+            ? kubeconfig.Replace(endpoint, original, StringComparison.Ordinal)
+            : kubeconfig;
+
+        static string? Server(string file) => (string?)KubectlDocumentReader.FirstDocument(file)?["clusters"]?[0]?["cluster"]?["server"];
+    }
+
     private void CopyComponentFiles(NodePaths tree)
     {
         foreach (var (source, target) in work.Task.Kubeadm!.Copies)
@@ -191,10 +213,7 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
     {
         const string Current = KubeadmFileTree.KubeletClient;
         const string First = "kubelet-client-ejected.pem";
-
-        // An installer's unit may read its configuration from another file than kubeadm's.
-        foreach (var file in UnitFlags["config"].TakeLast(1).Select(tree.At).Append(tree.KubeletConfigFile))
-            Write(file, KubeletConfiguration(File.ReadAllText(_paths.KubeletConfigFile)));
+        Write(tree.KubeletConfigFile, KubeletConfiguration(File.ReadAllText(_paths.KubeletConfigFile)));
         Write(Path.Combine(tree.KubeletDirectory, "instance-config.yaml"), $"containerRuntimeEndpoint: \"{Socket}\"\n");
 
         // Omit the flags for the configuration file and the kubeconfig, because kubeadm's systemd drop-in sets them.
@@ -211,7 +230,7 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
         AtomicLink.Point(Pki(tree, Current), _paths.OnNode(Pki(_paths, First)));
         Write(
             tree.KubeletKubeconfig,
-            File.ReadAllText(_paths.KubeletKubeconfig)
+            WithOriginalProxy(File.ReadAllText(_paths.KubeletKubeconfig))
                 .Replace("kubelet-client.crt", Current, StringComparison.Ordinal)
                 .Replace("kubelet-client.key", Current, StringComparison.Ordinal)
         );

@@ -70,6 +70,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
             // Remove the operator and the agent again, because the agent may have restored a manifest before it stopped.
             await RemoveAsync([ComponentNames.Operator, ComponentNames.Agent], Grace, cancellationToken);
             _tree.PlaceFiles();
+            new KubeadmFileGenerator(work).PlaceKubeletConfiguration();
             if (cluster is not null)
                 await EtcdAsync(cluster, cancellationToken);
 

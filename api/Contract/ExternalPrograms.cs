@@ -10,7 +10,7 @@ namespace Cpctl.Api.Contract;
 public static class ExternalPrograms
 {
     /// <summary>systemd's default PATH, used when PATH is unset or empty.</summary>
-    private const string SystemPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    private const string SystemPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/bin";
 
     private const int NoSuchFile = 2;
     private const UnixFileMode Executable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;

@@ -111,7 +111,9 @@ public sealed record EtcdService(string Unit, string Version, string User)
             {
                 if (value is JsonObject inner)
                     Add(name == "peer-transport-security" ? "peer-" : "", inner);
-                else if ((value is JsonArray list ? string.Join(',', list.Select(item => $"{item}")) : value?.ToString()) is { Length: > 0 } setting)
+                else if (value is JsonArray list)
+                    flags[prefix + name] = string.Join(',', list.Select(item => $"{item}"));
+                else if (value?.ToString() is { Length: > 0 } setting)
                     flags[prefix + name] = setting;
             }
         }

@@ -131,7 +131,7 @@ internal sealed class KubeadmBackupCollector
             _node.EtcdAuthority.Key,
             .. from pod in _node.Manifests.Select(manifest => manifest.Pod).Append(_node.EtcdService?.Pod).OfType<ComponentPod>()
             from flag in pod.Flags
-            where pod.Component is not null && flag.Key is not ("audit-log-path" or "log-file")
+            where pod.Component is not null && flag.Key is not ("audit-log-path" or "log-file" or "log-outputs")
             let file = pod.HostFile(flag.Key)
             where file is not null
             select paths.At(file),

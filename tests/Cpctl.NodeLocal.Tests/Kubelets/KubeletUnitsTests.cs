@@ -1,3 +1,4 @@
+using Cpctl.NodeLocal.Host;
 using Cpctl.NodeLocal.Kubelets;
 
 namespace Cpctl.NodeLocal.Tests.Kubelets;
@@ -67,6 +68,24 @@ public sealed class KubeletUnitsTests
 
         Assert.Empty(KubeletUnits.Present(node.Paths));
         Assert.Equal(stays, Directory.Exists(dropIns));
+    }
+
+    [Theory]
+    [InlineData("kubelet.service")]
+    [InlineData("kubelet.service.d/10-kubeadm.conf")]
+    [InlineData("kubelet.service.d/override.conf")]
+    public void All_UnderAnInstallersUnit_TakeEffectUntilTheyAreRemoved(string foreign)
+    {
+        using var node = new TemporaryNode();
+        TemporaryNode.Write(KubeletUnits.FileOf(node.Paths, foreign), "[Service]\nExecStart=\nExecStart=/opt/bin/kubelet --v=2\n");
+        foreach (var (file, text) in KubeletUnits.All(node.Paths, "/opt/bin/kubelet", "/usr/bin/systemctl"))
+            TemporaryNode.Write(file, text);
+
+        Assert.Equal(("/bin/sh", "/opt/bin/kubelet"), (Program(withoutOwn: false), Program(withoutOwn: true)));
+        KubeletUnits.Remove(KubeletUnits.Present(node.Paths));
+        Assert.Equal("/opt/bin/kubelet", Program(withoutOwn: false));
+
+        string Program(bool withoutOwn) => SystemdService.TryRead(node.Paths, KubeletUnits.Kubelet, "w1", withoutOwn)!.Command[0];
     }
 
     [Fact]
