@@ -93,6 +93,8 @@ public sealed class PlacementTests : IDisposable
     [InlineData("backup diff -i one --node=cp2 -- b c", "backup diff b c", "2 3", null)]
     [InlineData("restore b -i one --patch p --node cp2 --take-over", "restore b --patch p --take-over", "1 3", null)]
     [InlineData("backup create --node cp2 -o b", "backup create -o b", "", 3)]
+    [InlineData("etcd usage --node cp2", "etcd usage", "", null)]
+    [InlineData("etcd usage b -i one --node cp2", "etcd usage b", "2", null)]
     public async Task ForwardedCommand_HasNeitherKeysNorTheChoiceOfANode(string line, string sent, string inputs, int? result)
     {
         var parsed = FormerOptionNames.Parse(CommandTree.Build(Services), line.Split(' '));

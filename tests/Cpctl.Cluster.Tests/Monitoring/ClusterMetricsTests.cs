@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Monitoring;
 using Cpctl.Etcd.Membership;
 using Cpctl.KubeClient.Metrics;
@@ -100,5 +101,7 @@ public sealed class ClusterMetricsTests : IDisposable
         _cluster.PutNode("cp1", target: 1, runs: null, failed: 1);
         await _cluster.ReconcileRolloutAsync();
         await _cluster.ReconcileStatusAsync();
+        var filling = _cluster.ControlPlane.Status! with { Etcd = new() { Growth = new() { FullAt = _cluster.Time.GetUtcNow() } } };
+        _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, _cluster.ControlPlane with { Status = filling });
     }
 }
