@@ -93,7 +93,9 @@ internal sealed class ClusterAdminAccess : IDisposable
         Usable(node.ReadKeys(keepsEtcd: true, time)).ToSigners(clusterId, encryption);
 
     /// <summary>Creates etcd clients with the API server's client certificate: kubeadm's while its manifest exists, else cpctl's.</summary>
-    public static EtcdClientPool EtcdPool(NodePaths paths) => new(KubeadmApiServer(paths).EtcdClient);
+    /// <param name="saved">The saved kubeadm files, if the manifest is to be read there.</param>
+    public static EtcdClientPool EtcdPool(NodePaths paths, NodePaths? saved = null) =>
+        new((KubeadmApiServer(saved ?? paths) with { Paths = paths }).EtcdClient);
 
     /// <summary>Returns the host in an etcd member's peer URL; null if it has none.</summary>
     public static string? AddressOf(EtcdMemberListEntry member) =>

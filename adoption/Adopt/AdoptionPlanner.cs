@@ -114,7 +114,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
     )
     {
         var derived = SpecFromKubeadmNode.Of(node, node.ReadEndpoint(), inPlace: true);
-        var fields = SpecPatch.Merge(derived.Fields, options.Patch?.Fields ?? []);
+        var fields = SpecPatch.Merge(await WithLoadedEtcdAsync(node, derived.Fields, cancellationToken), options.Patch?.Fields ?? []);
         var spec = await CompleteAsync(node, fields, cancellationToken);
         var nodes = await cluster.Api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
         var members = AdoptionRules.ControlPlane(view, nodes, node.Name, spec);
@@ -173,6 +173,18 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
         {
             Record = refusals.Count == 0 ? record : null,
         };
+    }
+
+    /// <summary>A service has no image. Prefers one on the node that is tagged with its plain version to the registry's tag.</summary>
+    private async Task<JsonObject> WithLoadedEtcdAsync(KubeadmNode node, JsonObject fields, CancellationToken cancellationToken)
+    {
+        if (node.EtcdService is not { Version: var version })
+            return fields;
+
+        using var cri = new CriClient(services.Paths.WithRuntime(node.RuntimeSocket).RuntimeSocket, services.Time);
+        return await cri.TryGetImageAsync($"{fields["imageRepository"]}/etcd:{version}", cancellationToken) is null
+            ? fields
+            : SpecPatch.Merge(fields, new JsonObject { ["etcd"] = new JsonObject { ["version"] = version } });
     }
 
     /// <summary>

@@ -25,7 +25,7 @@ internal static class EtcdServiceRules
         foreach (var flag in NameFilters.Where(flag => etcd.Flag(flag) is not null))
             yield return $"--{flag} of {unit} would reject cpctl's certificates: remove it on every member";
         if (Authority("peer-trusted-ca-file") is { } peers && Authority("trusted-ca-file") is { } clients && peers != clients)
-            yield return $"{unit} has separate CAs for peers and clients, and cpctl has one: make every member trust the same file for both";
+            yield return $"{unit} has separate CAs for peers and clients, and cpctl has one: make the members trust one file for both";
         if (user is not ("root" or "0") && etcd.Flag("key-file") == node.Paths.OnNode(EtcdCredentialFiles.Member(node.Paths).Key))
             yield return $"cpctl replaces the key of {unit} with one that the user {user} can't read: move the unit's certificates";
 
@@ -39,7 +39,7 @@ internal static class EtcdServiceRules
             :
             [
                 $"on one node after the other, {service.Unit} stops, and a static pod takes over its member's id and data under the node's "
-                    + $"name. The pod runs {Images.Etcd(spec)}; spec.images.etcd in --patch names another image",
+                    + $"name. The pod runs {Images.Etcd(spec)}; --patch can set spec.etcd.version or spec.images.etcd",
                 $"a drop-in keeps {service.Unit} from starting, also after `cpctl eject`, until `cpctl adopt abort` returns the member "
                     + "to it. Do not run the installer on this cluster again",
             ];

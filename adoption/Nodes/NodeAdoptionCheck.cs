@@ -71,7 +71,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
     /// <summary>Checks that a kubeadm node's flags and paths have the fixed values that cpctl's pods require. Pure.</summary>
     internal static IEnumerable<string> Layout(KubeadmNode node, string ip)
     {
-        foreach (var component in ComponentPod.Components)
+        foreach (var component in ComponentPod.Components.Where(one => one != ComponentNames.Etcd || node.EtcdService is null))
         {
             string[] files = [.. node.Manifests.Where(file => file.Pod?.Component == component).Select(file => file.FileName)];
             if (!files.SequenceEqual([$"{component}.yaml"], StringComparer.Ordinal))
@@ -86,7 +86,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
             ("etcd's data directory", node.EtcdDataDirectory, [node.Paths.EtcdDataDirectory]),
             ("etcd's --wal-dir", node.Etcd.Flag("wal-dir"), []),
             ("the directory of certificates", node.PkiDirectory, [node.Paths.PkiDirectory]),
-            ("the API server's --etcd-servers", server.Flag("etcd-servers"), [EtcdUrls.Local]),
+            ("the API server's --etcd-servers", node.EtcdService is null ? server.Flag("etcd-servers") : null, [EtcdUrls.Local]),
             ("the API server's --etcd-servers-overrides", server.Flag("etcd-servers-overrides"), []),
             ("the API server's --secure-port", server.Flag("secure-port"), [$"{ComponentPorts.ApiServer}"]),
             ("the API server's --bind-address", server.Flag("bind-address"), ["0.0.0.0", "::"]),
@@ -140,7 +140,8 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         var origin = work.Task.Origin!;
         problems.AddRange(Layout(_node, work.Node.Ip));
         problems.AddRange(EtcdServiceRules.Problems(_node, work.Node.Ip));
-        if (ComponentPod.Components.Any(component => StaticPodManifestFile.PodOf(_node.Manifests, component) is null))
+        var pods = ComponentPod.Components.Where(component => component != ComponentNames.Etcd);
+        if (_node.Etcd is null || pods.Any(component => StaticPodManifestFile.PodOf(_node.Manifests, component) is null))
             return;
 
         var own = SpecFromKubeadmNode.Of(_node, _node.ReadEndpoint(), inPlace: true);

@@ -71,8 +71,10 @@ internal sealed class NodeTaskContext : IPhaseProgress, IDisposable
     public async Task GrantedAsync(ClusterAdminAccess cluster, Func<Task> work, CancellationToken cancellationToken)
     {
         // Give the disruption lock a separate etcd client pool: the lock is renewed while the work runs, and a pool can't be shared while
-        // its client certificate changes.
-        using var pool = ClusterAdminAccess.EtcdPool(Paths);
+        // its client certificate changes. A return to etcd's service deletes cpctl's certificate before the lock is released.
+        var tree = new KubeadmFileTree(Paths);
+        var hadService = Task.Action != NodeTaskKind.Eject && tree is { Exists: true, HasEtcdPod: false };
+        using var pool = ClusterAdminAccess.EtcdPool(Paths, hadService ? tree.Paths : null);
         var operation = Task.Action == NodeTaskKind.Eject ? DisruptionKinds.Ejection : DisruptionKinds.Adoption;
         await new DisruptionLockRunner(new EtcdGateStore(pool), cluster.EtcdEndpoints, Time, ReportAsync)
         {

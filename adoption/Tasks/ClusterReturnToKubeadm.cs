@@ -115,8 +115,9 @@ internal sealed class ClusterReturnToKubeadm(ClusterAdminAccess cluster, NodeTas
             await api.MergePatchAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, patch, cancellationToken);
         }
 
-        if ((await cluster.ObserveAsync(cancellationToken)).Leader?.Info.ClientUrl is { } leader)
-            await cluster.Etcd.At(leader).DeleteAsync(EtcdGateStore.Key, cancellationToken);
+        // No leader is seen after a return to etcd's service, which deletes the certificate's files. The clients still have it loaded.
+        var leader = (await cluster.ObserveAsync(cancellationToken)).Leader?.Info.ClientUrl;
+        await cluster.Etcd.At(leader ?? cluster.EtcdEndpoints[0]).DeleteAsync(EtcdGateStore.Key, cancellationToken);
         await tasks.DeleteNamespaceAsync(progress, cancellationToken);
 
         static string Name(JsonObject manifest) => manifest["metadata"]!["name"]!.ToString();

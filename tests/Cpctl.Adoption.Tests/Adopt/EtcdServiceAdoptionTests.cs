@@ -64,6 +64,19 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
     }
 
     [Fact]
+    public void Layout_ServerThatListsEveryMember_IsAcceptedWithAService()
+    {
+        File.Delete(Paths.Manifest("etcd"));
+        _cluster.Files.WriteManifest("kube-apiserver", "--etcd-servers=https://10.0.0.1:2379,https://10.0.0.2:2379");
+        var node = new KubeadmNode(Paths, "cp1", StaticPodManifestFile.ReadAll(Paths))
+        {
+            EtcdService = new("etcd.service", "3.4.23", "etcd"),
+        };
+
+        Assert.Empty(NodeAdoptionCheck.Layout(node, "10.0.0.1"));
+    }
+
+    [Fact]
     public void Problems_TransientUnit_IsRefused()
     {
         TemporaryNode.Write(Paths.At("run/systemd/transient/etcd.service"), "[Service]\n");
