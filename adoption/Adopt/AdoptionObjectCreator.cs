@@ -25,43 +25,86 @@ internal sealed class AdoptionObjectCreator(NodeServices services, ClusterAdminA
 
         var signers = SignerSet.TryLoad(services.Paths)
             ?? NodeAdoptionCheck.Signers(KubeadmNode.Read(services.Paths, services.Host), id, services.Time);
-        var revision = Revision.After(
-            null,
-            RevisionRenderer.Render(spec, new ClusterRenderInputs(id, spec.ControlPlaneEndpoint!, spec.Images.Cpctl!))
-        );
-        await EnsureAsync(ResourceTypes.Secrets, RevisionSecret.Of(revision, signers));
+        var facts = new ClusterRenderInputs(id, spec.ControlPlaneEndpoint!, spec.Images.Cpctl!)
+        {
+            PoolKubelets = (record.Pools?.AsEnumerable() ?? [])
+                .Where(pool => record.ControlPlane.Any(member => member.Name == pool.Key))
+                .OrderBy(pool => pool.Key, StringComparer.Ordinal)
+                .ToDictionary(pool => pool.Key, pool => PoolKubelet.Read(pool.Value)!, StringComparer.Ordinal),
+        };
+        var revision = Revision.After(null, RevisionRenderer.Render(spec, facts));
+        await EnsureAsync(ResourceTypes.Secrets, RevisionSecret.Of(revision, signers), cancellationToken);
         await EnsureAsync(
             ResourceTypes.ControlPlanes,
             new ControlPlane
             {
                 Metadata = new ObjectMeta { Name = ControlPlane.OnlyName },
                 Spec = spec,
-            }
+            },
+            cancellationToken
         );
 
         // A ControlPlaneNode is created for every etcd member now, because the operator blocks etcd restarts while a member has none.
         await Task.WhenAll(
             record.ControlPlane.Select(async member =>
             {
-                var node = new ControlPlaneNode
-                {
-                    Metadata = new ObjectMeta { Name = member.Name },
-                    Spec = new ControlPlaneNodeSpec { TargetRevision = revision.Number, Ip = member.Ip },
-                };
-                foreach (var role in ClusterRbac.ForAgent(await EnsureAsync(ResourceTypes.ControlPlaneNodes, node)))
+                var node = await InPoolAsync(member, record.Pools?.GetValueOrDefault(member.Name), cancellationToken);
+                node.Spec.TargetRevision = revision.Number;
+                foreach (var role in ClusterRbac.ForAgent(await EnsureAsync(ResourceTypes.ControlPlaneNodes, node, cancellationToken)))
                     await cluster.ApplyAsync(role, cancellationToken);
             })
         );
-
-        Task<T> EnsureAsync<T>(ResourceType<T> type, T wanted)
-            where T : class, IKubeObject =>
-            cluster.RetryAsync(
-                async () =>
-                {
-                    await cluster.Api.TryCreateAsync(type, wanted, cancellationToken);
-                    return await cluster.Api.GetAsync(type, wanted.Metadata.Namespace, wanted.Metadata.Name!, cancellationToken);
-                },
-                cancellationToken
-            );
     }
+
+    /// <summary>
+    /// Creates the ControlPlaneNode of a worker that has a pool. If the join created it, the agent would drop the pool's settings until the
+    /// pool's rollout reaches the worker.
+    /// </summary>
+    public async Task EnsureWorkerAsync(NodeTask task, CancellationToken cancellationToken)
+    {
+        if (task.PoolKubelet is null)
+            return;
+
+        var node = await InPoolAsync(task.Node, task.PoolKubelet, cancellationToken);
+        node.Metadata.Labels = new Dictionary<string, string>(StringComparer.Ordinal) { [WellKnownNames.WorkerLabel] = "" };
+        node.Spec.Role = NodeRoles.Worker;
+        await EnsureAsync(ResourceTypes.ControlPlaneNodes, node, cancellationToken);
+    }
+
+    /// <summary>Creates the pool with these kubelet settings, if there are any, and builds a ControlPlaneNode that has them.</summary>
+    private async Task<ControlPlaneNode> InPoolAsync(NodeTaskTarget node, string? settings, CancellationToken cancellationToken)
+    {
+        var name = KubeletPools.NameOf(settings);
+        if (PoolKubelet.Read(settings) is { } kubelet)
+        {
+            var pool = new NodePool
+            {
+                Metadata = new ObjectMeta { Name = name },
+                Spec = new NodePoolSpec { Kubelet = kubelet.Settings },
+            };
+            await EnsureAsync(ResourceTypes.NodePools, pool, cancellationToken);
+        }
+
+        return new ControlPlaneNode
+        {
+            Metadata = new ObjectMeta { Name = node.Name },
+            Spec = new ControlPlaneNodeSpec
+            {
+                Ip = node.Ip,
+                Pool = name,
+                PoolKubelet = settings,
+            },
+        };
+    }
+
+    private Task<T> EnsureAsync<T>(ResourceType<T> type, T wanted, CancellationToken cancellationToken)
+        where T : class, IKubeObject =>
+        cluster.RetryAsync(
+            async () =>
+            {
+                await cluster.Api.TryCreateAsync(type, wanted, cancellationToken);
+                return await cluster.Api.GetAsync(type, wanted.Metadata.Namespace, wanted.Metadata.Name!, cancellationToken);
+            },
+            cancellationToken
+        );
 }

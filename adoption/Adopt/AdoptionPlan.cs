@@ -23,9 +23,15 @@ public sealed record AdoptionPlan(
     IReadOnlyList<string> Refusals
 )
 {
+    /// <summary>The kubelet settings that the ControlPlane lacks because they differ between nodes. NodePools keep them.</summary>
+    public IReadOnlyList<KubeletGroup> Pools { get; init; } = [];
+
     /// <summary>The initial progress record of the adoption; null if the adoption is refused.</summary>
     internal AdoptionRecord? Record { get; init; }
 }
+
+/// <summary>Nodes whose kubelets agree, with their values of the fields in which other nodes differ.</summary>
+public sealed record KubeletGroup(IReadOnlyList<string> Nodes, JsonObject Kubelet);
 
 /// <param name="Before">Null if kubeadm's pod does not have the flag.</param>
 /// <param name="After">Null if cpctl's pod does not have the flag.</param>

@@ -114,14 +114,20 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
     )
     {
         var derived = SpecFromKubeadmNode.Of(node, node.ReadEndpoint(), inPlace: true);
-        var fields = SpecPatch.Merge(await WithLoadedEtcdAsync(node, derived.Fields, cancellationToken), options.Patch?.Fields ?? []);
-        var spec = await CompleteAsync(node, fields, cancellationToken);
+        var loaded = await WithLoadedEtcdAsync(node, derived.Fields, cancellationToken);
+        var spec = await CompleteAsync(node, SpecPatch.Merge(loaded, options.Patch?.Fields ?? []), cancellationToken);
         var nodes = await cluster.Api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
         var members = AdoptionRules.ControlPlane(view, nodes, node.Name, spec);
         var (workers, skipped) = options.SkipsWorkers ? ([], []) : AdoptionRules.Workers(nodes, spec);
         List<string> refusals = [.. AdoptionRules.Refusals(view, nodes, spec.Rollout.AllowOutage)];
         if (members is not [var own, ..] || own.Name != node.Name)
             return Refused([$"this node, {node.Name}, has no etcd member or no Node", .. refusals]);
+
+        // Workers that are skipped now count too: they keep their settings only if the spec does not hold those of others.
+        var running = await KubeletPools.ReadAsync(cluster, [.. members, .. AdoptionRules.Workers(nodes, spec).Able], cancellationToken);
+        var (shared, pools) = KubeletPools.Split(loaded, running);
+        var fields = SpecPatch.Merge(shared, options.Patch?.Fields ?? []);
+        spec = await CompleteAsync(node, fields, cancellationToken);
 
         // The uid of kube-system is the conventional cluster id, and stays the same when an interrupted adoption resumes.
         var id = Guid.Parse((await cluster.Api.GetAsync(ResourceTypes.Namespaces, null, "kube-system", cancellationToken)).Metadata.Uid!);
@@ -132,9 +138,10 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
             members
         )
         {
-            Origin = new(id, derived.Fields, NodeAdoptionCheck.Fingerprint(signers)),
+            Origin = new(id, KubeletPools.Split(derived.Fields, running).Shared, NodeAdoptionCheck.Fingerprint(signers)),
         };
-        using var work = new NodeTaskContext(record.TaskFor(own, NodeTaskKind.CheckAdoption), services, _ => { });
+        var task = record.TaskFor(own, NodeTaskKind.CheckAdoption) with { RunningKubelet = running.GetValueOrDefault(own) };
+        using var work = new NodeTaskContext(task, services, _ => { });
         var check = await new NodeAdoptionCheck(work).RunAsync(pulls: false, cancellationToken);
         var pods = Pods(
             spec,
@@ -171,6 +178,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
             refusals
         )
         {
+            Pools = pools,
             Record = refusals.Count == 0 ? record : null,
         };
     }

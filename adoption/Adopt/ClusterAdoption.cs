@@ -38,6 +38,7 @@ public sealed class ClusterAdoption(
 
     private readonly NodeServices _services = access.Services;
     private AdoptionRecord _record = null!;
+    private IReadOnlyDictionary<NodeTaskTarget, JsonObject> _kubelets = new Dictionary<NodeTaskTarget, JsonObject>();
     private JsonObject? _workerSpec;
     private string? _bundle;
 
@@ -74,6 +75,7 @@ public sealed class ClusterAdoption(
         ];
         if (members.Length + workers.Count > 0)
         {
+            _kubelets = await KubeletPools.ReadAsync(cluster, [.. members, .. workers], cancellationToken);
             await Step.RunAllAsync(
                 dialog,
                 [
@@ -149,7 +151,10 @@ public sealed class ClusterAdoption(
     }
 
     private NodeTask TaskFor(NodeTaskTarget node, NodeTaskKind action) =>
-        (_record with { Spec = _workerSpec ?? _record.Spec }).TaskFor(node, action);
+        (_record with { Spec = _workerSpec ?? _record.Spec }).TaskFor(node, action) with
+        {
+            RunningKubelet = _kubelets.GetValueOrDefault(node),
+        };
 
     /// <param name="plan">The adoption plan; null if an earlier run has already begun the adoption.</param>
     private async Task CheckAsync(
@@ -168,12 +173,19 @@ public sealed class ClusterAdoption(
                 .Where(node => !_record.Changed.Any(other => other.Name == node.Name))
                 .Select(node => TaskFor(node, NodeTaskKind.CheckAdoption));
             var results = await tasks.CheckAsync(checks, Refusal, progress, cancellationToken);
+
+            // The first revision fixes the pools of control-plane nodes, so a resumed adoption can't change them.
+            string[] settled = plan is null ? [.. _record.ControlPlane.Select(node => node.Name)] : [];
+            _record = _record.WithPools(results.Where(result => !settled.Contains(result.Key, StringComparer.Ordinal)));
             string[] losses =
             [
                 .. from result in results
                 from loss in result.Value.Losses ?? []
                 group result.Key by loss into same
                 select $"{NameList.Of(same)}: {same.Key}",
+                .. from result in results
+                where result.Value.PoolKubelet != _record.Pools?.GetValueOrDefault(result.Key)
+                select $"{result.Key}: its kubelet's settings differ from those with which the adoption began",
                 .. plan?.LeftOut.Except(results.Values.SelectMany(result => result.Losses ?? []), StringComparer.Ordinal) ?? [],
             ];
             if (losses.Length > 0 && !options.AcceptsLosses)
@@ -283,6 +295,7 @@ public sealed class ClusterAdoption(
         CancellationToken cancellationToken
     )
     {
+        await new AdoptionObjectCreator(_services, cluster).EnsureWorkerAsync(task, cancellationToken);
         var (node, tokens) = (task.Node, new BootstrapTokens(cluster.Api, _services.Time) { Adopts = task.Node.Name });
         var token = await cluster.RetryAsync(
             () => tokens.CreateAsync(NodeRole.Worker, TokenLife, $"adoption of {node.Name}", cancellationToken),

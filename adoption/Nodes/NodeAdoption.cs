@@ -99,7 +99,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
         if (JoinJournal.Finished(_paths) is null)
         {
             var node = new NodeNaming(work.Node.Name, work.Node.Ip) { SecondIp = work.Node.SecondIp };
-            var input = JoinInput.Parse(work.Task.Join!, node) with { IsAdoption = true };
+            var input = JoinInput.Parse(work.Task.Join!, node) with { IsAdoption = true, PoolKubelet = work.Task.PoolKubelet };
             using var joining = new JoinContext(input, _paths, work.Services.Host, work.Cri, work.Time);
             await new JoinSequence(joining).RunAsync(work, cancellationToken);
         }

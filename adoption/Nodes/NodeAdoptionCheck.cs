@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Adoption.Access;
 using Cpctl.Api.Contract;
@@ -40,19 +41,22 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         if (new KubeadmFileTree(work.Paths).Exists)
             return new(task.Id, Problem: null);
 
+        var chosen = KubeletSettings.InPlace(_node, task.Fields);
+        var kubelet = NodeKubeletSettings.Of(chosen.Fields["kubelet"] as JsonObject ?? [], task);
         var subject = new PreflightInput
         {
             Paths = work.Paths,
             NodeName = task.Node.Name,
             NodeIp = task.Node.Ip,
             IsWorker = task.Node.IsWorker,
-            Spec = task.Spec,
+            Spec = task.Spec with { Kubelet = KubeletOf(SpecPatch.Merge(task.Fields["kubelet"] as JsonObject, kubelet.Pool)) },
             KubernetesVersion = task.Spec.Version,
         };
         var report = await PreflightRunner.OfAdoption(host, work.Cri, work.Services.Time).RunAsync(subject, cancellationToken);
         List<string> problems = [.. report.Blocking.Select(Text), .. Machine(host)];
         List<string> losses = [.. report.Warnings.Where(finding => finding.Check == FirewallCheck.Definition.Name).Select(Text)];
-        Kubelet(problems, losses);
+        losses.AddRange([.. chosen.LeftOut, .. kubelet.Losses]);
+        Kubelet(kubelet, problems, losses);
         if (!task.Node.IsWorker)
             ControlPlane(problems, losses);
         if (pulls && problems.Count == 0)
@@ -63,8 +67,13 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
             );
         }
 
-        return new(task.Id, problems.Count == 0 ? null : string.Join('\n', problems)) { Losses = losses };
+        return new(task.Id, problems.Count == 0 ? null : string.Join('\n', problems))
+        {
+            Losses = [.. losses.Distinct(StringComparer.Ordinal)],
+            PoolKubelet = PoolKubelet.Write(KubeletOf(kubelet.Pool)),
+        };
 
+        static KubeletSpec? KubeletOf(JsonObject fields) => fields.Deserialize(ApiJson.Default.KubeletSpec);
         static string Text(Finding finding) => $"{finding.What} ({finding.Remedy})";
     }
 
@@ -113,26 +122,17 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
             yield return $"cpctl needs port {port.Port}, on which {port.Owner ?? "another program"} listens";
     }
 
-    private void Kubelet(List<string> problems, List<string> losses)
+    private void Kubelet(NodeKubeletSettings kubelet, List<string> problems, List<string> losses)
     {
-        var own = KubeletSettings.InPlace(_node);
-        var next = work.Task.Fields["kubelet"] as JsonObject ?? [];
         problems.AddRange(
-            from field in OfRunningPods
-            where !JsonNode.DeepEquals(own[field], next[field])
+            from field in OfRunningPods.Intersect(kubelet.Changed, StringComparer.Ordinal)
             select $"the kubelet's {field} differs from spec.kubelet, and a change would restart its pods"
         );
         if (_node.KubeletFlags["root-dir"].LastOrDefault() is { } root && work.Paths.At(root) != work.Paths.KubeletDirectory)
             problems.Add($"the kubelet's --root-dir is {root}, and cpctl needs {work.Paths.KubeletDirectory}");
-        if (work.Node.IsWorker)
-        {
-            losses.AddRange(
-                RestorePatch.Differences(
-                    new JsonObject { ["kubelet"] = own.DeepClone() },
-                    new JsonObject { ["kubelet"] = next.DeepClone() }
-                )
-            );
-        }
+        var domain = work.Task.Spec.Networking.DnsDomain;
+        if (_node.Kubelet?.Configuration?["clusterDomain"]?.ToString().TrimEnd('.') is { Length: > 0 } own && own != domain)
+            losses.Add($"the kubelet's clusterDomain: {own}, now {domain}");
     }
 
     private void ControlPlane(List<string> problems, List<string> losses)
@@ -146,6 +146,9 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
 
         var own = SpecFromKubeadmNode.Of(_node, _node.ReadEndpoint(), inPlace: true);
         var fields = PerNodeAddresses.Aligned(own.Fields, origin.Derived, _node, work.Task.Spec.ControlPlaneEndpoint!);
+
+        // The kubelet's settings are compared separately, because a pool may keep them.
+        fields["kubelet"] = origin.Derived["kubelet"]?.DeepClone();
         losses.AddRange([.. own.LeftOut, .. RestorePatch.Differences(fields, origin.Derived)]);
         foreach (
             var (what, version, wanted) in new[]

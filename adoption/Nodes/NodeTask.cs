@@ -19,6 +19,15 @@ internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget N
     /// <summary>The settings of the first adopted control-plane node; null if cpctl created the control plane.</summary>
     public FirstNodeBaseline? Origin { get; init; }
 
+    /// <summary>spec.kubelet as the adoption derived it, without the user's changes; null if cpctl created the control plane.</summary>
+    public JsonObject? DerivedKubelet { get; init; }
+
+    /// <summary>The settings that the node's kubelet reports at /configz; null if it does not answer.</summary>
+    public JsonObject? RunningKubelet { get; init; }
+
+    /// <summary>The settings of the node's pool, as in <see cref="ControlPlaneNodeSpec.PoolKubelet"/>; null for none.</summary>
+    public string? PoolKubelet { get; init; }
+
     /// <summary>The arguments of <c>cpctl join</c> with which an adopted worker joins the cluster.</summary>
     public JoinArguments? Join { get; init; }
 
@@ -82,6 +91,9 @@ internal sealed record NodeTaskResult(string Id, string? Problem)
 {
     /// <summary>The kubeadm settings that this node would lose in the adoption, because the ControlPlane's spec lacks them.</summary>
     public IReadOnlyList<string>? Losses { get; init; }
+
+    /// <summary>The kubelet settings that this node needs beyond the spec, as in <see cref="NodeTask.PoolKubelet"/>.</summary>
+    public string? PoolKubelet { get; init; }
 
     public string? RuntimeSocket { get; init; }
 }

@@ -35,6 +35,9 @@ internal sealed record AdoptionRecord(AdoptionOperation Kind, JsonObject Spec, I
     /// <summary>The names of the nodes whose adoption has finished.</summary>
     public IReadOnlyList<string> Adopted { get; set; } = [];
 
+    /// <summary>The kubelet settings of each node's pool, by the node's name; null if the nodes have not been checked.</summary>
+    public IReadOnlyDictionary<string, string>? Pools { get; set; }
+
     /// <summary>Null unless the cluster is being ejected.</summary>
     public GeneratedKubeadmConfig? Kubeadm { get; set; }
 
@@ -77,6 +80,8 @@ internal sealed record AdoptionRecord(AdoptionOperation Kind, JsonObject Spec, I
         return new(RandomNumberGenerator.GetHexString(8, lowercase: true), action, node, spec, [.. ControlPlane.Select(one => one.Ip)])
         {
             Origin = node.IsWorker ? null : Origin,
+            DerivedKubelet = Origin is null ? null : Origin.Derived["kubelet"] as JsonObject ?? [],
+            PoolKubelet = Pools?.GetValueOrDefault(node.Name),
             Kubeadm =
                 node.IsWorker && Kubeadm is not null
                     ? Kubeadm with
@@ -88,6 +93,21 @@ internal sealed record AdoptionRecord(AdoptionOperation Kind, JsonObject Spec, I
 
         static JsonObject Only(JsonObject fields, Func<string, bool> isKept) =>
             new(from field in fields where isKept(field.Key) select KeyValuePair.Create(field.Key, field.Value?.DeepClone()));
+    }
+
+    /// <summary>Records the pools that the checks of these nodes ask for.</summary>
+    public AdoptionRecord WithPools(IEnumerable<KeyValuePair<string, NodeTaskResult>> checks)
+    {
+        var pools = new Dictionary<string, string>(Pools?.AsEnumerable() ?? [], StringComparer.Ordinal);
+        foreach (var (node, check) in checks)
+        {
+            if (check.PoolKubelet is { } settings)
+                pools[node] = settings;
+            else
+                pools.Remove(node);
+        }
+
+        return this with { Pools = pools };
     }
 
     public AdoptionRecord Without(NodeTaskTarget node) =>

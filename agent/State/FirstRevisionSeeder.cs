@@ -17,4 +17,8 @@ public static class FirstRevisionSeeder
         new StagedRevisions(paths, node).Stage(revision, slot, previous: null);
         new AgentStateStore(paths).Update(state => state with { Desired = revision.Number });
     }
+
+    /// <summary>Records a worker's pool settings, which its agent would otherwise drop until the API has answered.</summary>
+    public static void AssignPool(string settings, NodePaths paths) =>
+        new AgentStateStore(paths).Update(state => state with { PoolKubelet = settings });
 }

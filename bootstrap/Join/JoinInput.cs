@@ -27,6 +27,9 @@ public sealed record JoinInput(string Host, int Port, BootstrapToken Token, Auth
     /// <summary>Whether the machine is already a running kubeadm worker of this cluster, whose pods must keep running.</summary>
     public bool IsAdoption { get; init; }
 
+    /// <summary>The settings of an adopted worker's pool, which its kubelet needs from its first start; null for none.</summary>
+    public string? PoolKubelet { get; init; }
+
     public Uri Url => new($"https://{Endpoint}");
 
     /// <exception cref="CpctlException">Exit code 2: arguments are malformed. The error lists all of them.</exception>

@@ -36,6 +36,13 @@ public static class KubeadmDefaultFlags
         service-account-private-key-file=/sa.key use-service-account-credentials=true
         """;
 
+    /// <summary>The flags that installers add, and that say what the component or cpctl does anyway.</summary>
+    private const string Harmless = """
+        anonymous-auth=true apiserver-count authorization-mode=RBAC,Node endpoint-reconciler-type=lease insecure-bind-address
+        service-account-lookup=true auto-tls=false enable-v2=false force-new-cluster=false initial-cluster-token peer-auto-tls=false
+        pre-vote=true proxy=off strict-reconfig-check=true listen-metrics-urls=http://localhost:2381
+        """;
+
     private static readonly Dictionary<string, string[]> ByComponent = new(StringComparer.Ordinal)
     {
         [ComponentNames.Etcd] = Words(Etcd),
@@ -44,11 +51,19 @@ public static class KubeadmDefaultFlags
         [ComponentNames.Scheduler] = Words(Scheduler),
     };
 
-    public static bool Has(string component, string flag, string value) =>
-        Array.Exists(ByComponent[component], entry => entry.Split('=', 2) switch
+    public static bool Has(string component, string flag, string value) => Matches(ByComponent[component], flag, value);
+
+    /// <summary>Whether a spec needs no setting for a flag. An API server listens on all addresses with either wildcard.</summary>
+    internal static bool IsHarmless(string component, string flag, string value) =>
+        Has(component, flag, value)
+        || Matches(Words(Harmless), flag, value)
+        || (component, flag, value) is (ComponentNames.ApiServer, "bind-address", "0.0.0.0" or "::");
+
+    private static bool Matches(string[] entries, string flag, string value) =>
+        Array.Exists(entries, entry => entry.Split('=', 2) switch
             {
                 [var name, ['/', ..] file] => name == flag && value.EndsWith(file, StringComparison.Ordinal),
-                [var name, var usual] => name == flag && value == usual,
+                [var name, var usual] => name == flag && value.Equals(usual, StringComparison.OrdinalIgnoreCase),
                 _ => entry == flag,
             });
 

@@ -38,7 +38,7 @@ internal sealed class KubeadmFlagTranslator(KubeadmNode node, ComponentPod pod, 
         [
             .. from flag in pod.Flags
             where !OfCluster.Contains(flag.Key, StringComparer.Ordinal)
-            where flag.Skip(1).Any() || !KubeadmDefaultFlags.Has(pod.Component!, flag.Key, flag.First())
+            where flag.Skip(1).Any() || !KubeadmDefaultFlags.IsHarmless(pod.Component!, flag.Key, flag.First())
             from setting in Translate(flag.Key, [.. flag])
             select setting,
             .. pod.Environment.Select(variable =>
@@ -92,7 +92,7 @@ internal sealed class KubeadmFlagTranslator(KubeadmNode node, ComponentPod pod, 
                 (_, "kubelet-certificate-authority") when value == pod.Flag("client-ca-file") => [],
                 // Drop the audit log path if the API server moves to a new machine: cpctl always writes an audit log, in its own directory.
                 (_, "audit-log-path") when value != "-" && !inPlace => [],
-                (_, "authentication-config") => Set("authenticationConfiguration", Document(value)),
+                (_, "authentication-config") => Authentication(source, Document(value)),
                 (_, "authorization-config") => Document(value) is var authorizers && NamesKubeconfig(authorizers)
                     ? [TranslatedKubeadmSetting.Impossible(source, OtherKubeconfig)]
                     : Set("authorizationConfiguration", authorizers),
@@ -100,7 +100,7 @@ internal sealed class KubeadmFlagTranslator(KubeadmNode node, ComponentPod pod, 
                 (_, "oidc-issuer-url") => Set("oidc", OidcProvider()),
                 (_, "oidc-required-claim" or "oidc-ca-file") => [],
                 _ when OidcFields.ContainsKey(flag) => [],
-                ("scheduler", "config") => Set("configuration", Scheduling(value)),
+                ("scheduler", "config") => Scheduling(source, Document(value)),
 
                 _ when IsOfMachine(value) => [TranslatedKubeadmSetting.Impossible(source, "its value belongs to one machine")],
                 _ when inPlace && values.Length == 1 && _volumes.Keep(value) is { } kept =>
@@ -172,13 +172,33 @@ internal sealed class KubeadmFlagTranslator(KubeadmNode node, ComponentPod pod, 
         return plugins.Count == 0 ? lost : [TranslatedKubeadmSetting.Of(source, admission, field, "admissionConfiguration"), .. lost];
     }
 
-    private JsonObject Scheduling(string file)
+    /// <summary>
+    /// Keeps the identity providers. cpctl writes the block for anonymous requests itself, so that block is a loss only if it forbids them
+    /// altogether or lets them reach a path that cpctl does not.
+    /// </summary>
+    private TranslatedKubeadmSetting[] Authentication(string source, JsonObject configuration)
     {
-        var configuration = Document(file);
-        configuration.Remove("apiVersion");
-        configuration.Remove("kind");
+        configuration.Remove("anonymous", out var anonymous);
+        var paths = (anonymous?["conditions"]?.AsArray() ?? []).Select(condition => $"{condition?["path"]}");
+        TranslatedKubeadmSetting[] lost =
+            anonymous is null || ($"{anonymous["enabled"]}" == "true" && paths.All(path => path is "/livez" or "/readyz" or "/healthz"))
+                ? []
+                : [TranslatedKubeadmSetting.Impossible($"anonymous in {source}", "cpctl lets anonymous requests reach the health paths")];
+        return configuration["jwt"] is JsonArray { Count: > 0 }
+            ? [TranslatedKubeadmSetting.Of(source, configuration, field, "authenticationConfiguration"), .. lost]
+            : lost;
+    }
+
+    /// <summary>Translates each block of the scheduler's file by itself, so that one that cpctl refuses does not drop the others.</summary>
+    private TranslatedKubeadmSetting[] Scheduling(string source, JsonObject configuration)
+    {
         (configuration["clientConnection"] as JsonObject)?.Remove("kubeconfig");
-        return configuration;
+        return
+        [
+            .. from block in configuration
+            where block.Key is not ("apiVersion" or "kind") && block.Value is not (null or JsonObject { Count: 0 })
+            select TranslatedKubeadmSetting.Of($"{block.Key} in {source}", block.Value!.DeepClone(), field, "configuration", block.Key),
+        ];
     }
 
     private static bool NamesKubeconfig(JsonNode? document) =>

@@ -36,13 +36,15 @@ public static class KubeletFlagFields
 
     private const string Lists = "allowedUnsafeSysctls clusterDNS enforceNodeAllocatable tlsCipherSuites";
 
+    private const string Taints = "registerWithTaints";
+
     private const string Maps = """
         cpuManagerPolicyOptions evictionHard evictionMinimumReclaim evictionSoft evictionSoftGracePeriod featureGates kubeReserved
         qosReserved systemReserved topologyManagerPolicyOptions
         """;
 
     private static readonly Dictionary<string, (string Kind, string[] Path)> Fields = (
-        from kind in new[] { Texts, Numbers, Switches, Lists, Maps }
+        from kind in new[] { Texts, Numbers, Switches, Lists, Taints, Maps }
         from entry in kind.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)
         let parts = entry.Split('=')
         select KeyValuePair.Create(Key(parts[0]), (Kind: kind, Path: parts[^1].Split('.')))
@@ -65,6 +67,7 @@ public static class KubeletFlagFields
                 )!,
                 Switches => Switch(flag.Last()),
                 Lists => TranslatedKubeadmSetting.List(items),
+                Taints => new JsonArray(items.Select(Taint).ToArray<JsonNode?>()),
                 Maps => Map(items, isGates),
                 _ => JsonValue.Create(flag.Last()),
             };
@@ -82,6 +85,16 @@ public static class KubeletFlagFields
         foreach (var pair in items.Select(item => item.Split(['=', '<'], 2, StringSplitOptions.TrimEntries)))
             map[pair[0]] = isGates ? Switch(pair[^1]) : JsonValue.Create(pair[^1]);
         return map;
+    }
+
+    /// <summary>Parses KEY=VALUE:EFFECT, in which the value is optional.</summary>
+    private static JsonObject Taint(string text)
+    {
+        var parts = text.Split('=', ':');
+        var taint = new JsonObject { ["key"] = parts[0], ["effect"] = parts[^1] };
+        if (parts is [_, { Length: > 0 } value, _])
+            taint["value"] = value;
+        return taint;
     }
 
     private static JsonValue Switch(string text) => JsonValue.Create(text is ['t' or 'T' or '1', ..]);

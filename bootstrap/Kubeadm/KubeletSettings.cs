@@ -1,13 +1,12 @@
 using System.Text.Json.Nodes;
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.NodeLocal.Host;
 
 namespace Cpctl.Bootstrap.Kubeadm;
 
-/// <summary>Translates the kubelet's configuration file on a kubeadm node into fields of spec.kubelet.</summary>
+/// <summary>Translates the settings of a kubeadm node's running kubelet into fields of spec.kubelet.</summary>
 public static class KubeletSettings
 {
-    /// <summary>The kubelet configuration fields that kubeadm sets per machine, or that cpctl sets itself.</summary>
+    /// <summary>The kubelet configuration fields that cpctl sets itself, or that are translated separately.</summary>
     private static readonly string[] Standard =
     [
         "apiVersion",
@@ -17,8 +16,6 @@ public static class KubeletSettings
         "cgroupDriver",
         "clusterDomain",
         "containerRuntimeEndpoint",
-        "healthzBindAddress",
-        "healthzPort",
         "resolvConf",
         "rotateCertificates",
         "serverTLSBootstrap",
@@ -38,9 +35,30 @@ public static class KubeletSettings
         "pod-infra-container-image",
     ];
 
-    /// <summary>The kubelet flags that only apply when the Node registers, so that a registered kubelet does not need them.</summary>
-    private static readonly string[] OfRegistration = ["node-labels", "provider-id", "register-with-taints"];
+    /// <summary>The fields and flags that installers spell out although they are the kubelet's defaults.</summary>
+    private static readonly string[] Defaults =
+    [
+        "address=0.0.0.0",
+        "healthzBindAddress=127.0.0.1",
+        "healthzPort=10248",
+        "cert-dir=/var/lib/kubelet/pki",
+        "register-node=true",
+        "root-dir=/var/lib/kubelet",
+    ];
 
+    /// <summary>Whether a field's value describes one machine, so that no other node may get it.</summary>
+    public static bool IsOfOneNode(string field, JsonNode? value) =>
+        field is "providerID" or "podCIDR" or "registerWithTaints" || (field is "address" && value?.ToString() is not ("0.0.0.0" or "::"));
+
+    /// <summary>Returns all settings with which this node's kubelet would run as it does now, under the field kubelet.</summary>
+    /// <param name="cluster">The cluster's spec, against whose version and network the settings are validated.</param>
+    public static SpecFromKubeadmNode InPlace(KubeadmNode node, JsonObject cluster) =>
+        SpecFromKubeadmNode.Accepted(
+            new JsonObject { ["version"] = cluster["version"]?.DeepClone(), ["networking"] = cluster["networking"]?.DeepClone() },
+            [.. Of(node, inPlace: true), .. OfOneNode(node).Select(field => Field(field.Key, field.Value!.DeepClone()))]
+        );
+
+    /// <summary>Translates the settings that other nodes may share.</summary>
     /// <param name="inPlace">Whether the kubelet stays on its machine and keeps its pods.</param>
     internal static IEnumerable<TranslatedKubeadmSetting> Of(KubeadmNode node, bool inPlace) =>
         node.Kubelet?.Configuration is not { } fields
@@ -48,26 +66,45 @@ public static class KubeletSettings
             :
             [
                 .. from field in fields
-                where !Standard.Contains(field.Key, StringComparer.Ordinal) && !IsUnset(field.Key, field.Value)
+                where IsChosen(field.Key, field.Value) && !IsOfOneNode(field.Key, field.Value)
                 select Field(field.Key, field.Value!.DeepClone()),
-                .. inPlace ? OfMachine(node, fields) : [],
+                .. from part in Standard
+                where part is "authentication" or "authorization"
+                from cache in fields[part]?["webhook"] as JsonObject ?? []
+                where cache.Key != "enabled" && !IsUnset(part, cache.Value)
+                select TranslatedKubeadmSetting.Of(
+                    $"{cache.Key} of the kubelet",
+                    cache.Value!.DeepClone(),
+                    "kubelet",
+                    part,
+                    "webhook",
+                    cache.Key
+                ),
+                .. inPlace
+                    ? OfMachine(node, fields)
+                    : OfOneNode(node)
+                        .Select(field => TranslatedKubeadmSetting.Impossible($"{field.Key} of the kubelet", "it belongs to one machine")),
                 .. IsOpen(fields)
                     ? [TranslatedKubeadmSetting.Impossible("the kubelet's open API", "cpctl's kubelets authorize every request")]
                     : Array.Empty<TranslatedKubeadmSetting>(),
                 .. from flag in node.KubeletFlags
                 let source = $"--{flag.Key} of the kubelet"
                 where !StandardFlags.Contains(flag.Key, StringComparer.Ordinal) && !KubeletFlagFields.Has(flag.Key)
-                where !inPlace || !OfRegistration.Contains(flag.Key, StringComparer.Ordinal)
+                where !Defaults.Contains($"{flag.Key}={flag.Last()}", StringComparer.Ordinal)
+                // A registered Node keeps its labels without the flag.
+                where !inPlace || flag.Key != "node-labels"
                 select inPlace
                     ? TranslatedKubeadmSetting.Of(source, flag.Last(), "kubelet", "extraArgs", flag.Key)
                     : TranslatedKubeadmSetting.Impossible(source, "it is set for one node, and spec.kubelet is for all"),
             ];
 
-    /// <summary>Returns the spec.kubelet with which this node's kubelet would run as it does now.</summary>
-    public static JsonObject InPlace(KubeadmNode node) =>
-        Of(node, inPlace: true).Aggregate(new JsonObject(), (spec, setting) => SpecPatch.Merge(spec, setting.Fields ?? []))["kubelet"]
-            as JsonObject
-        ?? [];
+    private static IEnumerable<KeyValuePair<string, JsonNode?>> OfOneNode(KubeadmNode node) =>
+        (node.Kubelet?.Configuration ?? []).Where(field => IsChosen(field.Key, field.Value) && IsOfOneNode(field.Key, field.Value));
+
+    private static bool IsChosen(string field, JsonNode? value) =>
+        !Standard.Contains(field, StringComparer.Ordinal)
+        && !IsUnset(field, value)
+        && !Defaults.Contains($"{field}={value}", StringComparer.Ordinal);
 
     private static TranslatedKubeadmSetting Field(string name, JsonNode value) =>
         TranslatedKubeadmSetting.Of($"{name} of the kubelet", value, "kubelet", name);
@@ -79,7 +116,7 @@ public static class KubeletSettings
     /// <summary>Returns the kubelet settings whose values differ from those that cpctl would choose for this machine.</summary>
     private static IEnumerable<TranslatedKubeadmSetting> OfMachine(KubeadmNode node, JsonObject fields)
     {
-        var driver = node.KubeletFlags["cgroup-driver"].LastOrDefault() ?? fields["cgroupDriver"]?.ToString() ?? "cgroupfs";
+        var driver = fields["cgroupDriver"]?.ToString() ?? "cgroupfs";
         if (driver != "systemd")
             yield return Field("cgroupDriver", driver);
         if (fields["resolvConf"]?.ToString() is { } file && file != (HostResolvConf.KubeletFile(node.Paths) ?? "/etc/resolv.conf"))

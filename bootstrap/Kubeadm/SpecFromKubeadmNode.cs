@@ -31,7 +31,7 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
         if (!node.HasExternalEtcd)
             components.Insert(0, ("etcd", node.EtcdService?.AsStaticPod(Repository(server)) ?? Pod(node, ComponentNames.Etcd)));
         var names = CertifiedNames(node);
-        var basis = Basis(server, manager, names);
+        var basis = Basis(server, manager, node.Kubelet);
         return Accepted(
             basis,
             [
@@ -49,7 +49,7 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
     /// Adds each setting to the base spec unless it causes a new problem. The spec is validated like a configuration file, so this class
     /// needs no list of the settings that cpctl refuses.
     /// </summary>
-    private static SpecFromKubeadmNode Accepted(JsonObject basis, IReadOnlyList<TranslatedKubeadmSetting> settings)
+    internal static SpecFromKubeadmNode Accepted(JsonObject basis, IReadOnlyList<TranslatedKubeadmSetting> settings)
     {
         var (spec, known) = (basis, ConfigFile.ForeignClusterProblems(basis));
         List<TranslatedKubeadmSetting> open = [.. settings.Where(setting => setting.Fields is not null)];
@@ -84,7 +84,7 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
         ?? throw new InvalidDataException($"{node.Paths.ManifestsDirectory} has no manifest of {component}");
 
     /// <summary>The base spec: the settings that must be kept for the cluster's existing data to be usable.</summary>
-    private static JsonObject Basis(ComponentPod server, ComponentPod manager, IReadOnlyList<string> names)
+    private static JsonObject Basis(ComponentPod server, ComponentPod manager, RunningKubelet? kubelet)
     {
         var networking = new JsonObject
         {
@@ -95,8 +95,8 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
         };
         if (manager.Flag("cluster-cidr") is { } pods)
             networking["podSubnet"] = pods;
-        if (names.FirstOrDefault(name => name.StartsWith(ServiceName, StringComparison.Ordinal)) is { } service)
-            networking["dnsDomain"] = service[ServiceName.Length..];
+        if (DnsDomain(server, kubelet) is { } domain)
+            networking["dnsDomain"] = domain;
 
         return new JsonObject
         {
@@ -108,6 +108,17 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
 
     private static string Repository(ComponentPod pod) =>
         ImageTag.Repository(pod.Image) is var name && name.LastIndexOf('/') is >= 0 and var end ? name[..end] : "";
+
+    /// <summary>Finds the domain that the kubelet gives to pods, or else the one in kubeadm's usual token issuer.</summary>
+    private static string? DnsDomain(ComponentPod server, RunningKubelet? kubelet)
+    {
+        const string Issuer = $"https://{ServiceName}";
+        return kubelet?.Configuration?["clusterDomain"]?.ToString().TrimEnd('.') is { Length: > 0 } domain
+            ? domain
+            : server.Flags["service-account-issuer"].FirstOrDefault(url => url.StartsWith(Issuer, StringComparison.Ordinal))?[
+                Issuer.Length..
+            ];
+    }
 
     private static string Version(ComponentPod pod) =>
         ImageTag.Version(pod.Image) is { } version
@@ -166,12 +177,10 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
             "kubernetes",
             "kubernetes.default",
             ServiceName[..^1],
+            $"{ServiceName}{basis["networking"]!["dnsDomain"]?.ToString() ?? "cluster.local"}",
             .. isShared ? [own, endpoint!.IdnHost] : Array.Empty<string?>(),
         ];
-        var further = names.Where(name =>
-            !usual.Except(listed, StringComparer.Ordinal).Contains(name, StringComparer.Ordinal)
-            && !name.StartsWith(ServiceName, StringComparison.Ordinal)
-        );
+        var further = names.Where(name => !usual.Except(listed, StringComparer.Ordinal).Contains(name, StringComparer.Ordinal));
         if (TranslatedKubeadmSetting.List(further) is { Count: > 0 } list)
             yield return TranslatedKubeadmSetting.Of("the names in the API server's certificate", list, "certSANs");
     }

@@ -19,6 +19,10 @@ internal static class AdoptionText
                 .Split('\n', StringSplitOptions.RemoveEmptyEntries)
                 .Where(_ => plan.ControlPlane is not null)
         );
+        Section(
+            "NodePools keep the kubelet settings that differ between nodes",
+            plan.Pools.Select(pool => $"{NameList.Of(pool.Nodes)}: {pool.Kubelet.ToJsonString()}")
+        );
         foreach (var component in plan.Flags.GroupBy(change => change.Component, StringComparer.Ordinal))
             Section($"Flags of {component.Key}", component.SelectMany(Lines));
         Section("Left out", plan.LeftOut);

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Cpctl.Agent.Endpoint;
+using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Nodes;
@@ -69,6 +70,8 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
 
             // Point the agent at the API address that this join used, because this node may be unable to reach the cluster's endpoint.
             ServersFile.Write(joining.Paths, [joining.Input.Url]);
+            if (joining.Input.PoolKubelet is { } pool)
+                FirstRevisionSeeder.AssignPool(pool, joining.Paths);
             RevisionFileWriter.Write(files, joining.Paths);
             journal.Append(Name, FilesStep, PhaseJournalState.Done);
         }
@@ -140,7 +143,8 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
     private Revision WorkerRevision(string cpctlImage)
     {
         var facts = new ClusterRenderInputs(joining.Identity.ClusterId, joining.Identity.Endpoint, cpctlImage);
-        return Revision.After(null, RevisionRenderer.RenderWorker(joining.ControlPlane.Spec, facts));
+        var pool = PoolKubelet.Read(joining.Input.PoolKubelet);
+        return Revision.After(null, RevisionRenderer.RenderWorker(joining.ControlPlane.Spec, facts, pool));
     }
 
     private async Task<Revision> RevisionAsync(IPhaseProgress progress, CancellationToken cancellationToken)

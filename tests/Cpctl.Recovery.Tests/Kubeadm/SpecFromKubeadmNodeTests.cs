@@ -47,6 +47,7 @@ public sealed class SpecFromKubeadmNodeTests : IDisposable
         """{"version":"3.5.30","electionTimeout":"5000ms","heartbeatInterval":"500ms"}"""
     )]
     [InlineData("etcd", "--auto-compaction-retention=8", "etcd.autoCompactionRetention", "\"8h\"")]
+    [InlineData("etcd", "--listen-metrics-urls=http://0.0.0.0:2381", "etcd.extraArgs.listen-metrics-urls", "\"http://0.0.0.0:2381\"")]
     public void Of_Flags_BecomeFieldsAndNothingIsLeftOut(string component, string flags, string field, string expected)
     {
         _node.SetFlags(component, flags.Split(' ', StringSplitOptions.RemoveEmptyEntries));
@@ -135,6 +136,62 @@ public sealed class SpecFromKubeadmNodeTests : IDisposable
             ["the container proxy of kube-apiserver", "--cloud-provider of the kubelet"],
             Derive().LeftOut.Select(line => line.Split(':')[0])
         );
+    }
+
+    [Theory]
+    [InlineData(Server, "--anonymous-auth=True --bind-address=:: --endpoint-reconciler-type=lease --service-account-lookup=True")]
+    [InlineData("etcd", "--initial-cluster-token=k8s_etcd --proxy=off --enable-v2=false --client-cert-auth=True")]
+    public void Of_FlagsThatSayWhatHappensAnyway_ChangeNothing(string component, string flags)
+    {
+        var without = Derive().Fields;
+        _node.SetFlags(component, flags.Split(' '));
+
+        var derived = Derive();
+
+        Assert.Empty(derived.LeftOut);
+        Assert.Equal(without.ToJsonString(), derived.Fields.ToJsonString());
+    }
+
+    [Theory]
+    [InlineData("{enabled: true, conditions: [{path: /livez}, {path: /readyz}]}", 0)]
+    [InlineData("{enabled: false}", 1)]
+    public void Of_AuthenticationFileWithAnonymous_KeepsTheProvider(string anonymous, int losses)
+    {
+        _node.Write(
+            $"{Pki}/authentication.yaml",
+            $$"""
+            apiVersion: apiserver.config.k8s.io/v1beta1
+            kind: AuthenticationConfiguration
+            jwt:
+            - issuer: {url: "https://id.example.org", audiences: [kubernetes]}
+              claimMappings: {username: {claim: sub, prefix: "staff:"} }
+            anonymous: {{anonymous}}
+            """
+        );
+        _node.SetFlags(Server, $"--authentication-config={Pki}/authentication.yaml");
+
+        var derived = Derive();
+
+        Assert.Equal(losses, derived.LeftOut.Count);
+        Assert.Single(derived.Fields["apiServer"]!["authenticationConfiguration"]!["jwt"]!.AsArray());
+    }
+
+    [Fact]
+    public void Of_KubeletWithAnInstallersUnit_HasItsSettingsButNotItsAddress()
+    {
+        _node.Write(
+            "/etc/systemd/system/kubelet.service",
+            "[Service]\nExecStart=/usr/bin/kubelet --config=/etc/site.yaml --config-dir /etc/site.d --max-pods=200 --kube-reserved=cpu=1\n"
+        );
+        _node.Write("/etc/site.yaml", "cgroupDriver: systemd\nclusterDomain: site.local\naddress: 10.0.0.1\nkubeReserved: {cpu: 2m}");
+        _node.Write("/etc/site.d/10.conf", "maxPods: 50\nseccompDefault: true");
+
+        var derived = Derive(inPlace: true);
+
+        Assert.Empty(derived.LeftOut);
+        Assert.Equal("site.local", $"{derived.Fields["networking"]!["dnsDomain"]}");
+        Assert.Equal("""{"maxPods":200,"seccompDefault":true,"kubeReserved":{"cpu":"1"}}""", derived.Fields["kubelet"]!.ToJsonString());
+        Assert.Equal("10.0.0.1", $"{KubeletSettings.InPlace(_node.Read(), derived.Fields).Fields["kubelet"]!["address"]}");
     }
 
     [Fact]

@@ -37,7 +37,7 @@ internal static class ExtraArgsRules
                     $"Write {flag.TrimStart('-').ToLowerInvariant()}: \"value\"."
                 );
             }
-            else if (owned.TryGetValue(normalised, out var setting))
+            else if (owned.TryGetValue(normalised, out var setting) && !OpensEtcdMetrics(flag, extraArgs[flag]))
             {
                 var remedy = setting.Length == 0 ? "Remove it." : $"Set {setting} instead.";
                 yield return new ConfigProblem(
@@ -58,6 +58,10 @@ internal static class ExtraArgsRules
             }
         }
     }
+
+    /// <summary>Whether a flag serves etcd's metrics on all addresses, which include the one that its probes use.</summary>
+    private static bool OpensEtcdMetrics(string flag, string value) =>
+        flag == "listen-metrics-urls" && (value is "http://0.0.0.0:2381" or "http://[::]:2381");
 
     private static string FieldOf(string component, string flag) =>
         FieldPath.Root.Field("spec").Field(component).Field("extraArgs").Field(flag).ToString();

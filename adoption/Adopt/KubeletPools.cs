@@ -1,0 +1,91 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Adoption.Access;
+using Cpctl.Adoption.Nodes;
+using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.KubeClient;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Adoption.Adopt;
+
+/// <summary>Separates the kubelet settings that all nodes share from those that NodePools keep, by what the kubelets report.</summary>
+internal static class KubeletPools
+{
+    private const int Parallel = 20;
+
+    /// <summary>The fields that differ between nodes without a pool, because each agent sets them for its machine.</summary>
+    private static readonly string[] OfAgent = ["containerRuntimeEndpoint", "staticPodPath", "tlsCertFile", "tlsPrivateKeyFile"];
+
+    /// <summary>Names a pool after its settings, so that equal nodes share it whenever they are adopted.</summary>
+    /// <param name="settings">The text of <see cref="PoolKubelet.Write"/>; null for no pool.</param>
+    public static string? NameOf(string? settings) => PoolKubelet.IdOf(settings) is { } id ? $"adopted-{id[..6]}" : null;
+
+    /// <summary>Reads the nodes' /configz. The result lacks the kubelets that do not answer.</summary>
+    public static async Task<IReadOnlyDictionary<NodeTaskTarget, JsonObject>> ReadAsync(
+        ClusterAdminAccess cluster,
+        IEnumerable<NodeTaskTarget> nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        Dictionary<NodeTaskTarget, JsonObject> running = [];
+        foreach (var batch in nodes.Chunk(Parallel))
+        {
+            foreach (var (node, fields) in batch.Zip(await Task.WhenAll(batch.Select(AskAsync))))
+            {
+                if (fields is not null)
+                    running[node] = fields;
+            }
+        }
+
+        return running;
+
+        async Task<JsonObject?> AskAsync(NodeTaskTarget node)
+        {
+            try
+            {
+                var text = await cluster.Api.GetRawAsync($"/api/v1/nodes/{node.Name}/proxy/configz", cancellationToken);
+                return JsonNode.Parse(text)?["kubeletconfig"] as JsonObject;
+            }
+            catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException or JsonException)
+            {
+                return null;
+            }
+        }
+    }
+
+    /// <summary>
+    /// Removes the fields in which the kubelets differ from a spec, because a pool can add to spec.kubelet but not take from it. Groups the
+    /// nodes by their values of these fields. Pure.
+    /// </summary>
+    public static (JsonObject Shared, IReadOnlyList<KubeletGroup> Groups) Split(
+        JsonObject spec,
+        IReadOnlyDictionary<NodeTaskTarget, JsonObject> running
+    )
+    {
+        var differing = running
+            .Values.SelectMany(fields => fields)
+            .GroupBy(field => field.Key, field => field.Value, StringComparer.Ordinal)
+            .Where(values =>
+                values.Count() < running.Count
+                || values.Any(value => KubeletSettings.IsOfOneNode(values.Key, value) || !JsonNode.DeepEquals(value, values.First()))
+            )
+            .Select(values => values.Key)
+            .Except(OfAgent, StringComparer.Ordinal)
+            .ToHashSet(StringComparer.Ordinal);
+        var shared = spec.DeepClone().AsObject();
+        foreach (var name in differing)
+            (shared["kubelet"] as JsonObject)?.Remove(name);
+
+        var groups =
+            from node in running
+            let own = new JsonObject(
+                from field in NodeKubeletSettings.WithPlaceholders(node.Value, node.Key)
+                where differing.Contains(field.Key)
+                select KeyValuePair.Create(field.Key, field.Value?.DeepClone())
+            )
+            where own.Count > 0
+            group (node.Key.Name, Settings: own) by own.ToJsonString() into same
+            select new KubeletGroup([.. same.Select(one => one.Name)], same.First().Settings);
+        return (shared, [.. groups]);
+    }
+}
