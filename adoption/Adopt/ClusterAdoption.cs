@@ -41,6 +41,7 @@ public sealed class ClusterAdoption(
     private IReadOnlyDictionary<NodeTaskTarget, JsonObject> _kubelets = new Dictionary<NodeTaskTarget, JsonObject>();
     private JsonObject? _workerSpec;
     private string? _bundle;
+    private bool _isNewNamespace;
 
     /// <returns>The closing message.</returns>
     /// <exception cref="CpctlException">
@@ -81,7 +82,7 @@ public sealed class ClusterAdoption(
                 [
                     new("check", (progress, token) => CheckAsync(tasks, [.. members, .. workers], isNew ? plan : null, progress, token)),
                     .. members.Length > 0 && _record.Changed.Count == 0
-                        ? [new Step("backup", (progress, token) => BeginAsync(cluster, progress, token))]
+                        ? [new Step("backup", (progress, token) => BeginAsync(cluster, tasks, progress, token))]
                         : Array.Empty<Step>(),
                     .. members.Select(node => new Step($"node {node.Name}", (progress, token) =>
                         NodesAsync(cluster, tasks, [node], progress, token)
@@ -165,7 +166,7 @@ public sealed class ClusterAdoption(
         CancellationToken cancellationToken
     )
     {
-        var isNewNamespace = await tasks.EnsureNamespaceAsync(cancellationToken);
+        _isNewNamespace = await tasks.EnsureNamespaceAsync(progress, cancellationToken);
         try
         {
             // Skip nodes whose adoption has started: they already passed the check, and may be restarting.
@@ -199,19 +200,33 @@ public sealed class ClusterAdoption(
             foreach (var loss in losses)
                 progress.Warn(loss);
         }
-        catch (Exception) when (isNewNamespace && !cancellationToken.IsCancellationRequested)
+        catch (Exception) when (_isNewNamespace && !cancellationToken.IsCancellationRequested)
         {
             await tasks.DeleteNamespaceAsync(progress, cancellationToken);
             throw;
         }
     }
 
-    private async Task BeginAsync(ClusterAdminAccess cluster, IPhaseProgress progress, CancellationToken cancellationToken)
+    private async Task BeginAsync(
+        ClusterAdminAccess cluster,
+        NodeTaskRunner tasks,
+        IPhaseProgress progress,
+        CancellationToken cancellationToken
+    )
     {
         // Back up only if there is no adoption record yet. An interrupted run has already backed up the cluster without cpctl's objects.
         if (await AdoptionRecord.TryReadAsync(cluster, cancellationToken) is null)
         {
-            _bundle = await SafetyBackup.MakeAsync(access, "adoption", progress, cancellationToken);
+            try
+            {
+                _bundle = await SafetyBackup.MakeAsync(access, "adoption", progress, cancellationToken);
+            }
+            catch (Exception) when (_isNewNamespace && !cancellationToken.IsCancellationRequested)
+            {
+                await tasks.DeleteNamespaceAsync(progress, cancellationToken);
+                throw;
+            }
+
             await _record.SaveAsync(cluster, cancellationToken);
         }
 

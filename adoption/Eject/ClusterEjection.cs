@@ -161,7 +161,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
         CancellationToken cancellationToken
     )
     {
-        await tasks.EnsureNamespaceAsync(cancellationToken);
+        await tasks.EnsureNamespaceAsync(progress, cancellationToken);
         var checks = record.Changed.Select(node => record.TaskFor(node, NodeTaskKind.CheckEjection));
         var results = await tasks.CheckAsync(checks, Refusal, progress, cancellationToken);
         _bundle = await SafetyBackup.MakeAsync(access, "ejection", progress, cancellationToken);

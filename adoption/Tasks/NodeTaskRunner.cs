@@ -24,9 +24,15 @@ internal sealed class NodeTaskRunner(NodeServices services, ClusterAdminAccess c
 
     /// <summary>Creates cpctl's namespace, and exempts it from Pod Security: its pods use the host.</summary>
     /// <returns>Whether it was new.</returns>
-    public async Task<bool> EnsureNamespaceAsync(CancellationToken cancellationToken)
+    public async Task<bool> EnsureNamespaceAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var (api, name) = (cluster.Api, WellKnownNames.SystemNamespace);
+
+        // Finish the deletion that an earlier command began, because a terminating namespace accepts no objects.
+        var present = await api.TryGetAsync(ResourceTypes.Namespaces.Path(null, name), cancellationToken);
+        if (present?["metadata"]?["deletionTimestamp"] is not null)
+            await DeleteNamespaceAsync(progress, cancellationToken);
+
         var isNew = await api.TryCreateAsync(
             ResourceTypes.Namespaces,
             new Namespace { Metadata = new ObjectMeta { Name = name } },
@@ -53,10 +59,7 @@ internal sealed class NodeTaskRunner(NodeServices services, ClusterAdminAccess c
             await new Polling(services.Time, TimeSpan.FromMilliseconds(500)).UntilAsync(
                 $"namespace {name} to go",
                 TimeSpan.FromMinutes(1),
-                async token =>
-                    await cluster.RetryAsync(() => api.TryGetAsync(ResourceTypes.Namespaces, null, name, token), token) is null
-                        ? null
-                        : $"Kubernetes deletes namespace {name}",
+                async token => await cluster.RetryAsync(() => IsGoneAsync(token), token) ? null : $"Kubernetes deletes namespace {name}",
                 progress.Report,
                 $"`kubectl describe namespace {name}` shows why it stays.",
                 cancellationToken
@@ -66,6 +69,35 @@ internal sealed class NodeTaskRunner(NodeServices services, ClusterAdminAccess c
         {
             progress.Warn($"{e.What}. {e.Remedy}");
         }
+    }
+
+    /// <summary>
+    /// Whether a terminating namespace is empty, and stays only because an aggregated API is down. cpctl stores nothing in such an API.
+    /// </summary>
+    internal static bool WaitsOnlyForDiscovery(JsonObject ns) =>
+        (ns["status"]?["conditions"]?.AsArray() ?? []).Where(one => $"{one?["status"]}" == "True").Select(one => $"{one?["type"]}").ToList()
+            is ["NamespaceDeletionDiscoveryFailure"];
+
+    /// <summary>Whether cpctl's namespace is gone. Finishes a deletion that Kubernetes would never finish.</summary>
+    private async Task<bool> IsGoneAsync(CancellationToken cancellationToken)
+    {
+        var path = ResourceTypes.Namespaces.Path(null, WellKnownNames.SystemNamespace);
+        if (await cluster.Api.TryGetAsync(path, cancellationToken) is not { } ns)
+            return true;
+        if (!WaitsOnlyForDiscovery(ns))
+            return false;
+
+        try
+        {
+            ns["spec"] = new JsonObject();
+            await cluster.Api.WriteAsync(HttpMethod.Put, $"{path}/finalize", ns, "cpctl", cancellationToken);
+        }
+        catch (KubernetesApiException e) when (e.IsConflict || e.IsNotFound)
+        {
+            // Ignore the error, because the next poll reads the namespace again.
+        }
+
+        return false;
     }
 
     public Task<NodeTaskResult> RunAsync(NodeTask task, Action<string> report, CancellationToken cancellationToken) =>
