@@ -43,8 +43,9 @@ public sealed class Archive(string directory, TimeProvider time)
 
         name ??= Path.GetFileName(source);
 
-        // If the archive is inside the source, move only the other entries, so that one archive is not nested in another.
-        if (beside is not null && Directory.Exists(beside) && IsIn(beside, source))
+        // If the archive is inside the source, move only the other entries, so that one archive is not nested in another. Do the same
+        // if the source is a link, so that new data goes to the disk to which the link leads.
+        if (beside is not null && IsIn(beside, source) && (Directory.Exists(beside) || FileLocation.IsLink(source)))
             return MoveContent(source, beside, name);
         NodeDirectory.Ensure(directory, FileModes.SecretDirectory);
         var target = FreeName(directory, name);

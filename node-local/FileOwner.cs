@@ -17,4 +17,14 @@ public static class FileOwner
         if (LibC.Owner(path) is { } present && (present.User != user || present.Group != user))
             Give(path, user);
     }
+
+    /// <summary>Gives a path the user and group of another one, if both exist. Does nothing unless running as root.</summary>
+    public static void Copy(string source, string target)
+    {
+        if (LibC.Owner(source) is { } wanted && LibC.Owner(target) is not null)
+            LibC.GiveTo(target, wanted.User, wanted.Group);
+    }
+
+    /// <summary>The id of the user who owns a path; null if the path does not exist.</summary>
+    public static uint? UserOf(string path) => LibC.Owner(path)?.User;
 }

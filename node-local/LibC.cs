@@ -26,6 +26,7 @@ internal static partial class LibC
     private const int WorkingDirectory = -100;
     private const uint BasicStatus = 0x7ff;
     private const int Permissions = 0xfff;
+    private const uint Swap = 2;
 
     /// <summary>Fsyncs a directory, so that a rename in it survives a power loss.</summary>
     internal static void SyncDirectory(string directory)
@@ -57,11 +58,22 @@ internal static partial class LibC
     internal static void GiveToRoot(string path) => GiveTo(path, 0);
 
     /// <summary>Changes the owner to a user and the group with the same id when running as root. Does not follow links.</summary>
-    internal static void GiveTo(string path, int user)
+    internal static void GiveTo(string path, int user) => GiveTo(path, (uint)user, (uint)user);
+
+    internal static void GiveTo(string path, uint user, uint group)
     {
-        if (EffectiveUser() == 0 && ChangeOwner(path, (uint)user, (uint)user) != 0)
+        if (EffectiveUser() == 0 && ChangeOwner(path, user, group) != 0)
             throw LastError($"chown {path}");
     }
+
+    /// <summary>The device number of a path's file system; 0 if it can't be read.</summary>
+    internal static ulong Device(string path)
+    {
+        Span<byte> status = stackalloc byte[256];
+        return Status(WorkingDirectory, path, 0, BasicStatus, ref status[0]) == 0 ? BitConverter.ToUInt64(status[136..]) : 0;
+    }
+
+    internal static bool Exchange(string one, string other) => RenameAt(WorkingDirectory, one, WorkingDirectory, other, Swap) == 0;
 
     /// <summary>The owner and permissions of a path, following links; null if they can't be read.</summary>
     internal static (uint User, uint Group, UnixFileMode Mode)? Owner(string path)
@@ -120,6 +132,12 @@ internal static partial class LibC
         Environment.SetEnvironmentVariable(name, Environment.GetEnvironmentVariable(name));
         _ = SetEnvironment(name, value, overwrite: 1);
     }
+
+    [LibraryImport("libc", EntryPoint = "realpath", StringMarshalling = StringMarshalling.Utf8)]
+    internal static partial nint RealPath(string path, ref byte resolved);
+
+    [LibraryImport("libc", EntryPoint = "renameat2", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int RenameAt(int fromDirectory, string from, int toDirectory, string to, uint flags);
 
     [LibraryImport("libc", EntryPoint = "setenv", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int SetEnvironment(string name, string value, int overwrite);

@@ -16,6 +16,9 @@ internal sealed class KubeadmFileTree(NodePaths node)
     /// </summary>
     public const string KubeletClient = "kubelet-client-current.pem";
 
+    /// <summary>The tree's link to a certificatesDir that is not /etc/kubernetes/pki.</summary>
+    private const string OtherPki = "certificates";
+
     /// <summary>The CA keys and admin credentials that only kubeadm needs. cpctl keeps the CA keys in a separate store.</summary>
     private static readonly string[] AdminKeyFiles = ["pki/ca.key", "pki/front-proxy-ca.key", "pki/etcd/ca.key", "super-admin.conf"];
 
@@ -34,6 +37,8 @@ internal sealed class KubeadmFileTree(NodePaths node)
 
     /// <summary>Whether the tree has a manifest of etcd. It has none if the member ran as a service.</summary>
     public bool HasEtcdPod => File.Exists(LinkedManifest(ComponentNames.Etcd) ?? Paths.Manifest(ComponentNames.Etcd));
+
+    public AdoptedEtcdData EtcdData { get; } = new(node);
 
     private string Partial => Paths.Root + ".partial";
 
@@ -61,19 +66,30 @@ internal sealed class KubeadmFileTree(NodePaths node)
     }
 
     /// <summary>Copies every file that an adoption replaces or removes.</summary>
-    public async Task KeepOriginalsAsync(CancellationToken cancellationToken)
+    /// <param name="controlPlane">The node's control plane; null on a worker.</param>
+    public async Task KeepOriginalsAsync(KubeadmNode? controlPlane, CancellationToken cancellationToken)
     {
         var copy = Begin();
         string[] files =
         [
             .. ComponentPod.Components.Select(node.Manifest),
             .. Directory.EnumerateFiles(node.KubernetesDirectory, "*.conf"),
-            .. Directory.EnumerateFiles(node.PkiDirectory, "*", Below),
+            .. Directory.Exists(node.PkiDirectory) ? Directory.EnumerateFiles(node.PkiDirectory, "*", Below) : [],
             .. KubeletPair.Select(name => Path.Combine(node.KubeletPkiDirectory, name)),
             node.KubeletConfigFile,
         ];
         foreach (var file in files.Where(File.Exists))
             Copy(file, copy.At(node.OnNode(file)));
+        CopyDirectoryOwners(node, copy);
+        if (controlPlane is not null)
+        {
+            EtcdData.Record(controlPlane.EtcdDataDirectory, copy);
+
+            // A certificatesDir elsewhere is not copied, because cpctl leaves it alone.
+            if (FileLocation.Real(controlPlane.PkiDirectory) != FileLocation.Real(node.PkiDirectory))
+                AtomicLink.Point(copy.At(OtherPki), controlPlane.PkiDirectory);
+        }
+
         await CompleteAsync(cancellationToken);
     }
 
@@ -85,7 +101,8 @@ internal sealed class KubeadmFileTree(NodePaths node)
         if (!Exists)
             return File.Exists(node.NodeIdentityFile) ? $"{Paths.Root} is missing: use `cpctl eject`" : null;
 
-        string[] files = [Path.Combine(Paths.PkiDirectory, "apiserver.crt"), Path.Combine(node.KubeletPkiDirectory, KubeletClient)];
+        var pki = Directory.Exists(Paths.At(OtherPki)) ? FileLocation.Real(Paths.At(OtherPki)) : Paths.PkiDirectory;
+        string[] files = [Path.Combine(pki, "apiserver.crt"), Path.Combine(node.KubeletPkiDirectory, KubeletClient)];
         return files.Where(File.Exists).FirstOrDefault(IsExpired) is { } file
             ? $"{file} has expired since the adoption: use `cpctl eject`"
             : null;
@@ -97,10 +114,13 @@ internal sealed class KubeadmFileTree(NodePaths node)
         }
     }
 
-    /// <summary>Deletes the files that would let kubeadm change the node, now that cpctl manages it. Their saved copies remain.</summary>
+    /// <summary>
+    /// Deletes the files that would let kubeadm change the node, unless another pod or unit uses them. Their saved copies remain.
+    /// </summary>
     public void Disarm()
     {
-        foreach (var file in AdminKeyFiles.Select(name => Path.Combine(node.KubernetesDirectory, name)).Where(File.Exists))
+        var files = AdminKeyFiles.Select(name => Path.Combine(node.KubernetesDirectory, name)).Where(File.Exists);
+        foreach (var file in new FileUsers(node).Unused(files))
             File.Delete(file);
     }
 
@@ -112,6 +132,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
         );
         foreach (var file in files.Where(file => Path.GetDirectoryName(file) != Paths.ManifestsDirectory))
             Copy(file, node.At(Paths.OnNode(file)));
+        CopyDirectoryOwners(Paths, node);
     }
 
     public void PlaceManifest(string component) => Copy(Paths.Manifest(component), node.Manifest(component));
@@ -121,21 +142,42 @@ internal sealed class KubeadmFileTree(NodePaths node)
         File.Exists(node.Manifest(component))
         && File.ReadAllText(node.Manifest(component)) == File.ReadAllText(LinkedManifest(component) ?? Paths.Manifest(component));
 
+    /// <summary>Deletes the tree after the node's return to kubeadm, and what cpctl needed only because of the node's layout.</summary>
     public void Delete()
     {
+        EtcdData.Unlink();
+        var tokenKey = Path.Combine(node.PkiDirectory, "sa.key");
+        if (Directory.Exists(Paths.At(OtherPki)) && File.Exists(tokenKey) && !File.Exists(Paths.At(node.OnNode(tokenKey))))
+            File.Delete(tokenKey);
         Discard();
         Directory.Move(Paths.Root, Partial);
         Discard();
     }
 
-    /// <summary>Copies a file with its mode, or a link as a link.</summary>
+    /// <summary>Copies the owners of the directories that the agent gives to root.</summary>
+    private static void CopyDirectoryOwners(NodePaths source, NodePaths target)
+    {
+        string[] directories = [source.KubernetesDirectory, source.ManifestsDirectory, source.PkiDirectory, source.EtcdPkiDirectory];
+        foreach (var directory in directories)
+            FileOwner.Copy(directory, FileLocation.Real(target.At(source.OnNode(directory))));
+    }
+
+    /// <summary>Copies a file with its mode and owner, or a link as a link.</summary>
     private static void Copy(string source, string target)
     {
         NodeDirectory.Ensure(Path.GetDirectoryName(target)!);
+
+        // The container runtime creates an empty directory in place of a missing file that a pod mounts.
+        if (Directory.Exists(target) && !FileLocation.IsLink(target))
+            Directory.Delete(target);
         if (new FileInfo(source).LinkTarget is { } link)
+        {
             AtomicLink.Point(target, link);
-        else
-            AtomicFile.Copy(source, target, File.GetUnixFileMode(source));
+            return;
+        }
+
+        AtomicFile.Copy(source, target, File.GetUnixFileMode(source));
+        FileOwner.Copy(source, target);
     }
 
     /// <summary>

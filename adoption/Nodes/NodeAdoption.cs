@@ -72,15 +72,17 @@ internal sealed class NodeAdoption(NodeTaskContext work)
         {
             if (!_originals.Exists)
             {
-                if (cluster is not null && KubeadmNode.Read(_paths, work.Services.Host).EtcdService is { } service)
+                var controlPlane = cluster is null ? null : KubeadmNode.Read(_paths, work.Services.Host);
+                if (controlPlane?.EtcdService is { } service)
                     await new EtcdServiceUnit(_paths, service.Unit).YieldAsync(cancellationToken);
-                await _originals.KeepOriginalsAsync(cancellationToken);
+                await _originals.KeepOriginalsAsync(controlPlane, cancellationToken);
             }
 
             work.Save(work.Task with { IsBegun = true });
             try
             {
                 await adopt();
+                _originals.EtcdData.Settle();
                 _originals.Disarm();
                 return;
             }
@@ -109,6 +111,8 @@ internal sealed class NodeAdoption(NodeTaskContext work)
 
     private async Task TakeOverAsync(ClusterAdminAccess cluster, CancellationToken cancellationToken)
     {
+        _originals.EtcdData.Link();
+
         // Skip this setup if the kubelet's environment file exists: it is written last, and from then on the agent owns the node's files.
         if (!File.Exists(_paths.KubeletEnvironmentFile))
             await WriteFilesAsync(cluster, cancellationToken);
@@ -127,6 +131,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
             _suspects,
             async token =>
             {
+                _originals.EtcdData.Take(work.Services.Host);
                 await KeepInServiceAsync(cluster, token);
 
                 // Stop kubeadm's etcd once its manifest is gone. Otherwise it fails requests for seconds, waiting for watches to end.

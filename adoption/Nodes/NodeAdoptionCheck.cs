@@ -2,15 +2,18 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Adoption.Access;
+using Cpctl.Agent.Slots;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Checks;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
+using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.Bootstrap.Preflight;
 using Cpctl.Bootstrap.Preflight.Checks;
 using Cpctl.Etcd.Client;
+using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Restore;
@@ -53,7 +56,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
             KubernetesVersion = task.Spec.Version,
         };
         var report = await PreflightRunner.OfAdoption(host, work.Cri, work.Services.Time).RunAsync(subject, cancellationToken);
-        List<string> problems = [.. report.Blocking.Select(Text), .. Machine(host)];
+        List<string> problems = [.. report.Blocking.Select(Text), .. Machine(host), .. Links(work.Paths)];
         List<string> losses = [.. report.Warnings.Where(finding => finding.Check == FirewallCheck.Definition.Name).Select(Text)];
         losses.AddRange([.. chosen.LeftOut, .. kubelet.Losses]);
         Kubelet(kubelet, problems, losses);
@@ -90,11 +93,12 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         if (node is not { ApiServer: { } server, Etcd: not null })
             yield break;
 
+        if (new AdoptedEtcdData(node.Paths).Obstacle(node.EtcdDataDirectory) is { } obstacle)
+            yield return obstacle;
+
         (string What, string? Value, string[] Taken)[] fixedValues =
         [
-            ("etcd's data directory", node.EtcdDataDirectory, [node.Paths.EtcdDataDirectory]),
             ("etcd's --wal-dir", node.Etcd.Flag("wal-dir"), []),
-            ("the directory of certificates", node.PkiDirectory, [node.Paths.PkiDirectory]),
             ("the API server's --etcd-servers", node.EtcdService is null ? server.Flag("etcd-servers") : null, [EtcdUrls.Local]),
             ("the API server's --etcd-servers-overrides", server.Flag("etcd-servers-overrides"), []),
             ("the API server's --secure-port", server.Flag("secure-port"), [$"{ComponentPorts.ApiServer}"]),
@@ -104,6 +108,14 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         foreach (var (what, value, taken) in fixedValues.Where(one => one.Value is not null && !one.Taken.Contains(one.Value)))
             yield return $"{what} is {value}, and cpctl needs {taken.FirstOrDefault("none")}";
     }
+
+    /// <summary>Finds links to certificates that the agent can't follow, because it mounts only /etc/kubernetes.</summary>
+    internal static IEnumerable<string> Links(NodePaths paths) =>
+        from link in new[] { paths.PkiDirectory, paths.EtcdPkiDirectory }
+        where FileLocation.IsLink(link)
+        let real = FileLocation.Real(link)
+        where !real.StartsWith($"{FileLocation.Real(paths.KubernetesDirectory)}/", StringComparison.Ordinal)
+        select $"{link} is a link to {real}, which the agent's pod can't follow: replace the link by a bind mount";
 
     private IEnumerable<string> Machine(IHost host)
     {
@@ -163,6 +175,13 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
                 problems.Add($"the node runs {what} {version}, and the spec has {wanted}: finish or undo the upgrade first");
         }
 
+        var spec = work.Task.Spec;
+        var identity = new NodeIdentity(work.Node.Name, work.Node.Ip, NodeRole.ControlPlane, origin.ClusterId, spec.ControlPlaneEndpoint!)
+        {
+            SecondIp = work.Node.SecondIp,
+        };
+        var rendered = NodePlaceholders.Fill(FirstNodeFiles.Of(spec, identity, work.Paths).Revision, identity, ApiServerSlots.First);
+        problems.AddRange(PodFileTrial.Problems(_node, spec, [.. rendered]));
         if (Fingerprint(Signers(_node, origin.ClusterId, work.Time)) != origin.Keys)
             problems.Add("its authorities, token key or encryption configuration differ from those of the first node");
     }

@@ -113,6 +113,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
         work.Report("replacing etcd");
         var grace = TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds);
         await RemoveAsync([ComponentNames.Etcd], grace, cancellationToken);
+        _tree.EtcdData.GiveBack();
         if (_tree.HasEtcdPod)
             await StartAsync(ComponentNames.Etcd, grace, cancellationToken);
         else if (service is not null)

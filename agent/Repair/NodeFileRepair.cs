@@ -258,10 +258,13 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
             paths.CredentialsDirectory,
             paths.EncryptionConfigDirectory,
             paths.RevisionsDirectory,
-            paths.EtcdDataDirectory,
         ];
         foreach (var directory in secret)
             _files.KeepAccess(directory, FileModes.SecretDirectory);
+
+        // Leave etcd's directory to an adoption that is under way: the installer's etcd may still run in it as another user.
+        if (!Directory.Exists(paths.NodeTaskDirectory))
+            _files.KeepAccess(paths.EtcdDataDirectory, FileModes.SecretDirectory);
 
         string[] open =
         [

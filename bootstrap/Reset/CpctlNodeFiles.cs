@@ -18,7 +18,7 @@ public static class CpctlNodeFiles
             paths.LocalKubeletKubeconfig,
             paths.AgentKubeconfig,
             paths.OperatorKubeconfig,
-            paths.PkiDirectory,
+            .. FileLocation.IsLink(paths.PkiDirectory) ? Contents(paths.PkiDirectory) : [paths.PkiDirectory],
             .. Contents(paths.EtcdDataDirectory),
             paths.BootstrapEtcdDataDirectory,
             paths.EncryptionConfigDirectory,

@@ -23,8 +23,8 @@ internal static unsafe partial class LaunchLibC
         var descriptor = Open(path, ReadWrite | CloseOnExec);
         if (descriptor < 0)
         {
-            var error = Marshal.GetLastPInvokeError();
-            return error == Enoent ? false : throw new IOException($"open {path}: {new Win32Exception(error).Message}");
+            var error = new Win32Exception(Marshal.GetLastPInvokeError());
+            return error.NativeErrorCode == Enoent ? false : throw new IOException($"open {path}: {error.Message}", error);
         }
 
         try

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Net;
 using System.Net.Sockets;
 
@@ -6,6 +7,8 @@ namespace Cpctl.Etcd.Launch;
 /// <summary>Waits for the previous etcd process to release its ports and its database.</summary>
 internal sealed class PreviousEtcdWaiter(TimeProvider time, TextWriter log)
 {
+    private const int Eacces = 13;
+
     /// <summary>
     /// The interval between checks whether the previous etcd has stopped. It is short because the node has no etcd meanwhile. One check
     /// costs 30 µs.
@@ -48,7 +51,15 @@ internal sealed class PreviousEtcdWaiter(TimeProvider time, TextWriter log)
                 return $"port {port} is in use";
         }
 
-        return LaunchLibC.IsLocked(database) ? $"{database} is locked" : null;
+        try
+        {
+            return LaunchLibC.IsLocked(database) ? $"{database} is locked" : null;
+        }
+        catch (IOException e) when (e.InnerException is Win32Exception { NativeErrorCode: Eacces })
+        {
+            // Keep waiting: an adoption gives the data to root only after the etcd of another user has stopped.
+            return $"{database} can't be opened: its directories and files must belong to root";
+        }
     }
 
     /// <summary>

@@ -79,7 +79,7 @@ public sealed class HandOverTests
         files.WriteRotatedKubelet(daysLeft: 40);
         var tree = new KubeadmFileTree(files.Paths);
 
-        await tree.KeepOriginalsAsync(TestContext.Current.CancellationToken);
+        await tree.KeepOriginalsAsync(controlPlane: null, TestContext.Current.CancellationToken);
 
         Assert.Null(tree.Obstacle(now.AddDays(39)));
         Assert.Contains("kubelet-client-current.pem has expired", tree.Obstacle(now.AddDays(41)), StringComparison.Ordinal);
