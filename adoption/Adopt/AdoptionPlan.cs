@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Cpctl.Adoption.Comparison;
 using Cpctl.Adoption.Tasks;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -25,6 +26,9 @@ public sealed record AdoptionPlan(
 {
     /// <summary>The kubelet settings that the ControlPlane lacks because they differ between nodes. NodePools keep them.</summary>
     public IReadOnlyList<KubeletGroup> Pools { get; init; } = [];
+
+    /// <summary>All that changes on this node, including <see cref="Flags"/>. Any other difference returns a node to kubeadm.</summary>
+    public IReadOnlyList<NodeDifference> Differences { get; init; } = [];
 
     /// <summary>The initial progress record of the adoption; null if the adoption is refused.</summary>
     internal AdoptionRecord? Record { get; init; }

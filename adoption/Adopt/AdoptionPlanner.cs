@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Adoption.Access;
+using Cpctl.Adoption.Comparison;
 using Cpctl.Adoption.Doctor;
 using Cpctl.Adoption.Nodes;
 using Cpctl.Adoption.Tasks;
@@ -163,11 +164,16 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
             [DataProtectionRules.Backup.Name, DataProtectionRules.Encryption.Name],
             cancellationToken
         );
+        var differences = await new NodeTaskComparison(work, cluster).ExpectedAsync(check.PoolKubelet, refusals, cancellationToken);
         return new AdoptionPlan(
             [.. members.Select(member => member.Name)],
             [.. workers.Select(worker => worker.Name)],
             ClusterConfigReader.Document(fields),
-            AdoptionRules.Flags(node.Manifests, pods),
+            [
+                .. from one in differences
+                where one is { Kind: NodeDifference.Flag, Component: not ComponentNames.Kubelet }
+                select new FlagChange(one.Component, one.Name, one.Before, one.After),
+            ],
             [.. check.Losses ?? [], .. AdoptionRules.MovedAddresses(members, nodes)],
             [
                 .. doctor.Findings.Where(one => one.Severity < Severity.Notice).Select(one => one.What),
@@ -179,6 +185,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
         )
         {
             Pools = pools,
+            Differences = differences,
             Record = refusals.Count == 0 ? record : null,
         };
     }

@@ -4,30 +4,16 @@ using Cpctl.Adoption.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
-using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Observation;
 using Cpctl.NodeLocal;
 using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions.History;
 
 namespace Cpctl.Adoption.Adopt;
 
 /// <summary>Decides from etcd's members and the Nodes whether a cluster can be adopted, and in which order. Pure.</summary>
 internal static class AdoptionRules
 {
-    /// <summary>The flags that cpctl's etcd launcher (a wrapper that starts etcd) reads, or adds to etcd's command line.</summary>
-    private static readonly string[] OfLauncher =
-    [
-        "library-path",
-        "identity",
-        "wait-ports",
-        "name",
-        "initial-advertise-peer-urls",
-        "initial-cluster",
-        "initial-cluster-state",
-    ];
-
     /// <summary>
     /// Lists the nodes that run etcd members. The local node comes first, so that a failed adoption fails where the user is logged in.
     /// </summary>
@@ -96,34 +82,6 @@ internal static class AdoptionRules
         join node in nodes on member.Name equals node.Metadata.Name
         where Addresses(node).Any() && !Addresses(node).Contains(member.Ip, StringComparer.Ordinal)
         select $"the address {Addresses(node).First()} of Node {member.Name}: it becomes {member.Ip}, that of its etcd member";
-
-    /// <summary>Compares the flags of kubeadm's pods with those of cpctl's. Values that look like passwords are hidden.</summary>
-    public static IReadOnlyList<FlagChange> Flags(
-        IReadOnlyList<StaticPodManifestFile> before,
-        IReadOnlyList<StaticPodManifestFile> after
-    ) =>
-        [
-            .. from component in ComponentPod.Components
-            let old = StaticPodManifestFile.PodOf(before, component)!.Flags
-            let next = StaticPodManifestFile.PodOf(after, component)!.Flags
-            from flag in old.Concat(next).Select(values => values.Key).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)
-            where !old[flag].SequenceEqual(next[flag], StringComparer.Ordinal)
-            where component != ComponentNames.Etcd || !OfLauncher.Contains(flag, StringComparer.Ordinal)
-            select new FlagChange(component, flag, Shown(old, flag), Shown(next, flag)),
-        ];
-
-    private static string? Shown(ILookup<string, string> flags, string flag) =>
-        !flags.Contains(flag) ? null
-        : flags[flag].Any(value => SensitiveValues.Is(flag, value)) ? SensitiveValues.Hidden
-        : string.Join(' ', flags[flag]);
-
-    /// <summary>Finds a member's Node by name, or else by peer address: installers name their members etcd1, etcd2 and so on.</summary>
-    private static KubeNode? NodeOf(ObservedMember member, IReadOnlyList<KubeNode> nodes) =>
-        nodes.FirstOrDefault(node => node.Metadata.Name == member.Info.Name)
-        ?? nodes.FirstOrDefault(node =>
-            NodeLabels.IsControlPlane(node.Metadata.Labels)
-            && Addresses(node).Any(address => address == ClusterAdminAccess.AddressOf(member.Info))
-        );
 
     private static string? Refusal(ObservedMember member, KubeNode? node) =>
         node is null

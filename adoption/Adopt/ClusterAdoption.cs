@@ -97,7 +97,7 @@ public sealed class ClusterAdoption(
 
         foreach (var line in skipped)
             dialog.Warn($"{line}. Run `cpctl adopt start` again later.");
-        return Closing(members.Length + workers.Count);
+        return tasks.ComparisonText + Closing(members.Length + workers.Count);
     }
 
     private static CpctlException Refused(IEnumerable<string> reasons, string remedy = "Correct this, then run the same command again.") =>
@@ -254,7 +254,7 @@ public sealed class ClusterAdoption(
             var task = TaskFor(node, NodeTaskKind.Adopt);
             return node.IsWorker
                 ? await JoinAsync(cluster, tasks, task, report, cancellationToken)
-                : (await tasks.RunAsync(task, report, cancellationToken)).Problem
+                : (await ComparedNodeTask.RunAsync(cluster, tasks, task, report, cancellationToken)).Problem
                     ?? await UnreachableAsync(cluster, tasks, node, report, cancellationToken);
         }
 
@@ -318,7 +318,7 @@ public sealed class ClusterAdoption(
         );
         var pin = SignerSet.TryLoad(_services.Paths)!.Cluster.Active.Pin;
         var join = new JoinArguments(task.Spec.ControlPlaneEndpoint!, token.Value, pin.Value, node.Name, node.Ip, IsWorker: true);
-        var result = await tasks.RunAsync(task with { Join = join }, report, cancellationToken);
+        var result = await ComparedNodeTask.RunAsync(cluster, tasks, task with { Join = join }, report, cancellationToken);
         await cluster.RetryAsync(() => tokens.DeleteAsync(token.Value, cancellationToken), cancellationToken);
 
         // If the join failed, delete the ControlPlaneNode, so that the worker counts as a kubeadm node and not as one whose agent is down.

@@ -41,12 +41,12 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
                 return "cpctl does not manage this cluster. Nothing to do.\n";
 
             var record = isResumed ? stored! : await PlanAsync(cluster, stored, cancellationToken);
-            if (dryRun)
-                return $"{Text(record)}\n{Yaml.Write(record.Kubeadm!.Cluster)}";
-            if (!isResumed && !isConfirmed)
-                dialog.Confirm(Text(record));
-
             var tasks = new NodeTaskRunner(_services, cluster);
+            if (dryRun)
+                return $"{await TextAsync()}\n{Yaml.Write(record.Kubeadm!.Cluster)}";
+            if (!isResumed && !isConfirmed)
+                dialog.Confirm(await TextAsync());
+
             var back = new ClusterReturnToKubeadm(cluster, tasks, record);
             await Step.RunAllAsync(
                 dialog,
@@ -60,7 +60,17 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
                 ],
                 cancellationToken
             );
-            return "The cluster is kubeadm's.\n" + (_bundle is null ? "" : $"The cluster as it was before is in {_bundle}.\n");
+            return $"{tasks.ComparisonText}The cluster is kubeadm's.\n"
+                + (_bundle is null ? "" : $"The cluster as it was before is in {_bundle}.\n");
+
+            async Task<string> TextAsync()
+            {
+                if (isResumed || record.ControlPlane.FirstOrDefault(node => node.Name == tasks.Own) is not { } own)
+                    return Text(record);
+
+                using var work = new NodeTaskContext(record.TaskFor(own, NodeTaskKind.CheckEjection), _services, _ => { });
+                return await new KubeadmFileGenerator(work).DifferencesAsync(cluster, cancellationToken) + Text(record);
+            }
         });
 
     /// <summary>Lists the reasons why the cluster can't be ejected to kubeadm in its current state. Pure.</summary>

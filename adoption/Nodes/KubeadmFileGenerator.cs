@@ -1,4 +1,7 @@
 using System.Text.Json.Nodes;
+using Cpctl.Adoption.Access;
+using Cpctl.Adoption.Comparison;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Kubeadm;
@@ -103,13 +106,15 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
     }
 
     /// <summary>Generates kubeadm's files unless they exist. They can't be regenerated once the ejection has changed the node.</summary>
-    public async Task PrepareAsync(CancellationToken cancellationToken)
+    public async Task PrepareAsync(ClusterAdminAccess? cluster, CancellationToken cancellationToken)
     {
         if (IsPrepared)
             return;
 
         work.Report("generating kubeadm's files");
-        await BuildAsync(cancellationToken);
+        var before = await new NodeTaskComparison(work, cluster).BeforeAsync(cancellationToken);
+        var predicted = NodePrediction.OfKubeadm(before, work.Task.Spec, await BuildAsync(cancellationToken), UnitFlags);
+        work.Save(work.Task with { Before = before, Predicted = predicted });
         await _tree.CompleteAsync(cancellationToken);
     }
 
@@ -122,6 +127,30 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
         if (File.Exists(file) && !File.Exists($"{file}.before-cpctl"))
             AtomicFile.Copy(file, $"{file}.before-cpctl", FileModes.Secret);
         AtomicFile.Copy(_tree.Paths.KubeletConfigFile, file, FileModes.Secret);
+    }
+
+    /// <summary>Generates kubeadm's files as a test, and describes how they would change this control-plane node.</summary>
+    public async Task<string> DifferencesAsync(ClusterAdminAccess cluster, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (await MachineAsync(cancellationToken) is [_, ..] problems)
+                throw new InvalidDataException(string.Join("; ", problems));
+
+            var before = await new NodeTaskComparison(work, cluster).BeforeAsync(cancellationToken);
+            var predicted = NodePrediction.OfKubeadm(before, work.Task.Spec, await BuildAsync(cancellationToken), UnitFlags);
+            return $"These change on {work.Node.Name}, and likewise on the others. Any other difference stops the ejection:\n"
+                + string.Concat(NodeComparison.Expected(before, predicted).Select(difference => $"  {difference}\n"));
+        }
+        catch (Exception e) when (e is InvalidDataException or IOException or CpctlException)
+        {
+            // Do not fail here: the ejection itself refuses this node for the same reason, together with the other nodes.
+            return $"What changes on {work.Node.Name} can't be predicted: {e.Message}\n";
+        }
+        finally
+        {
+            _tree.Discard();
+        }
     }
 
     private async Task<List<string>> MachineAsync(CancellationToken cancellationToken)

@@ -70,8 +70,10 @@ internal sealed class NodeAdoption(NodeTaskContext work)
     {
         if (work.Task.Failure is null)
         {
+            var comparison = new NodeTaskComparison(work, cluster);
             if (!_originals.Exists)
             {
+                work.Save(work.Task with { Before = await comparison.BeforeAsync(cancellationToken) });
                 var controlPlane = cluster is null ? null : KubeadmNode.Read(_paths, work.Services.Host);
                 if (controlPlane?.EtcdService is { } service)
                     await new EtcdServiceUnit(_paths, service.Unit).YieldAsync(cancellationToken);
@@ -82,6 +84,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
             try
             {
                 await adopt();
+                await comparison.RequireAdoptedAsync(cancellationToken);
                 _originals.EtcdData.Settle();
                 _originals.Disarm();
                 return;

@@ -51,7 +51,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
         async Task BeginAsync()
         {
             if (work.Task.Action == NodeTaskKind.Eject)
-                await new KubeadmFileGenerator(work).PrepareAsync(cancellationToken);
+                await new KubeadmFileGenerator(work).PrepareAsync(cluster, cancellationToken);
             else if (!work.Task.IsBegun && _tree.Obstacle(work.Time.GetUtcNow()) is { } obstacle)
                 throw new InvalidDataException(obstacle);
             work.Save(work.Task with { IsBegun = true });

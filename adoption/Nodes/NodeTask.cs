@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using Cpctl.Adoption.Comparison;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Join;
@@ -42,6 +43,12 @@ internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget N
 
     /// <summary>Why the adoption failed, in which case the node is being rolled back to kubeadm's files.</summary>
     public string? Failure { get; init; }
+
+    /// <summary>How the node behaved before its first change; null if an earlier task made that change.</summary>
+    public NodeBehavior? Before { get; init; }
+
+    /// <summary>How an ejected node should behave with the files that kubeadm has generated.</summary>
+    public NodeBehavior? Predicted { get; init; }
 
     /// <summary>Whether the task changes nothing, apart from pulling images.</summary>
     [JsonIgnore]
@@ -96,4 +103,7 @@ internal sealed record NodeTaskResult(string Id, string? Problem)
     public string? PoolKubelet { get; init; }
 
     public string? RuntimeSocket { get; init; }
+
+    /// <summary>Whether the task has compared the node with its earlier state.</summary>
+    public bool IsCompared { get; init; }
 }

@@ -166,10 +166,16 @@ public sealed class TaskSystemdUnit(NodeServices services)
                 return await new KubeadmFileGenerator(work).CheckAsync(cancellationToken);
             case NodeTaskKind.Adopt:
                 await new NodeAdoption(work).RunAsync(cancellationToken);
-                return new(work.Task.Id, work.Task.Failure is { } failure ? $"{failure}\nThe node runs kubeadm's files again." : null);
+                return new(work.Task.Id, work.Task.Failure is { } failure ? $"{failure}\nThe node runs kubeadm's files again." : null)
+                {
+                    IsCompared = work.Task.Before is not null,
+                };
             default:
                 await new NodeReturnToKubeadm(work).RunAsync(cancellationToken);
-                return new(work.Task.Id, Problem: null);
+                return new(work.Task.Id, await NodeTaskComparison.EjectedAsync(work, cancellationToken))
+                {
+                    IsCompared = work.Task.Before is not null,
+                };
         }
     }
 }

@@ -77,6 +77,10 @@ internal sealed record AdoptionRecord(AdoptionOperation Kind, JsonObject Spec, I
     public NodeTask TaskFor(NodeTaskTarget node, NodeTaskKind action)
     {
         var spec = node.IsWorker ? Only(Spec, name => !OfControlPlane.Contains(name, StringComparer.Ordinal)) : Spec;
+
+        // A worker's kubelet gets the API server's feature gates, so its task needs them to predict the kubelet's settings.
+        if (node.IsWorker && Spec["apiServer"]?["featureGates"] is JsonObject { Count: > 0 } gates)
+            spec["apiServer"] = new JsonObject { ["featureGates"] = gates.DeepClone() };
         return new(RandomNumberGenerator.GetHexString(8, lowercase: true), action, node, spec, [.. ControlPlane.Select(one => one.Ip)])
         {
             Origin = node.IsWorker ? null : Origin,

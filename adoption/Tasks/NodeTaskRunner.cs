@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Cpctl.Adoption.Access;
 using Cpctl.Adoption.Nodes;
@@ -18,6 +19,13 @@ internal sealed class NodeTaskRunner(NodeServices services, ClusterAdminAccess c
 {
     /// <summary>How many nodes are checked at a time.</summary>
     private const int Parallel = 10;
+
+    /// <summary>The nodes that were compared with their earlier state, and had only the predicted differences.</summary>
+    public ConcurrentQueue<string> Compared { get; } = new();
+
+    /// <summary>The line of the closing message about <see cref="Compared"/>.</summary>
+    public string ComparisonText =>
+        Compared.IsEmpty ? "" : $"The comparison is empty for {string.Join(", ", Compared)}: nothing changed but what was planned.\n";
 
     /// <summary>The name of the node on which the command runs.</summary>
     public string Own { get; } = NodeIdentity.TryLoad(services.Paths)?.Name ?? KubeadmNode.Read(services.Paths, services.Host).Name;

@@ -8,7 +8,7 @@ using Cpctl.KubeClient;
 namespace Cpctl.Agent.Certificates;
 
 /// <summary>Reads the certificate that a server presents, which may differ from the one in its file.</summary>
-internal sealed class ServedCertificateReader(string address, Func<string, int?> portOf, TimeProvider time)
+public sealed class ServedCertificateReader(string address, Func<string, int?> portOf, TimeProvider time)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
 
@@ -25,13 +25,16 @@ internal sealed class ServedCertificateReader(string address, Func<string, int?>
         };
 
     /// <inheritdoc cref="ServedFingerprint"/>
-    public async Task<string?> FingerprintAsync(string name, CancellationToken cancellationToken)
-    {
-        if (portOf(name) is not { } port)
-            return null;
+    public async Task<string?> FingerprintAsync(string name, CancellationToken cancellationToken) =>
+        portOf(name) is { } port && await ReadAsync(address, port, time, cancellationToken) is { } certificate
+            ? Convert.ToHexStringLower(SHA256.HashData(certificate))
+            : null;
 
+    /// <summary>Returns the certificate that a port serves, in DER; null if it serves none.</summary>
+    public static async Task<byte[]?> ReadAsync(string address, int port, TimeProvider time, CancellationToken cancellationToken)
+    {
         using var limit = new TimeoutToken(Limit, time, cancellationToken);
-        string? fingerprint = null;
+        byte[]? certificate = null;
         try
         {
             using var client = new TcpClient();
@@ -42,10 +45,10 @@ internal sealed class ServedCertificateReader(string address, Func<string, int?>
                 {
                     TargetHost = address,
 
-                    // The certificate is only compared with the file and no data is sent, so it need not be trusted.
+                    // The certificate is only compared and no data is sent, so it need not be trusted.
                     RemoteCertificateValidationCallback = (_, served, _, _) =>
                     {
-                        fingerprint = served is null ? null : Convert.ToHexStringLower(SHA256.HashData(served.GetRawCertData()));
+                        certificate = served?.GetRawCertData();
                         return true;
                     },
                 },
@@ -60,6 +63,6 @@ internal sealed class ServedCertificateReader(string address, Func<string, int?>
             // Ignore the failed handshake: etcd aborts it for lack of a client certificate, but has already sent the server certificate.
         }
 
-        return fingerprint;
+        return certificate;
     }
 }

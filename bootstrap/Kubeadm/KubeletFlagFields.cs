@@ -53,7 +53,7 @@ public static class KubeletFlagFields
     public static bool Has(string flag) => Fields.ContainsKey(Key(flag));
 
     /// <summary>Returns the configuration with the flags' values. A flag replaces its field, except that feature gates add up.</summary>
-    internal static JsonObject Apply(JsonObject configuration, ILookup<string, string> flags)
+    public static JsonObject Apply(JsonObject configuration, ILookup<string, string> flags)
     {
         foreach (var flag in flags.Where(flag => Has(flag.Key)))
         {

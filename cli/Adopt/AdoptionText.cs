@@ -1,5 +1,6 @@
 using System.Text;
 using Cpctl.Adoption.Adopt;
+using Cpctl.Adoption.Comparison;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Text;
 using Cpctl.StaticPods.Revisions.History;
@@ -25,6 +26,12 @@ internal static class AdoptionText
         );
         foreach (var component in plan.Flags.GroupBy(change => change.Component, StringComparer.Ordinal))
             Section($"Flags of {component.Key}", component.SelectMany(Lines));
+        Section(
+            "The kubelet, certificates and listeners (any difference that is not shown returns a node to kubeadm)",
+            from one in plan.Differences
+            where one is not { Kind: NodeDifference.Flag, Component: not ComponentNames.Kubelet }
+            select $"{one}"
+        );
         Section("Left out", plan.LeftOut);
         Section("Risks", plan.Risks);
         Section("Refused", plan.Refusals);

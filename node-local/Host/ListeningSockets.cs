@@ -1,10 +1,18 @@
 using System.Globalization;
+using System.Net;
 
 namespace Cpctl.NodeLocal.Host;
 
 /// <summary>Reads the kernel's socket tables and, as far as permissions allow, finds the process behind each listening port.</summary>
-internal static class ListeningSockets
+public static class ListeningSockets
 {
+    /// <summary>The addresses on which a process listens in this network namespace.</summary>
+    public static IReadOnlyList<IPEndPoint> Of(string proc, int processId)
+    {
+        var own = SocketsOf(Path.Combine(proc, processId.ToString(CultureInfo.InvariantCulture))).ToHashSet(StringComparer.Ordinal);
+        return [.. TcpListeners.Addresses(proc).Where(socket => own.Contains(socket.Inode)).Select(socket => socket.Address)];
+    }
+
     public static IReadOnlyList<ListeningPort> Read(string proc)
     {
         var sockets = TcpListeners.Read(proc).DistinctBy(socket => socket.Port).OrderBy(socket => socket.Port).ToList();

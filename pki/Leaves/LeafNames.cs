@@ -7,8 +7,15 @@ namespace Cpctl.Pki.Leaves;
 /// Normalizes subject alternative names so that two sets can be compared. Anything that is not an IP address in Kubernetes' syntax is a DNS
 /// name.
 /// </summary>
-internal static class LeafNames
+public static class LeafNames
 {
+    /// <summary>Returns the names of a certificate in DER, or of the first certificate in PEM.</summary>
+    public static IReadOnlySet<string> Of(byte[] certificate)
+    {
+        using var parsed = X509CertificateLoader.LoadCertificate(certificate);
+        return Of(parsed);
+    }
+
     internal static X509Extension ToExtension(IEnumerable<string> names)
     {
         var builder = new SubjectAlternativeNameBuilder();

@@ -7,7 +7,6 @@ using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Observation;
 using Cpctl.NodeLocal.Tests.Host;
-using Cpctl.StaticPods.Revisions.History;
 
 namespace Cpctl.Adoption.Tests.Adopt;
 
@@ -95,19 +94,6 @@ public sealed class AdoptionRulesTests : IDisposable
 
         Assert.Equal([new NodeTaskTarget("w9", "10.0.0.9", IsWorker: true)], able);
         Assert.Equal(["no agent goes to w7 now: the Node is not Ready", "no agent goes to w8 now: cpctl runs only on Linux"], skipped);
-    }
-
-    [Fact]
-    public void Flags_ThatChange_AreListedWithoutPasswords()
-    {
-        _cluster.Files.WriteManifest("kube-scheduler", "--v=2", "--profiling=false", "--some-password=hunter2");
-        var before = StaticPodManifestFile.ReadAll(_cluster.Files.Paths);
-        _cluster.Files.WriteManifest("kube-scheduler", "--v=3", "--profiling=false");
-
-        Assert.Equal(
-            [new("kube-scheduler", "some-password", SensitiveValues.Hidden, null), new FlagChange("kube-scheduler", "v", "2", "3")],
-            AdoptionRules.Flags(before, StaticPodManifestFile.ReadAll(_cluster.Files.Paths))
-        );
     }
 
     [Theory]

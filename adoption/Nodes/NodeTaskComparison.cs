@@ -1,0 +1,86 @@
+using Cpctl.Adoption.Access;
+using Cpctl.Adoption.Comparison;
+using Cpctl.Agent.LocalApi;
+using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Host;
+using Cpctl.StaticPods.Rendering;
+
+namespace Cpctl.Adoption.Nodes;
+
+/// <summary>Observes a task's node before its first change, and compares it when it is healthy again.</summary>
+/// <param name="cluster">Null on a worker.</param>
+internal sealed class NodeTaskComparison(NodeTaskContext work, ClusterAdminAccess? cluster)
+{
+    private readonly NodeObserver _observer = new(work.Services, work.Node.Name, work.Node.Ip, cluster?.Api);
+
+    public async Task<NodeBehavior> BeforeAsync(CancellationToken cancellationToken)
+    {
+        var before = await _observer.BeforeAsync(cancellationToken);
+        if (!before.HasConfigz)
+            work.Report("the kubelet's /configz can't be read, so its files and flags are compared");
+        return before;
+    }
+
+    /// <summary>Lists what an adoption changes on this node, or adds a refusal if the node can't be observed.</summary>
+    /// <param name="pool">The kubelet settings of the node's pool; null for none.</param>
+    public async Task<IReadOnlyList<NodeDifference>> ExpectedAsync(string? pool, List<string> refusals, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var before = await BeforeAsync(cancellationToken);
+            return NodeComparison.Expected(before, OfAdoption(before, pool));
+        }
+        catch (InvalidDataException e)
+        {
+            refusals.Add(e.Message);
+            return [];
+        }
+    }
+
+    private NodeBehavior OfAdoption(NodeBehavior before, string? pool)
+    {
+        var (node, spec, paths) = (work.Node, work.Task.Spec, work.Paths);
+        var role = node.IsWorker ? NodeRole.Worker : NodeRole.ControlPlane;
+        var identity = new NodeIdentity(node.Name, node.Ip, role, Guid.Empty, spec.ControlPlaneEndpoint!, paths.OnNode(paths.RuntimeSocket))
+        {
+            SecondIp = node.SecondIp,
+            ResolverFile = HostResolvConf.KubeletFile(paths),
+        };
+        return NodePrediction.OfCpctl(before, spec, identity, PoolKubelet.Read(pool));
+    }
+
+    /// <summary>Compares an adopted node, unless an earlier task has already changed it.</summary>
+    /// <exception cref="InvalidDataException">The node differs in a way that was not predicted.</exception>
+    public async Task RequireAdoptedAsync(CancellationToken cancellationToken)
+    {
+        if (work.Task.Before is not { } before)
+            return;
+
+        // A worker that is adopted later may have come into a pool of the user's.
+        using var agent = new AgentSocketClient(work.Paths);
+        var pool = work.Task.PoolKubelet ?? (await agent.StatusAsync(cancellationToken)).Node.Spec.PoolKubelet;
+        if (await CompareAsync(before, OfAdoption(before, pool), cancellationToken) is { } problem)
+            throw new InvalidDataException(problem);
+    }
+
+    /// <summary>Compares an ejected node. The node stays with kubeadm in any case: its agent and cpctl's keys are gone.</summary>
+    /// <returns>The differences that were not predicted; null if there is none, or if the task has not observed the node.</returns>
+    public static async Task<string?> EjectedAsync(NodeTaskContext work, CancellationToken cancellationToken)
+    {
+        if (work.Task is not { Before: { } before, Predicted: { } predicted })
+            return null;
+
+        using var cluster = work.Node.IsWorker
+            ? null
+            : await ClusterAdminAccess.OpenAsync(work.Services, work.Task.Servers, cancellationToken);
+        return await new NodeTaskComparison(work, cluster).CompareAsync(before, predicted, cancellationToken) is { } problem
+            ? $"{problem}\nThe node runs kubeadm's files: correct them there, or accept these differences by continuing."
+            : null;
+    }
+
+    private Task<string?> CompareAsync(NodeBehavior before, NodeBehavior predicted, CancellationToken cancellationToken)
+    {
+        work.Report("comparing the node with its earlier state");
+        return _observer.CompareAsync(before, predicted, cancellationToken);
+    }
+}
