@@ -10,6 +10,8 @@ namespace Cpctl.Adoption.Doctor;
 /// <summary>Reports certificates that expire soon (earliest first), and the defects that <c>cpctl certs inspect</c> finds. Pure.</summary>
 internal static class CertificateRules
 {
+    private const string Renew = "Run `cpctl certs renew --kubeadm` on each control-plane node, or once with --cluster-file.";
+
     /// <summary>
     /// How long before expiry a manual renewal is due. A fraction of the lifetime would not work, because older kubeadm releases give every
     /// certificate the start date of its CA.
@@ -95,6 +97,8 @@ internal static class CertificateRules
         file.File.Renewer switch
         {
             _ when First(file)?.NotBefore > facts.Now => "Compare this machine's clock with the right time: `timedatectl`.",
+            CertificateRenewer.Kubelet or CertificateRenewer.KubeletByHand when First(file)?.NotAfter < facts.Now => Renew,
+            CertificateRenewer.Kubeadm when First(file)?.NotAfter < facts.Now + ManualLead => Renew,
             CertificateRenewer.Agent =>
                 "Run `cpctl certs renew`, and read in the log of cpctl-agent why it has not renewed the certificate.",
             CertificateRenewer.Rotation => facts.Remedy(
@@ -104,11 +108,11 @@ internal static class CertificateRules
             ),
             CertificateRenewer.Kubelet =>
                 "Read in `journalctl -u kubelet` why the kubelet does not renew it, and look for pending requests with "
-                    + "`kubectl get csr`. Replace an expired kubelet.conf with `kubeadm kubeconfig user`.",
-            CertificateRenewer.KubeletByHand => "Write a new kubelet.conf with `kubeadm kubeconfig user` if it has expired. Then run "
-                + "`kubeadm init phase kubelet-finalize all`, so that the kubelet renews it from now on.",
-            CertificateRenewer.Issuer =>
-                "kubeadm can't renew this certificate: have its authority issue a new one, and restart the pod that uses it.",
+                    + "`kubectl get csr`.",
+            CertificateRenewer.KubeletByHand =>
+                "Run `kubeadm init phase kubelet-finalize all`, so that the kubelet renews it from now on.",
+            CertificateRenewer.Issuer => "If its CA's key is on this node, run `cpctl certs renew --kubeadm`. "
+                + "Otherwise have its authority issue a new one, and restart what uses it.",
             _ when First(file) is null || file.Inspection.Certificates[0].HasItsKey == false =>
                 "Move the file and its key away, and run `kubeadm init phase "
                     + (

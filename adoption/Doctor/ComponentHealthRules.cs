@@ -75,7 +75,7 @@ internal static class ComponentHealthRules
     }
 
     private static IEnumerable<string> Expected(DoctorObservations facts) =>
-        ComponentPod.Components.Where(component => component != ComponentNames.Etcd || facts.Node.Kubeadm is not { HasExternalEtcd: true });
+        ComponentPod.Components.Where(component => component != ComponentNames.Etcd || facts.Node.HasEtcdPod);
 
     private static IEnumerable<Finding> OfManifests(DoctorObservations facts)
     {

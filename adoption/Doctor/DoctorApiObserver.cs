@@ -20,6 +20,9 @@ internal sealed class DoctorApiObserver(DoctorNode node, ObservationDeadline dea
     private KubernetesClient? _api;
     private string? _endpointProblem;
 
+    /// <summary>The client that has reached the API, once the observations have Nodes.</summary>
+    public KubernetesClient Client => _api!;
+
     public async Task<ApiObservations> ObserveAsync()
     {
         var version = await deadline.ObserveAsync("the API", ConnectAsync);
@@ -28,6 +31,10 @@ internal sealed class DoctorApiObserver(DoctorNode node, ObservationDeadline dea
         var removed = ReadAsync("the use of APIs", (api, token) =>
             new RemovedApiUsageFinder(api).ReadUsedAsync(version.Value!.Minor, token)
         );
+        var requests = ReadAsync("certificate requests", (api, token) =>
+            api.GetObjectAsync("/apis/certificates.k8s.io/v1/certificatesigningrequests", token)
+        );
+        var apis = ReadAsync("APIServices", (api, token) => api.GetObjectAsync("/apis/apiregistration.k8s.io/v1/apiservices", token));
         var own = node.Kubeadm is null ? await ReadAsync("the ControlPlane", OwnAsync) : null;
         return new ApiObservations
         {
@@ -36,6 +43,8 @@ internal sealed class DoctorApiObserver(DoctorNode node, ObservationDeadline dea
             Nodes = await nodes,
             Pods = await pods,
             RemovedApis = await removed,
+            CertificateRequests = await requests,
+            ApiServices = await apis,
             Own = own,
         };
 

@@ -5,7 +5,11 @@ public static class DoctorChecks
 {
     internal static IReadOnlyList<DoctorCheck> Definitions { get; } =
     [
+        MachineRules.Kubelet,
+        MachineRules.Address,
+        MachineRules.Host,
         CertificateRules.Certificates,
+        ApiObjectRules.CertificateRequests,
         EtcdMemberRules.EtcdMembers,
         EtcdMemberRules.EtcdAlarms,
         EtcdStorageRules.EtcdSize,
@@ -13,6 +17,7 @@ public static class DoctorChecks
         EtcdStorageRules.EtcdDisk,
         EtcdStorageRules.EtcdRelease,
         ComponentHealthRules.Api,
+        ApiObjectRules.ApiServices,
         ComponentHealthRules.Components,
         ComponentHealthRules.Manifests,
         FlagDriftRule.Flags,

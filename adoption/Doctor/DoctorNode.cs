@@ -17,6 +17,9 @@ internal sealed record DoctorNode(NodePaths Paths, string Name, IReadOnlyList<St
 {
     public ComponentPod? ApiServer => StaticPodManifestFile.PodOf(Manifests, ComponentNames.ApiServer);
 
+    /// <summary>Whether etcd runs in static pods, and neither as a service nor on other machines.</summary>
+    public bool HasEtcdPod => Kubeadm is null or { HasExternalEtcd: false, EtcdService: null };
+
     /// <exception cref="CpctlException">Exit code 2: not run as root, or not on a control-plane node.</exception>
     public static DoctorNode Read(NodeServices services)
     {
@@ -50,7 +53,7 @@ internal sealed record DoctorNode(NodePaths Paths, string Name, IReadOnlyList<St
             ?.Provider
         ?? EncryptionProviderEntry.NoEncryption;
 
-    private static CpctlException Refusal(string why) =>
+    public static CpctlException Refusal(string why) =>
         new(
             ExitCode.BadInput,
             "this machine can't be examined",

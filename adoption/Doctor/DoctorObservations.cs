@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Checks;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Kubeadm;
@@ -23,6 +24,9 @@ internal sealed record DoctorObservations
 
     public required EtcdFacts Etcd { get; init; }
 
+    /// <summary>What was found on the machines of all nodes.</summary>
+    public IReadOnlyList<Finding> Machines { get; init; } = [];
+
     /// <summary>Returns the advice for kubeadm on a kubeadm node, and the advice for cpctl on a cpctl node.</summary>
     public string Remedy(string kubeadm, string cpctl) => Node.Kubeadm is null ? cpctl : kubeadm;
 }
@@ -41,6 +45,10 @@ internal sealed record ApiObservations
     public required ObservationResult<IReadOnlyList<ComponentPod>> Pods { get; init; }
 
     public required ObservationResult<IReadOnlyList<RemovedApiUsage>> RemovedApis { get; init; }
+
+    public required ObservationResult<JsonObject> CertificateRequests { get; init; }
+
+    public required ObservationResult<JsonObject> ApiServices { get; init; }
 
     /// <summary>The ControlPlane and the ControlPlaneNodes; null on a kubeadm node.</summary>
     public ObservationResult<CpctlApiObjects>? Own { get; init; }

@@ -1,5 +1,9 @@
+using Cpctl.Api.Contract.Checks;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.KubeClient;
+using Cpctl.KubeClient.Http;
+using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
 
 namespace Cpctl.Adoption.Doctor;
@@ -9,8 +13,20 @@ namespace Cpctl.Adoption.Doctor;
 /// </summary>
 public sealed class DoctorRun(NodeServices services, StaleStatusCheck staleness)
 {
-    /// <summary>The deadline for observations. The command ends within five seconds, one of which is for start-up and output.</summary>
+    /// <summary>How many other machines are examined at a time.</summary>
+    private const int BatchSize = 10;
+
+    /// <summary>The deadline for this node's observations. With start-up and output, they end within five seconds.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4);
+
+    /// <summary>The deadline for another machine, whose pod may have to pull its image.</summary>
+    private static readonly TimeSpan MachineLimit = TimeSpan.FromMinutes(1);
+
+    /// <summary>Whether this machine is examined. An adoption has its own checks of the machines.</summary>
+    public bool ExaminesMachine { get; init; }
+
+    /// <summary>Returns the findings of <see cref="RunOnMachineAsync"/> on the named node; null to examine no other machine.</summary>
+    public Func<KubernetesClient, string, CancellationToken, Task<IReadOnlyList<Finding>>>? ExamineOther { get; init; }
 
     /// <param name="ignored">The checks whose findings are downgraded to notices.</param>
     /// <exception cref="Cpctl.Api.Contract.CpctlException">Exit code 2: not run as root, or not on a control-plane node.</exception>
@@ -22,6 +38,7 @@ public sealed class DoctorRun(NodeServices services, StaleStatusCheck staleness)
         using var etcdObserver = new EtcdObserver(node, deadline);
         var api = apiObserver.ObserveAsync();
         var etcd = etcdObserver.ObserveAsync(api);
+        var machine = ExaminesMachine ? MachineAsync(node.Name, node.Kubeadm, deadline) : Task.FromResult<IReadOnlyList<Finding>>([]);
         var facts = new DoctorObservations
         {
             Now = now,
@@ -31,7 +48,50 @@ public sealed class DoctorRun(NodeServices services, StaleStatusCheck staleness)
             Api = await api,
             Etcd = await etcd,
         };
-        return DoctorCheckRunner.Of(facts, ignored);
+        List<Finding> machines = [.. await machine];
+        var others = ExamineOther is null ? [] : facts.Api.Nodes.Value ?? [];
+        if (ExamineOther is not null && facts.Api.Nodes.Problem is { } problem)
+            machines.AddRange(MachineRules.Host.Named([DoctorCheck.Unchecked($"the other machines: {problem}")]));
+        foreach (var batch in others.Where(one => one.Metadata.Name != node.Name).Chunk(BatchSize))
+        {
+            var found = await Task.WhenAll(batch.Select(one => OtherMachineAsync(apiObserver.Client, one, cancellationToken)));
+            machines.AddRange(found.SelectMany(findings => findings));
+        }
+
+        return DoctorCheckRunner.Of(facts with { Machines = machines }, ignored);
+    }
+
+    /// <summary>Examines only this machine, which may be a worker.</summary>
+    /// <exception cref="Cpctl.Api.Contract.CpctlException">Exit code 2: not run as root, or not on a node.</exception>
+    public async Task<DoctorReport> RunOnMachineAsync(IReadOnlyCollection<string> ignored, CancellationToken cancellationToken)
+    {
+        if (!services.Host.IsRoot)
+            throw DoctorNode.Refusal("not running as root");
+        var own = NodeIdentity.TryLoad(services.Paths);
+        var kubeadm = own is null ? KubeadmNode.Read(services.Paths, services.Host) : null;
+        if (kubeadm is { Kubelet: null })
+            throw DoctorNode.Refusal("it has no kubelet");
+
+        using var deadline = new ObservationDeadline(MachineLimit / 2, services.Time, cancellationToken);
+        var name = own?.Name ?? kubeadm!.Name;
+        return DoctorCheckRunner.Report(name, own is null, await MachineAsync(name, kubeadm, deadline), ignored);
+    }
+
+    private async Task<IReadOnlyList<Finding>> MachineAsync(string name, KubeadmNode? kubeadm, ObservationDeadline deadline) =>
+        MachineRules.Of(name, await deadline.ObserveAsync(name, token => new MachineObserver(services, kubeadm).ObserveAsync(name, token)));
+
+    private async Task<IEnumerable<Finding>> OtherMachineAsync(KubernetesClient api, KubeNode node, CancellationToken cancellationToken)
+    {
+        var name = node.Metadata.Name!;
+        if (!node.IsReady() && !node.LacksNetworkPlugin())
+            return MachineRules.OfOther(name, new(null, $"{name} is not Ready, so it starts no pod"));
+
+        // Await the runner even after the deadline, so that it deletes its pod.
+        using var limit = new TimeoutToken(MachineLimit, services.Time, cancellationToken);
+        using var unlimited = new ObservationDeadline(Timeout.InfiniteTimeSpan, services.Time, CancellationToken.None);
+        var reported = await unlimited.ObserveAsync(name, _ => ExamineOther!(api, name, limit.Token));
+        cancellationToken.ThrowIfCancellationRequested();
+        return MachineRules.OfOther(name, reported);
     }
 }
 

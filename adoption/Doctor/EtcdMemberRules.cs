@@ -15,7 +15,7 @@ internal static class EtcdMemberRules
     public static DoctorCheck EtcdMembers { get; } =
         new(
             "etcd-members",
-            "No quorum, unhealthy members, learners, and members that do not match the Nodes (except with an external etcd)",
+            "No quorum, unhealthy members, learners, and members that do not match the Nodes (if etcd runs in pods)",
             facts => facts.Etcd.View.Judge(view => Health(view, facts).Concat(AgainstNodes(view, facts)))
         );
 
@@ -25,7 +25,8 @@ internal static class EtcdMemberRules
     private static IEnumerable<Finding> Health(ClusterView view, DoctorObservations facts)
     {
         var remedy = facts.Remedy(
-            "Check that the member's machine is up, and read etcd's log there: `crictl ps -a --name etcd`, then `crictl logs`.",
+            "Check that the member's machine is up, and read etcd's log there: "
+                + (facts.Node.HasEtcdPod ? "`crictl ps -a --name etcd`, then `crictl logs`." : "`journalctl -u etcd`."),
             "Check that the member's machine is up, and run `cpctl status` there. If most are lost for good, see `cpctl recover --help`."
         );
         if (!view.IsLinearizable)
@@ -55,7 +56,7 @@ internal static class EtcdMemberRules
 
     private static IEnumerable<Finding> AgainstNodes(ClusterView view, DoctorObservations facts)
     {
-        if (facts.Node.Kubeadm is { HasExternalEtcd: true } || view.Members.Count == 0)
+        if (!facts.Node.HasEtcdPod || view.Members.Count == 0)
             return [];
 
         return facts.Api.Nodes.Judge(nodes =>

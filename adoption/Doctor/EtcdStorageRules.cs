@@ -50,7 +50,7 @@ internal static class EtcdStorageRules
                 $"the database of etcd member {member.Info.Display} has {Megabytes(member.Status!.DbSize)}, of which "
                     + $"{Megabytes(member.Status.DbSizeInUse)} are in use; writes stop at its quota of {Megabytes((long)quota)}",
                 facts.Remedy(
-                    "Delete objects and run `etcdctl defrag --cluster`, or raise --quota-backend-bytes in etcd.yaml on each node.",
+                    "Delete objects and run `etcdctl defrag --cluster`, or raise --quota-backend-bytes of each member.",
                     "Delete objects and run `cpctl etcd defrag`, or raise spec.etcd.quotaBackendBytes."
                 )
             );
@@ -98,8 +98,10 @@ internal static class EtcdStorageRules
                     null,
                     $"etcd {version} is in use: {problem.Text}",
                     facts.Remedy(
-                        "Take a snapshot. Set etcd.local.imageTag in the ConfigMap kubeadm-config, and change the image in etcd.yaml "
-                            + "on one node at a time. Upgrade an external etcd with its own tools.",
+                        facts.Node.HasEtcdPod
+                            ? "Take a snapshot. Set etcd.local.imageTag in the ConfigMap kubeadm-config, "
+                                + "and change the image in etcd.yaml on one node at a time."
+                            : "Take a snapshot, and upgrade one member at a time with the tool that installed etcd.",
                         "Set spec.etcd.version; `cpctl upgrade plan` checks the step."
                     )
                 ));

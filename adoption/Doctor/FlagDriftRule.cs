@@ -52,11 +52,14 @@ internal static partial class FlagDriftRule
     private static string? Value(ComponentPod pod, string flag) => pod.Flags.Contains(flag) ? string.Join(' ', pod.Flags[flag]) : null;
 
     /// <summary>
-    /// Returns a flag's value without the parts that differ by node: the node's address, and the revision in cpctl's file paths.
+    /// Returns a flag's value without the parts that differ by node: its address, its name, the API server's port (in the name of the
+    /// audit log), and the revision in cpctl's file paths.
     /// </summary>
     private static string? Comparable(ComponentPod pod, string flag) =>
         Value(pod, flag) is { } value
-            ? Revision().Replace(pod.HostIp.Length == 0 ? value : value.Replace(pod.HostIp, "<node>", StringComparison.Ordinal), "/")
+            ? new[] { pod.HostIp, pod.Node, pod.Flag("secure-port") ?? "" }
+                .Where(own => own.Length > 0)
+                .Aggregate(Revision().Replace(value, "/"), (text, own) => text.Replace(own, "<node>", StringComparison.Ordinal))
             : null;
 
     private static string Values(IEnumerable<ComponentPod> pods, string flag) =>

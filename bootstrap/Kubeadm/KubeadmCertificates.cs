@@ -23,11 +23,15 @@ public static class KubeadmCertificates
             Kubeconfig("scheduler.conf"),
             Kubelet(node.Paths.KubeletKubeconfig, cluster),
         ];
-        if (!node.HasExternalEtcd)
-        {
+
+        // An etcd that kubeadm does not run has only the files that flags name, and may serve without TLS.
+        var hasPod = node is { HasExternalEtcd: false, EtcdService: null };
+        if (!hasPod && server?.Flag("etcd-cafile") is null)
+            files.RemoveAll(file => file.Name is "etcd-ca" or "apiserver-etcd-client" && !File.Exists(file.Path));
+        if (hasPod || etcd?.Flag("cert-file") is not null)
             files.Add(Leaf("etcd-server", etcd, "cert-file", "etcd/server.crt", etcdAuthority));
+        if (hasPod || etcd?.Flag("peer-cert-file") is not null)
             files.Add(Leaf("etcd-peer", etcd, "peer-cert-file", "etcd/peer.crt", etcdAuthority));
-        }
 
         // These files are optional: no component needs the first two, and only a kubelet with serverTLSBootstrap has the third.
         CertificateFile[] optional =

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Checks;
+using Cpctl.Bootstrap.Preflight.Checks;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Host;
 
@@ -21,6 +22,25 @@ public sealed class PreflightRunner
     /// <summary>Selects the checks to run before cpctl adopts a kubeadm node: those that even a working node can fail.</summary>
     public static PreflightRunner OfAdoption(IHost host, ICri cri, TimeProvider time) =>
         new(new(host, cri, time), PreflightCatalog.All.Where(check => check.IsForAdoption));
+
+    /// <summary>Selects the checks of <c>cpctl doctor</c>: those that are quick, write nothing, and expect no empty machine.</summary>
+    public static PreflightRunner OfRunningNode(IHost host, ICri cri, TimeProvider time) =>
+        Standard(host, cri, time)
+            .Only([
+                RuntimeCheck.Definition,
+                CgroupDriverCheck.Definition,
+                SELinuxCheck.Definition,
+                SwapCheck.Definition,
+                CgroupsCheck.Definition,
+                KernelModulesCheck.Definition,
+                SysctlsCheck.Definition,
+                MountOptionsCheck.Definition,
+                ClockCheck.Definition,
+                DiskSpaceCheck.Definition,
+                MachineSizeCheck.Definition,
+                ResolverCheck.Definition,
+                NetworkManagerCheck.Definition,
+            ]);
 
     /// <summary>Returns these preflight checks without the given one, which the caller runs later.</summary>
     internal PreflightRunner Without(PreflightCheck later) => Only(_checks.Where(check => check != later));

@@ -15,10 +15,10 @@ internal static class DoctorCommand
             "Examine a control plane of kubeadm or cpctl, and list its faults with their remedies. Changes nothing.",
             $"""
             The command runs on a control-plane node. It reads the node's files, and asks etcd and the API with the
-            node's own credentials. It ends within five seconds, and lists what it could not check. Certificates and
-            manifests are those of this node, so run it on each one.
-            Checks: {string.Join(", ", DoctorChecks.All.Take(DoctorChecks.All.Count / 2))},
-            {string.Join(", ", DoctorChecks.All.Skip(DoctorChecks.All.Count / 2))}.
+            node's own credentials. That takes five seconds at most. It then examines the other nodes' machines, ten at
+            a time, each through a privileged pod that it deletes again. It lists what it could not check. Certificates
+            and manifests are those of this node, so run it on each one.
+            Checks: {string.Join(",\n", DoctorChecks.All.Chunk(7).Select(line => string.Join(", ", line)))}.
             Exit codes: 0 nothing but notices, 1 a critical finding or a warning, 2 not root or no control-plane node,
             4 no fault was found, but not everything could be checked.
 
@@ -36,9 +36,15 @@ internal static class DoctorCommand
             }
         );
         ignore.AcceptOnlyFromAmong([.. DoctorChecks.All]);
+        var local = command.AddFlag("--local", "Do not examine the other nodes' machines. Creates no pods.");
+        var machine = command.AddFlag("--machine", "Examine only one machine's kubelet, address and host. Works on a worker too.");
         command.SetAction(
             (parsed, cancellationToken) =>
-                new DoctorHandler(services).RunAsync(parsed.GetValue(ignore) ?? [], output.Of(parsed), cancellationToken)
+                new DoctorHandler(services) { IsLocal = parsed.GetValue(local), IsMachineOnly = parsed.GetValue(machine) }.RunAsync(
+                    parsed.GetValue(ignore) ?? [],
+                    output.Of(parsed),
+                    cancellationToken
+                )
         );
         return command;
     }

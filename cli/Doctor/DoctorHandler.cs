@@ -13,9 +13,20 @@ internal sealed class DoctorHandler(CliServices services)
 {
     private const int SeverityWidth = 11;
 
+    /// <summary>Whether only this machine is examined, without its cluster.</summary>
+    public bool IsMachineOnly { get; init; }
+
+    /// <summary>Whether the machines of the other nodes are left out.</summary>
+    public bool IsLocal { get; init; }
+
     public async Task<int> RunAsync(IReadOnlyCollection<string> ignored, OutputFormat format, CancellationToken cancellationToken)
     {
-        var report = await new DoctorRun(services, StalenessAsync).RunAsync(ignored, cancellationToken);
+        var run = new DoctorRun(services, StalenessAsync)
+        {
+            ExaminesMachine = true,
+            ExamineOther = IsLocal ? null : new RemoteMachineExaminer(services.Time).ExamineAsync,
+        };
+        var report = await (IsMachineOnly ? run.RunOnMachineAsync(ignored, cancellationToken) : run.RunAsync(ignored, cancellationToken));
         if (format == OutputFormat.Table)
             Write(services.Console.Out, report);
         else
@@ -23,7 +34,7 @@ internal sealed class DoctorHandler(CliServices services)
         return (int)report.ExitCode;
     }
 
-    private static void Write(TerminalWriter output, DoctorReport report)
+    private void Write(TerminalWriter output, DoctorReport report)
     {
         // Print identical findings as one entry: a single cause often makes many checks report the same reason for being skipped.
         foreach (var same in report.Findings.GroupBy(finding => (finding.Severity, finding.What, finding.Remedy)))
@@ -36,7 +47,8 @@ internal sealed class DoctorHandler(CliServices services)
 
         var counts = report.Findings.CountBy(finding => finding.Severity).Select(count => $"{Name(count.Key)} {count.Value}");
         var summary = report.Findings.Count == 0 ? "nothing found" : string.Join(", ", counts);
-        output.WriteLine($"{DoctorChecks.All.Count} checks on {report.Node}, a node of {report.Installer}: {summary}.");
+        var what = IsMachineOnly ? "The machine's" : $"{DoctorChecks.All.Count}";
+        output.WriteLine($"{what} checks on {report.Node}, a node of {report.Installer}: {summary}.");
     }
 
     private static JsonObject ToJson(DoctorReport report) =>

@@ -28,6 +28,9 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
     /// </summary>
     public bool IsApiDown { get; init; }
 
+    /// <summary>Arguments that the node gets in addition to the user's.</summary>
+    public IReadOnlyList<string> Added { get; init; } = [];
+
     private ParsedCommandLine Line => new(parsed);
 
     private string? At => Line.Value("--at") ?? Line.Value("--until");
@@ -130,11 +133,12 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
     {
         var words = Line.Without([.. consumed, Identity]);
         var (backup, failure) = ReadsBackup ? await FindBackupAsync(access, cancellationToken) : (null, null);
-        return new RemoteCommand([.. words.Select(word => word.Value)])
+        return new RemoteCommand([.. words.Select(word => word.Value), .. Added])
         {
             Node = node,
             Preferred = backup?.Nodes ?? [],
-            AllowsWorker = node is not null && placement.Place != CommandLocation.ControlPlane && !ReadsBackup,
+            AllowsWorker =
+                node is not null && (placement.Place != CommandLocation.ControlPlane || Line.HasFlag("--machine")) && !ReadsBackup,
             MakesNode = placement.Place == CommandLocation.NewHost,
             Continues = placement.Continues && !Line.HasFlag("--dry-run") && !ListsDeletions,
             Inputs = [.. placement.Inputs.SelectMany(Line.Tokens).Select(IndexOf)],

@@ -1,3 +1,5 @@
+using System.Net;
+using System.Text.Json.Nodes;
 using Cpctl.Adoption.Doctor;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Checks;
@@ -22,24 +24,39 @@ public sealed class DoctorCheckRunnerTests : IDisposable
     /// <summary>How each fault is planted, and the beginning of "severity check", a part of the message and a part of the remedy.</summary>
     private static readonly Dictionary<string, (Action<ExaminedCluster> Plant, string Kind, string Message, string Remedy)> Faults = new()
     {
+        ["dead kubelet"] = (c => c.Machine = new("unknown flag", [], []), "Error kubelet", "cp1: unknown flag", "journalctl"),
+        ["changed address"] = (c => c.Machine = new(null, [IPAddress.Parse("10.0.0.7")], []), "Error address", "10.0.0.7", "static"),
+        ["full disk"] = (c => c.Machine = Failing("disk-space"), "Error host", "cp1: wrong", "mend"),
+        ["finding that a kubelet runs with"] = (c => c.Machine = Failing("cgroups"), "Notice host", "cp1: wrong", "mend"),
+        ["pending request"] = (c => c.AddRequest("w9", 5), "Warning certificate-requests", "is pending on w9", "certificate approve"),
+        ["new request"] = (c => c.AddRequest("w9", 0), "Notice certificate-requests", "serving certificate", "certificate approve"),
+        ["dead APIService"] = (
+            c =>
+                c.ApiServices = JsonNode
+                    .Parse("""{"items":[{"metadata":{"name":"v1.a"},"status":{"conditions":[{"type":"Available","status":"False"}]}}]}""")!
+                    .AsObject(),
+            "Warning api-services",
+            "v1.a is not available",
+            "delete apiservice"
+        ),
         ["certificate for 50 days"] = (
             c => c.Files.WriteLeaf("apiserver", "ca", 50),
             "Notice certificates",
             "in 50 days",
-            "renew apiserver`"
+            "renew --kubeadm`"
         ),
         ["certificate for 20 days"] = (
             c => c.Files.WriteLeaf("etcd/peer", "etcd/ca", 20),
             "Warning certificates",
             "peer.crt",
-            "renew etcd-peer`"
+            "renew --kubeadm`"
         ),
         ["new certificate for a day"] = (c => c.Files.WriteLeaf("apiserver", "ca", 1, 0), "Error certificates", "in 1 day", "certs renew"),
         ["expired kubeconfig"] = (
             c => c.Files.WriteKubeconfig("scheduler", -1),
             "Error certificates",
             "expired at",
-            "renew scheduler.conf`"
+            "renew --kubeadm`"
         ),
         ["certificate of tomorrow"] = (
             c => c.Files.WriteLeaf("apiserver", "ca", 300, -1),
@@ -203,6 +220,22 @@ public sealed class DoctorCheckRunnerTests : IDisposable
     private static readonly Dictionary<string, Action<ExaminedCluster>> Harmless = new()
     {
         ["nothing"] = _ => { },
+        ["request of a removed node"] = c => c.AddRequest("gone", 5),
+        ["request that a later one replaced"] = c => Array.ForEach([20, 5], age => c.AddRequest("w9", age, isApproved: age == 5)),
+        ["files named after their node"] = c => Array.ForEach([1, 2, 3], n => c.SetFlags(n, "kube-apiserver", $"--etcd-certfile=/cp{n}")),
+        ["audit logs of both slots"] = c =>
+            Array.ForEach([1, 2, 3], n => c.SetFlags(n, "kube-apiserver", $"--secure-port=644{n}", $"--audit-log-path=/audit-644{n}.log")),
+        ["etcd as a service without TLS between peers"] = c =>
+        {
+            File.Delete(c.Files.Paths.Manifest("etcd"));
+            File.Delete(c.Files.Paths.At($"{Pki}/etcd/peer.crt"));
+            TemporaryNode.Write(
+                c.Files.Paths.At("etc/systemd/system/etcd.service"),
+                "[Service]\nExecStart=/usr/bin/etcd --listen-client-urls=https://127.0.0.1:2379\n"
+            );
+            c.Pods.RemoveAll(pod => pod.Component == "etcd");
+            c.Members.Add(ExaminedCluster.Member(7));
+        },
         ["renewed certificate that begins with its old authority"] = c => c.Files.WriteLeaf("apiserver", "ca", 360, daysOld: 3300),
         ["kubelet before its rotation"] = c => c.Files.WriteRotatedKubelet(daysLeft: 40),
         ["hidden copy of a manifest"] = c => Copy(c, ".etcd.yaml.swp"),
@@ -346,6 +379,19 @@ public sealed class DoctorCheckRunnerTests : IDisposable
 
         Assert.Equal(["Unchecked components", "Unchecked backup"], _cluster.Findings().Select(one => $"{one.Severity} {one.Check}"));
     }
+
+    [Fact]
+    public void OtherMachine_ChoosesNoRemedy_AndIsUncheckedWithoutAReport()
+    {
+        var reported = Assert.Single(MachineRules.OfOther("w9", new([Finding.Error("full", "Run `rm`.")])));
+        var silent = Assert.Single(MachineRules.OfOther("w9", new(null, "w9: no image")));
+
+        Assert.Equal(("w9: full", "`cpctl doctor --machine --node NAME` shows the remedy."), (reported.What, reported.Remedy));
+        Assert.Equal((Severity.Unchecked, "host"), (silent.Severity, silent.Check));
+        Assert.Contains("w9: no image", silent.What, StringComparison.Ordinal);
+    }
+
+    private static MachineFacts Failing(string check) => new(null, [], [Finding.Error("wrong", "mend") with { Check = check }]);
 
     private static void Copy(ExaminedCluster cluster, string name) =>
         File.Copy(cluster.Files.Paths.Manifest("etcd"), Path.Combine(cluster.Files.Paths.ManifestsDirectory, name));

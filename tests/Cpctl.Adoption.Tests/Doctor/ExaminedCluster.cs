@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Cpctl.Adoption.Doctor;
 using Cpctl.Api.Contract.Checks;
 using Cpctl.Api.Contract.Resources;
@@ -35,6 +36,12 @@ internal sealed class ExaminedCluster : IDisposable
     /// <summary>The series of the first member. The others have sent no snapshot.</summary>
     public Dictionary<string, double> Series { get; } = SeriesOf(snapshots: 30);
 
+    public JsonObject CertificateRequests { get; } = new() { ["items"] = new JsonArray() };
+
+    public JsonObject ApiServices { get; set; } = [];
+
+    public MachineFacts Machine { get; set; } = new(null, [], []);
+
     public SecretCount Secrets { get; set; } = new(40, 0, IsComplete: true);
 
     public string? QuorumProblem { get; set; }
@@ -71,6 +78,19 @@ internal sealed class ExaminedCluster : IDisposable
             Problem: null
         );
 
+    public void AddRequest(string node, int minutesOld, bool isApproved = false) =>
+        CertificateRequests["items"]!
+            .AsArray()
+            .Add(
+                JsonNode.Parse(
+                    $$"""
+                    {"metadata": {"creationTimestamp": "{{ReportedCluster.Now.AddMinutes(-minutesOld):O}}"},
+                     "spec": {"signerName": "kubernetes.io/kubelet-serving", "username": "system:node:{{node}}"},
+                     "status": {"conditions": [{{(isApproved ? "{\"type\": \"Approved\"}" : "")}}]} }
+                    """
+                )
+            );
+
     public void SetFlags(int number, string component, params string[] flags) =>
         ChangePod(number, component, _ => Pod(number, component, flags));
 
@@ -99,6 +119,7 @@ internal sealed class ExaminedCluster : IDisposable
         {
             Now = ReportedCluster.Now,
             Node = node,
+            Machines = MachineRules.Of("cp1", new(Machine)),
             Certificates = new(node.InspectCertificates(ReportedCluster.Now)),
             SecretProvider = new(node.ApiServer is null ? "aescbc" : node.ReadSecretProvider()),
             Api = new ApiObservations
@@ -107,6 +128,8 @@ internal sealed class ExaminedCluster : IDisposable
                 Nodes = new(Nodes),
                 Pods = new(Pods),
                 RemovedApis = new(RemovedApis),
+                CertificateRequests = new(CertificateRequests),
+                ApiServices = new(ApiServices),
                 Own = Own,
             },
             Etcd = new EtcdFacts(

@@ -56,7 +56,7 @@ public sealed class DoctorCommandTests : IDisposable
         Assert.Equal((1, ""), (run.ExitCode, run.Error));
         Assert.All(findings, one => Assert.Equal(["severity", "check", "message", "remedy"], one!.AsObject().Select(field => field.Key)));
         Assert.Contains(findings, one => ((string?)one!["severity"], (string?)one["check"]) is ("critical", "api"));
-        Assert.Empty(DoctorChecks.All.Except(["certificates", "manifests"]).Except(findings.Select(one => (string)one!["check"]!)));
+        Assert.Equal(["address", "certificates", "manifests"], DoctorChecks.All.Except(findings.Select(one => (string)one!["check"]!)));
         Assert.Equal(before, Files());
     }
 
@@ -74,6 +74,21 @@ public sealed class DoctorCommandTests : IDisposable
         Assert.Contains("w1: a kubelet must not be newer than the API server, and this one is v1.35.0", messages);
         Assert.Contains("example.k8s.io/v1beta1 things: v1.35 no longer serves it; clients request it", messages);
         Assert.DoesNotContain(messages, message => message!.Contains("endpoints", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Doctor_Machine_NamesTheKubeletsLastExitAndALostAddress()
+    {
+        var host = new FakeHost();
+        host.Answers["--lines=5000"] = "E0101 1 run.go:72] command failed: unknown flag: --old\nError syncing pod\n";
+        TemporaryNode.Write(_files.Paths.At("var/lib/kubelet/kubeadm-flags.env"), "KUBELET_KUBEADM_ARGS=--node-ip=10.0.0.1,10.0.0.7\n");
+
+        var run = await CommandRun.OfAsync(_files.Node, host, "doctor", "--machine");
+
+        Assert.Equal(1, run.ExitCode);
+        Assert.Contains("it last failed with: command failed: unknown flag: --old\n", run.Output, StringComparison.Ordinal);
+        Assert.Contains("the address 10.0.0.7,", run.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("10.0.0.1", run.Output, StringComparison.Ordinal);
     }
 
     [Fact]

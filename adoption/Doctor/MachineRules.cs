@@ -1,0 +1,68 @@
+using System.Net;
+using Cpctl.Api.Contract.Checks;
+
+namespace Cpctl.Adoption.Doctor;
+
+/// <summary>Checks the machines. Each machine judges its own facts, and the checks collect the findings of all. Pure.</summary>
+internal static class MachineRules
+{
+    /// <summary>The preflight checks whose findings are faults even where a kubelet runs. Those of the others are notices there.</summary>
+    private static readonly string[] AlwaysFaults = ["runtime", "swap", "clock", "disk-space"];
+
+    public static DoctorCheck Kubelet { get; } = Collecting("kubelet", "A kubelet that does not run, with its last error");
+
+    public static DoctorCheck Address { get; } = Collecting("address", "A configured address that the machine no longer has");
+
+    public static DoctorCheck Host { get; } =
+        Collecting("host", "What [preflight](preflight.md) finds in each node's runtime, kernel, swap, clock, disk and resolver");
+
+    public static IReadOnlyList<Finding> Of(string node, ObservationResult<MachineFacts> observed) =>
+        observed.Value is not { } machine
+            ? Host.Named([DoctorCheck.Unchecked(observed.Problem)])
+            :
+            [
+                .. Kubelet.Named(
+                    machine.KubeletProblem is { } problem
+                        ?
+                        [
+                            Finding.Error(
+                                $"{node}: {problem}",
+                                "Correct this first: no pod starts without it. Read `journalctl -u kubelet`, "
+                                    + "then run `systemctl restart kubelet`."
+                            ),
+                        ]
+                        : []
+                ),
+                .. Address.Named(
+                    machine.LostAddresses.Select(address =>
+                        Finding.Error(
+                            $"{node} is configured for the address {address}, which the machine does not have",
+                            "Give the machine this address again, as a static one. Or remove the node, and join it with its new address."
+                        )
+                    )
+                ),
+                .. Host.Named(
+                    from finding in machine.Preflight
+                    let isFault = AlwaysFaults.Contains(finding.Check, StringComparer.Ordinal)
+                        || (finding.IsError && machine.KubeletProblem is not null)
+                    select finding with { Severity = isFault ? finding.Severity : Severity.Notice, What = $"{node}: {finding.What}" }
+                ),
+            ];
+
+    /// <summary>Takes the findings of another node without their remedies, because a node must not choose what users paste.</summary>
+    public static IEnumerable<Finding> OfOther(string node, ObservationResult<IReadOnlyList<Finding>> reported) =>
+        reported.Value?.Select(finding =>
+            finding with
+            {
+                What = finding.What.StartsWith(node, StringComparison.Ordinal) ? finding.What : $"{node}: {finding.What}",
+                Remedy = "`cpctl doctor --machine --node NAME` shows the remedy.",
+            }
+        ) ?? Host.Named([DoctorCheck.Unchecked($"{reported.Problem}. Run `cpctl doctor --machine` on that node")]);
+
+    private static DoctorCheck Collecting(string name, string finds) =>
+        new(name, finds, facts => facts.Machines.Where(finding => finding.Check == name));
+}
+
+/// <param name="KubeletProblem">Null while the kubelet runs.</param>
+/// <param name="LostAddresses">The addresses that the node's programs are configured to use, and that no interface has.</param>
+internal sealed record MachineFacts(string? KubeletProblem, IReadOnlyList<IPAddress> LostAddresses, IReadOnlyList<Finding> Preflight);
