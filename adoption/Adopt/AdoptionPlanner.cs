@@ -63,7 +63,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
         try
         {
             if (Expired() is [_, ..] expired)
-                return Refused([$"{NameList.Of(expired)} have expired: run `kubeadm certs renew all`, then follow `cpctl doctor`"]);
+                return Refused([$"{NameList.Of(expired)} have expired: run `cpctl certs renew --kubeadm` on each control-plane node"]);
 
             using var cluster = await ClusterAdminAccess.OpenAsync(services, [], cancellationToken);
             var view = await cluster.ObserveAsync(cancellationToken);

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Cpctl.Adoption.Renewal;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
@@ -107,9 +108,15 @@ internal static class CertsCommand
             clients within five. A kubelet older than 1.31 is restarted to load its serving certificate. The admin kubeconfig is
             renewed too, but copies of it are not.
 
+            --kubeadm needs no API and no agent. On a control-plane node of kubeadm, it renews the certificates that have expired or
+            end within 90 days, for a year and with the same subjects, names and keys. It keeps the old files in /var/backups,
+            restarts the kubelet and the components but not etcd, and waits for the API server. With --cluster-file, it does so
+            over ssh on each control-plane host. It does not renew workers, and prints how to.
+
             Examples:
               cpctl certs renew --dry-run
               cpctl certs renew --node cp2 --name apiserver
+              cpctl certs renew --kubeadm --cluster-file cluster.yaml
             """
         );
         var node = command.AddText("--node", "NAME", "Renew only on this node. [default: all nodes at the same time]");
@@ -119,11 +126,25 @@ internal static class CertsCommand
             "Renew only this certificate, by its name in `cpctl certs list`. [default: all that agents renew]"
         );
         var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be renewed. Changes nothing."));
+        var kubeadm = command.AddFlag("--kubeadm", "Renew the certificates of a kubeadm cluster, also expired ones.");
+        var firstPass = command.AddOption(new Option<bool>("--first-pass") { Hidden = true, Description = "Other nodes follow." });
         var noWait = command.AddOption(CommonOptions.NoWait());
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
+                if (parsed.GetValue(kubeadm))
+                {
+                    var renewal = new KubeadmRenewal(services, services.Console.Out, services.Console.Error)
+                    {
+                        IsDryRun = parsed.GetValue(dryRun),
+                        Waits = !parsed.GetValue(noWait),
+                        IsFirstPass = parsed.GetValue(firstPass),
+                    };
+                    await renewal.RunAsync(parsed.GetValue(node), parsed.GetValue(name), cancellationToken);
+                    return;
+                }
+
                 using var api = ClusterConnection.Open(services, kubeconfig.Of(parsed));
                 await new RenewalRequester(api, services.Time, services.Console.Out, services.Console.Error).RunAsync(
                     parsed.GetValue(node),

@@ -100,6 +100,9 @@ internal sealed class NodeTargetOptions
             place == CommandLocation.NewHost || (file is not null && given.IsDefault && !File.Exists(_kubeconfig.OfClusterFile));
         var cluster = hasOnlySsh ? null : _kubeconfig.Of(parsed);
 
+        if (file is not null && line.HasFlag("--kubeadm"))
+            return await RenewOnEachHostAsync(parsed, file, cluster, cancellationToken);
+
         var route = CommandRouting.Of(place, node is not null, namesCluster, file is not null, isOnNode);
         switch (route)
         {
@@ -110,12 +113,52 @@ internal sealed class NodeTargetOptions
                 return await RunWithoutClusterAsync(parsed, problem, cancellationToken);
         }
 
-        string?[] consumed = [.. Choices.Concat(_ssh!.All).Where(parsed.CommandResult.Command.Options.Contains).Select(one => one.Name)];
-        var carried = new ForwardedCommand(_services, parsed, _placement with { Place = place }, consumed)
+        var carried = new ForwardedCommand(_services, parsed, _placement with { Place = place }, Consumed(parsed))
         {
             IsApiDown = route == CommandRoute.SshIfApiIsDown,
         };
-        return await carried.RunAsync(node, cluster, file, _ssh.Of(parsed), cancellationToken);
+        return await carried.RunAsync(node, cluster, file, _ssh!.Of(parsed), cancellationToken);
+    }
+
+    private string?[] Consumed(ParseResult parsed) =>
+        [.. Choices.Concat(_ssh!.All).Where(parsed.CommandResult.Command.Options.Contains).Select(one => one.Name)];
+
+    /// <summary>
+    /// Runs <c>certs renew --kubeadm</c> over ssh on one control-plane host after the other. A second pass waits for the API servers that
+    /// were down, because etcd needs most hosts to be renewed first. Only a host that fails after its renewal stops the others.
+    /// </summary>
+    private async Task<int> RenewOnEachHostAsync(ParseResult parsed, string file, ClusterChoice? cluster, CancellationToken token)
+    {
+        var (line, worst) = (new ParsedCommandLine(parsed), 0);
+        List<string> hosts = line.Value("--node") is { } only ? [only] : [.. (await HostsFile.ReadAsync(file, token)).ControlPlaneHosts];
+        string?[] consumed = [.. Consumed(parsed), "--node"];
+        foreach (var host in hosts.ToArray())
+        {
+            var code = await OnHostAsync(host, consumed, ["--first-pass"]);
+            if (code == (int)ExitCode.Failed)
+                return code;
+            if (code != 0)
+                hosts.Remove(host);
+            worst = Math.Max(worst, code);
+        }
+
+        foreach (var host in hosts.Where(_ => !line.HasFlag("--dry-run") && !line.HasFlag("--no-wait")))
+            worst = Math.Max(worst, await OnHostAsync(host, [.. consumed, "--name"], []));
+        return worst;
+
+        async Task<int> OnHostAsync(string host, string?[] without, string[] added)
+        {
+            try
+            {
+                var carried = new ForwardedCommand(_services, parsed, _placement, without) { IsApiDown = true, Added = added };
+                return await carried.RunAsync(host, cluster, file, _ssh!.Of(parsed), token);
+            }
+            catch (CpctlException e) when (e.Code == ExitCode.Unreachable)
+            {
+                await _services.Console.Error.WriteLineAsync($"warning: {host} is left out: {e.Message}");
+                return (int)e.Code;
+            }
+        }
     }
 
     /// <exception cref="CpctlException">Bad input (2): the command writes, and $KUBECONFIG is not the cluster file's.</exception>

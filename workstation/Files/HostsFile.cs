@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Install;
+using Cpctl.NodeLocal;
 
 namespace Cpctl.Workstation.Files;
 
@@ -15,6 +16,10 @@ public sealed class HostsFile
     }
 
     internal IReadOnlyList<HostEntry> Hosts { get; }
+
+    /// <summary>The name, or else the address, of each control-plane host.</summary>
+    public IEnumerable<string> ControlPlaneHosts =>
+        Hosts.Where(host => host.Role == NodeRole.ControlPlane).Select(host => host.Name ?? host.Address);
 
     /// <summary>The full path of the cpctl binary to install on the hosts; null for the running binary.</summary>
     internal string? Program { get; }

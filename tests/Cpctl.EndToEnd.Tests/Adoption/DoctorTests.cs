@@ -63,6 +63,20 @@ public sealed class DoctorTests(FreshNodes nodes)
             "etcd holds unencrypted Secrets: 1 of",
             "kubectl get secrets -A -o json | kubectl replace -f -"
         ),
+        (
+            """
+            echo '{"apiVersion":"apiregistration.k8s.io/v1","kind":"APIService","metadata":{"name":"v1.dead.example.com"},
+              "spec":{"group":"dead.example.com","version":"v1","groupPriorityMinimum":1,"versionPriority":1,
+              "service":{"namespace":"default","name":"absent"} } }' | kubectl create -f -
+            """,
+            "warning api-services: the APIService v1.dead.example.com",
+            "kubectl delete apiservice v1.dead.example.com"
+        ),
+        (
+            "echo KUBELET_EXTRA_ARGS=--retired >> /etc/default/kubelet; systemctl restart kubelet",
+            "unknown flag: --retired",
+            "sed -i '$d' /etc/default/kubelet; systemctl restart kubelet"
+        ),
         ("kubectl get --raw /apis/networking.k8s.io/v1beta1/servicecidrs", "removed-apis: networking.k8s.io/v1beta1 servicecidrs", ""),
         ("fill 109000000", "critical etcd-size: the database of etcd member doctor1", ""),
         ("fill 200000000", "has raised the alarm NoSpace", ""),
@@ -96,6 +110,40 @@ public sealed class DoctorTests(FreshNodes nodes)
             await FindsNothingAsync(node);
             await node.BashAsync("kill -STOP $(pidof etcd)");
             await FindsAsync(node, "critical etcd-members: no etcd member answers", "unchecked encryption:", "unchecked backup:");
+        });
+
+    [Fact]
+    public Task Renew_ExpiredCertificates_BringsTheNodeBackWithTheSameNamesAndKeys() => nodes.WithNodesAsync(["doctor3"], async added =>
+        {
+            const string Identity = "openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -subject -pubkey -ext subjectAltName";
+            var node = added[0];
+            await KubeadmCluster.InstallAsync(node, nodes.Toolchain, AllowFaults);
+            await node.BashAsync(
+                $$"""
+                set -e; cd /root
+                printf 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: %s\ncertificateValidityPeriod: 1s\n' \
+                  $(kubeadm version -o short) > short.yaml
+                kubeadm certs renew all --config short.yaml
+                own=/var/lib/kubelet/pki/kubelet-client-current.pem
+                openssl x509 -in $own -CA /etc/kubernetes/pki/ca.crt -CAkey /etc/kubernetes/pki/ca.key -days 0 > kubelet.pem
+                openssl pkey -in $own >> kubelet.pem
+                cat kubelet.pem > $own
+                {{Identity}} > identity
+                """
+            );
+            await FindsAsync(node, "critical certificates: /etc/kubernetes/kubelet.conf", "critical api:");
+
+            // Stop the kubelet and its containers, as they are after a boot with these certificates.
+            await node.BashAsync("systemctl stop kubelet; ctr -n k8s.io tasks ls -q | xargs -n1 ctr -n k8s.io tasks kill -s 9 || true");
+            await FindsAsync(node, "critical kubelet: doctor3: the kubelet does not run");
+            Assert.Contains("cpctl certs renew --kubeadm", (await node.CpctlAsync("adopt", "plan")).Output, StringComparison.Ordinal);
+
+            var run = await node.CpctlAsync("certs", "renew", "--kubeadm");
+
+            Assert.True(run.ExitCode == 0, run.Output + run.Error);
+            await node.BashAsync($"{Identity} | diff /root/identity - && ls /var/backups/cpctl-*/etc/kubernetes/admin.conf");
+            await FindsNothingAsync(node, "--ignore", "backup");
+            await node.BashAsync("cpctl adopt plan");
         });
 
     [Fact]

@@ -134,7 +134,7 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
             await Eventually.HoldsAsync("a refusal", RolloutSteps.WaitLimit, async () =>
                 await node.CpctlAsync("adopt", "start", "--dry-run") is var plan
                 && plan.ExitCode == 3
-                && plan.Output.Contains("kubeadm certs renew", StringComparison.Ordinal)
+                && plan.Output.Contains("cpctl certs renew --kubeadm", StringComparison.Ordinal)
                     ? null
                     : plan.Output + plan.Error
             );
