@@ -107,7 +107,7 @@ public sealed class NodeComparisonTests
 
     private static NodeBehavior Predict(NodeBehavior before, NodeRole role, string version)
     {
-        var spec = new ControlPlaneSpec { Version = version, EtcdVersion = "3.5.21" };
+        var spec = new ControlPlaneSpec { Version = version };
         spec = spec with { Images = spec.Images with { Cpctl = "example.org/cpctl:1" } };
         return NodePrediction.OfCpctl(before, spec, new NodeIdentity("cp1", "10.0.0.1", role, Guid.Empty, "10.0.0.1:6443"), pool: null);
     }
