@@ -71,7 +71,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
                 ? Refused([$"etcd has no quorum: {view.Problem}. `cpctl doctor` may name the cause"])
                 : await ApiErrorTranslator.ExplainAsync(() => PlanAsync(node, cluster, view, cancellationToken));
         }
-        catch (Exception e) when (e is IOException or InvalidDataException or CryptographicException)
+        catch (Exception e) when (e is IOException or InvalidDataException or CryptographicException or CriException)
         {
             return Refused([e.Message]);
         }

@@ -14,8 +14,9 @@ internal sealed class EtcdServiceUnit(NodePaths paths, string name)
 
     private const string DropInName = "zz-cpctl-etcd.conf";
 
-    /// <summary>Runs a program; replaced by tests.</summary>
-    internal Func<string, IReadOnlyList<string>, CancellationToken, Task<ProgramRunResult>> Run { get; init; } = ProgramRunResult.RunAsync;
+    /// <summary>Runs systemctl; replaced by tests.</summary>
+    internal Func<IReadOnlyList<string>, CancellationToken, Task<ProgramRunResult>> Systemctl { get; init; } =
+        (arguments, token) => ProgramRunResult.RunAsync("systemctl", arguments, token);
 
     public string Name => name;
 
@@ -36,7 +37,7 @@ internal sealed class EtcdServiceUnit(NodePaths paths, string name)
         WriteAsync($"ConditionPathExistsGlob=!{paths.OnNode(paths.Manifest($"{ComponentNames.Etcd}-r*"))}", cancellationToken);
 
     public async Task<bool> IsActiveAsync(CancellationToken cancellationToken) =>
-        (await Run("systemctl", ["is-active", "--quiet", name], cancellationToken)).ExitCode == 0;
+        (await Systemctl(["is-active", "--quiet", name], cancellationToken)).ExitCode == 0;
 
     /// <summary>Stops the service, and keeps it from starting until <see cref="StartAsync"/>.</summary>
     /// <param name="seconds">
@@ -51,26 +52,16 @@ internal sealed class EtcdServiceUnit(NodePaths paths, string name)
             ),
             cancellationToken
         );
-        await RequireAsync("systemctl", ["stop", name], cancellationToken);
+        await RequireAsync(["stop", name], cancellationToken);
         await ForgetFailureAsync(cancellationToken);
     }
 
-    /// <summary>Gives the files that cpctl's etcd wrote as root to the unit's user, and starts the service without waiting.</summary>
-    public async Task StartAsync(string dataDirectory, CancellationToken cancellationToken)
+    /// <summary>Starts the service without waiting for it. cpctl's manifest of etcd must be gone.</summary>
+    public async Task StartAsync(CancellationToken cancellationToken)
     {
-        // systemd itself gives a dynamic user its directory.
-        if (await PropertyAsync("User") is { Length: > 0 } user && await PropertyAsync("DynamicUser") != "yes")
-        {
-            var owner = $"{user}:{await PropertyAsync("Group")}";
-            await RequireAsync("chown", ["-R", "-H", "--from=0", owner, dataDirectory], cancellationToken);
-        }
-
         await YieldAsync(cancellationToken);
         await ForgetFailureAsync(cancellationToken);
-        await RequireAsync("systemctl", ["start", "--no-block", name], cancellationToken);
-
-        async Task<string> PropertyAsync(string property) =>
-            (await RequireAsync("systemctl", ["show", "--value", "-p", property, name], cancellationToken)).Trim();
+        await RequireAsync(["start", "--no-block", name], cancellationToken);
     }
 
     /// <summary>Removes cpctl's drop-in.</summary>
@@ -80,25 +71,23 @@ internal sealed class EtcdServiceUnit(NodePaths paths, string name)
         var directory = Path.GetDirectoryName(DropIn)!;
         if (!Directory.EnumerateFileSystemEntries(directory).Any())
             Directory.Delete(directory);
-        await RequireAsync("systemctl", ["daemon-reload"], cancellationToken);
+        await RequireAsync(["daemon-reload"], cancellationToken);
     }
 
     private async Task WriteAsync(string settings, CancellationToken cancellationToken)
     {
         const string Header = "# cpctl runs this etcd member as a static pod. `cpctl adopt abort` returns it to this unit.";
         AtomicFile.Write(DropIn, $"{Header}\n[Unit]\n{settings}\n", FileModes.Public);
-        await RequireAsync("systemctl", ["daemon-reload"], cancellationToken);
+        await RequireAsync(["daemon-reload"], cancellationToken);
     }
 
     /// <summary>Clears the state "failed" that a kill leaves. systemctl fails if it has unloaded the unit, which is as good.</summary>
     private Task<ProgramRunResult> ForgetFailureAsync(CancellationToken cancellationToken) =>
-        Run("systemctl", ["reset-failed", name], cancellationToken);
+        Systemctl(["reset-failed", name], cancellationToken);
 
-    private async Task<string> RequireAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken)
+    private async Task RequireAsync(IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {
-        var run = await Run(program, arguments, cancellationToken);
-        return run.ExitCode == 0
-            ? run.Output
-            : throw new IOException($"{program} {string.Join(' ', arguments)} failed: {run.Error.Trim()}");
+        if (await Systemctl(arguments, cancellationToken) is { ExitCode: not 0 } run)
+            throw new IOException($"systemctl {string.Join(' ', arguments)} failed: {run.Error.Trim()}; see `journalctl -u {name}`");
     }
 }

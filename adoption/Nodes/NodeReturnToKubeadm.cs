@@ -117,7 +117,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
         if (_tree.HasEtcdPod)
             await StartAsync(ComponentNames.Etcd, grace, cancellationToken);
         else if (service is not null)
-            await service.StartAsync(_paths.EtcdDataDirectory, cancellationToken);
+            await service.StartAsync(cancellationToken);
         await work.WaitAsync(
             service?.Name ?? "kubeadm's etcd",
             [ComponentNames.Etcd],

@@ -100,15 +100,13 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
     }
 
     [Fact]
-    public async Task Start_AfterCpctlsEtcdHasRun_ReturnsTheFilesAndLeavesNoDropIn()
+    public async Task Start_AfterCpctlsEtcdHasRun_LeavesNoDropIn()
     {
         var token = TestContext.Current.CancellationToken;
         await Unit().StopAsync(3, token);
-        _commands.Clear();
 
-        await Unit().StartAsync("/var/lib/etcd", token);
+        await Unit().StartAsync(token);
 
-        Assert.Equal("chown -R -H --from=0 etcd: /var/lib/etcd", _commands[0]);
         Assert.Equal("systemctl start --no-block etcd.service", _commands[^1]);
         Assert.EndsWith(
             "[Unit]\nConditionPathExistsGlob=!/etc/kubernetes/manifests/etcd-r*.yaml\n",
@@ -133,11 +131,10 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
     private EtcdServiceUnit Unit() =>
         new(Paths, "etcd.service")
         {
-            Run = (program, arguments, _) =>
+            Systemctl = (arguments, _) =>
             {
-                if (arguments[0] != "show")
-                    _commands.Add($"{program} {string.Join(' ', arguments)}");
-                return Task.FromResult(new ProgramRunResult(0, arguments is ["show", .., "User", _] ? "etcd\n" : "\n", ""));
+                _commands.Add($"systemctl {string.Join(' ', arguments)}");
+                return Task.FromResult(new ProgramRunResult(0, "", ""));
             },
         };
 }
