@@ -1,6 +1,7 @@
 using Cpctl.Adoption.Access;
 using Cpctl.Agent.Planning;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
@@ -12,6 +13,13 @@ namespace Cpctl.Adoption.Nodes;
 /// <summary>Restarts this node's etcd member in an adoption or a return. The member is found by its peer URL, whatever its name.</summary>
 internal sealed class LocalEtcdMember(NodeTaskContext work, ClusterAdminAccess cluster)
 {
+    /// <summary>The name of the etcd pod whose manifest the node has; null if it has none.</summary>
+    private string? Pod =>
+        ManifestFolder
+            .Files(work.Paths)
+            .Select(file => Path.GetFileNameWithoutExtension(file))
+            .FirstOrDefault(name => ManifestFile.ComponentOf(name) == ComponentNames.Etcd);
+
     public async Task<bool> IsHealthyAsync(CancellationToken cancellationToken) =>
         Own(await cluster.ObserveAsync(cancellationToken)) is { IsHealthy: true };
 
@@ -46,12 +54,7 @@ internal sealed class LocalEtcdMember(NodeTaskContext work, ClusterAdminAccess c
             "cpctl's etcd pod",
             [ComponentNames.Etcd, ComponentNames.Agent],
             async token =>
-                ManifestFolder
-                    .Files(work.Paths)
-                    .Select(file => Path.GetFileNameWithoutExtension(file))
-                    .FirstOrDefault(name => ManifestFile.ComponentOf(name) == ComponentNames.Etcd)
-                    is not { } pod
-                    ? "the agent has not written etcd's manifest yet"
+                Pod is not { } pod ? "the agent has not written etcd's manifest yet"
                 : await pods.IsRunningAsync(pod, token) ? null
                 : await pods.DescribeAsync(pod, token),
             cancellationToken
@@ -61,6 +64,21 @@ internal sealed class LocalEtcdMember(NodeTaskContext work, ClusterAdminAccess c
 
         // etcd closes one listener after the other, and may need a second for each. Requests wait while an only member stops.
         await service.StopAsync(hasOthers ? 3 : 1, cancellationToken);
+    }
+
+    /// <summary>
+    /// Stops cpctl's etcd slowly enough for API servers on other nodes, which use the member too. etcd tells the clients of its second
+    /// listener to leave only after the watches on its first have outlasted the request timeout. An earlier kill would fail requests.
+    /// </summary>
+    /// <param name="remove">Removes the pod, after which the kubelet grants only the short grace period.</param>
+    public async Task DrainAsync(Func<Task> remove, CancellationToken cancellationToken)
+    {
+        // etcd's request timeout is 5 s plus two election timeouts.
+        var wait = TimeSpan.FromSeconds(6) + (GoDuration.Parse(work.Task.Spec.Etcd.ElectionTimeout) * 2);
+        var stopping = Pod is { } pod ? work.StopAsync([pod], wait * 2, cancellationToken) : Task.CompletedTask;
+        await Task.WhenAny(stopping, Task.Delay(wait, work.Time, cancellationToken));
+        await remove();
+        await stopping;
     }
 
     private ObservedMember? Own(ClusterView view) => view.FindByPeerUrl(EtcdUrls.Peer(work.Node.Ip));

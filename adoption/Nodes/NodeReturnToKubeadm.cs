@@ -107,12 +107,16 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
         var isBack = _tree.HasEtcdPod
             ? _tree.IsPlaced(ComponentNames.Etcd) && await pods.IsRunningAsync(ComponentNames.Etcd, cancellationToken)
             : service is null || await service.IsActiveAsync(cancellationToken);
-        if (!isBack && await member.LeaveAsync(cancellationToken) is { } other && File.Exists(EtcdCredentialFiles.Agent(_paths).Key))
+        var other = isBack ? null : await member.LeaveAsync(cancellationToken);
+        if (other is not null && File.Exists(EtcdCredentialFiles.Agent(_paths).Key))
             await failover.OpenAsync([other], cancellationToken);
 
         work.Report("replacing etcd");
         var grace = TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds);
-        await RemoveAsync([ComponentNames.Etcd], grace, cancellationToken);
+        if (service is not null && other is not null)
+            await member.DrainAsync(() => RemoveAsync([ComponentNames.Etcd], grace, cancellationToken), cancellationToken);
+        else
+            await RemoveAsync([ComponentNames.Etcd], grace, cancellationToken);
         _tree.EtcdData.GiveBack();
         if (_tree.HasEtcdPod)
             await StartAsync(ComponentNames.Etcd, grace, cancellationToken);
@@ -122,7 +126,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
             service?.Name ?? "kubeadm's etcd",
             [ComponentNames.Etcd],
             async token =>
-                await member.IsHealthyAsync(token) ? null
+                await member.IsHealthyAsync(token) && (service is null || await service.IsActiveAsync(token)) ? null
                 : service is null ? await pods.DescribeAsync(ComponentNames.Etcd, token)
                 : $"its member is not healthy yet; `journalctl -u {service.Name}` has its log",
             cancellationToken
