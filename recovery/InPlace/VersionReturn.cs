@@ -52,7 +52,7 @@ internal sealed record VersionReturn(string Kubernetes, string Etcd)
         foreach (var name in new[] { "etcd", "apiServer", "controllerManager", "scheduler", "kubeProxy" })
         {
             if ((string?)stored["spec"]!["images"]?[name] is { } image && ImageTag.Version(image) is not null)
-                images[name] = Retagged(image, name == "etcd" ? Etcd : Kubernetes);
+                images[name] = ImageTag.With(image, name == "etcd" ? Etcd : Kubernetes);
         }
 
         var patch = new JsonObject
@@ -90,6 +90,4 @@ internal sealed record VersionReturn(string Kubernetes, string Etcd)
             Automatic updates stop until you remove spec.updates.hold.
             """
         );
-
-    private static string Retagged(string image, string tag) => ImageTag.Of(image) == tag ? image : $"{ImageTag.Repository(image)}:{tag}";
 }

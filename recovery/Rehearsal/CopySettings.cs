@@ -82,7 +82,7 @@ internal sealed record CopySettings(string Version, IReadOnlyDictionary<string, 
         {
             Image =
                 pod.Image == present.Image && !EffectiveSpec.IsSame(from, Version)
-                    ? $"{ImageTag.Repository(pod.Image)}:{Version}"
+                    ? ImageTag.With(pod.Image, Version)
                     : pod.Image,
             Mounts =
             [

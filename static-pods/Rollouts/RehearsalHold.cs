@@ -89,7 +89,7 @@ public static class RehearsalHold
         {
             var usual = $"{spec.ImageRepository}/{component}";
             return named is not null && EffectiveSpec.IsSame(ImageTag.Of(named), version) ? named
-                : named is not null && ImageTag.Repository(named) != usual ? $"{ImageTag.Repository(named)}:{version}"
+                : named is not null && ImageTag.Repository(named) != usual ? ImageTag.With(named, version)
                 : $"{usual}:{version}{(isAutomatic ? EffectiveSpec.DigestOf(component, release!.Images) : null)}";
         }
     }

@@ -14,6 +14,9 @@ public static class ImageTag
     /// <summary>The name without tag and digest.</summary>
     public static string Repository(string image) => Of(image) is { } tag ? image.Split('@')[0][..^(tag.Length + 1)] : image.Split('@')[0];
 
+    /// <summary>Gives the name another tag, and drops its digest. A name that already has the tag stays as it is.</summary>
+    public static string With(string image, string tag) => Of(image) == tag ? image : $"{Repository(image)}:{tag}";
+
     /// <summary>Returns the version in the tag; null if the tag is not a version.</summary>
     public static ReleaseVersion? Version(string image) => ReleaseVersion.TryParse(Of(image));
 }

@@ -71,7 +71,7 @@ public static class TrialVersions
         };
 
         static string? Tagged(string? image, string version) =>
-            image is not null && EffectiveSpec.IsLater(ImageTag.Of(image), version) ? $"{ImageTag.Repository(image)}:{version}" : image;
+            image is not null && EffectiveSpec.IsLater(ImageTag.Of(image), version) ? ImageTag.With(image, version) : image;
     }
 
     /// <summary>Turns v1.33.4 into 1.33.</summary>

@@ -3,8 +3,11 @@ using Cpctl.DevCluster;
 using Cpctl.DevCluster.Load;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.DevCluster.Processes;
+using Cpctl.EndToEnd.Tests.Certificates;
 using Cpctl.EndToEnd.Tests.Faults;
 using Cpctl.EndToEnd.Tests.FromWorkstation;
+using Cpctl.EndToEnd.Tests.Members;
+using Cpctl.EndToEnd.Tests.Recovery;
 using Cpctl.EndToEnd.Tests.Rollouts;
 
 namespace Cpctl.EndToEnd.Tests.Upgrades;
@@ -125,6 +128,59 @@ public sealed class TrialTests(FreshNodes fresh)
                 (await OnNodeAsync(node, "rollout status --watch")).Says(0);
             }
         });
+    }
+
+    [Fact]
+    public async Task Trial_ThroughARotationJoinsAndARestore_KeepsEmulatingAndCanBeUndone()
+    {
+        var releases = await UpgradeReleases.PrepareAsync(fresh.Toolchain, Log.Progress, Cancellation);
+        var (old, next) = (releases.Old with { Etcd = releases.New.Etcd }, releases.New);
+        await RunAsync(old, next, ["cp1"], async (cluster, stages) =>
+        {
+            var first = cluster.First;
+            await AskForAsync(cluster, next);
+            await first.TrialIsAsync("Running");
+            await stages.RunAsync("a rotation", async () =>
+            {
+                (await OnNodeAsync(first, "certs rotate front-proxy --no-wait")).Says(0);
+                await RotationSteps.IsCompleteAsync(first, UpgradeSteps.Limit);
+                await EmulateAsync([first]);
+            });
+
+            await fresh.WithNodesAsync(["cp2", "cp3", "cp4"], async nodes =>
+            {
+                var (joined, spare, bare) = (nodes[0], nodes[1], nodes[2]);
+                await cluster.ImportKubeletAsync(old.Kubernetes);
+                await stages.RunAsync("a join, and a worker's promotion", async () =>
+                {
+                    await fresh.Installer.JoinAsync(first, [joined], cancellationToken: Cancellation);
+                    await fresh.Installer.JoinAsync(first, [spare], worker: true, Cancellation);
+                    await Eventually.HoldsAsync("the worker can be promoted", Roles.Limit, async () =>
+                        await first.CpctlAsync("node", "promote", spare.Name, "--dry-run") is { ExitCode: not 0 } no ? no.Error : null
+                    );
+                    (await OnNodeAsync(first, $"node promote {spare.Name}")).Says(0);
+                    await Roles.HasAsync(first, spare, "control-plane", hasTaints: false);
+                    await EmulateAsync([first, joined, spare]);
+                    (await OnNodeAsync(first, "status")).Says(0, "runs and emulates");
+                });
+
+                await first.KubectlAsync("create configmap in-trial");
+                await CarriedFiles.CarryBundleAsync(first, bare);
+                await Task.WhenAll(new[] { first, joined, spare }.Select(node => node.KillAsync(Cancellation)));
+                (await OnNodeAsync(bare, $"restore {CarriedFiles.Bundle} -i {CarriedFiles.Key} --yes")).Says(0);
+                await EmulateAsync([bare]);
+                (await OnNodeAsync(bare, "upgrade undo")).Says(0);
+                await bare.TrialIsAsync("Undone");
+                await new[] { bare }.ServeAsync(old.Kubernetes.Version, old.Kubernetes.Version);
+                Assert.Equal("configmap/in-trial", (await bare.KubectlAsync("get configmap in-trial -o name")).Trim());
+            });
+        });
+
+        async Task EmulateAsync(Node[] nodes)
+        {
+            await nodes[0].TrialIsAsync("Running");
+            await nodes.ServeAsync(next.Kubernetes.Version, old.Kubernetes.Version);
+        }
     }
 
     /// <summary>Installs a cluster that asks for trials, on nodes that have the images of both releases.</summary>
