@@ -14,13 +14,13 @@ namespace Cpctl.Adoption.Doctor;
 public sealed class DoctorRun(NodeServices services, StaleStatusCheck staleness)
 {
     /// <summary>How many other machines are examined at a time.</summary>
-    private const int BatchSize = 10;
+    private const int AtOnce = 10;
 
     /// <summary>The deadline for this node's observations. With start-up and output, they end within five seconds.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4);
 
-    /// <summary>The deadline for another machine, whose pod may have to pull its image.</summary>
-    private static readonly TimeSpan MachineLimit = TimeSpan.FromMinutes(1);
+    /// <summary>One deadline for all other machines, so that neither their number nor a silent registry delays a monitor.</summary>
+    private static readonly TimeSpan MachineLimit = TimeSpan.FromSeconds(20);
 
     /// <summary>Whether this machine is examined. An adoption has its own checks of the machines.</summary>
     public bool ExaminesMachine { get; init; }
@@ -48,16 +48,9 @@ public sealed class DoctorRun(NodeServices services, StaleStatusCheck staleness)
             Api = await api,
             Etcd = await etcd,
         };
-        List<Finding> machines = [.. await machine];
         var others = ExamineOther is null ? [] : facts.Api.Nodes.Value ?? [];
-        if (ExamineOther is not null && facts.Api.Nodes.Problem is { } problem)
-            machines.AddRange(MachineRules.Host.Named([DoctorCheck.Unchecked($"the other machines: {problem}")]));
-        foreach (var batch in others.Where(one => one.Metadata.Name != node.Name).Chunk(BatchSize))
-        {
-            var found = await Task.WhenAll(batch.Select(one => OtherMachineAsync(apiObserver.Client, one, cancellationToken)));
-            machines.AddRange(found.SelectMany(findings => findings));
-        }
-
+        string[] names = [.. others.Select(one => one.Metadata.Name!).Where(name => name != node.Name)];
+        Finding[] machines = [.. await machine, .. await OtherMachinesAsync(apiObserver.Client, names, cancellationToken)];
         return DoctorCheckRunner.Of(facts with { Machines = machines }, ignored);
     }
 
@@ -80,18 +73,21 @@ public sealed class DoctorRun(NodeServices services, StaleStatusCheck staleness)
     private async Task<IReadOnlyList<Finding>> MachineAsync(string name, KubeadmNode? kubeadm, ObservationDeadline deadline) =>
         MachineRules.Of(name, await deadline.ObserveAsync(name, token => new MachineObserver(services, kubeadm).ObserveAsync(name, token)));
 
-    private async Task<IEnumerable<Finding>> OtherMachineAsync(KubernetesClient api, KubeNode node, CancellationToken cancellationToken)
+    private async Task<IEnumerable<Finding>> OtherMachinesAsync(KubernetesClient api, string[] names, CancellationToken cancellationToken)
     {
-        var name = node.Metadata.Name!;
-        if (!node.IsReady() && !node.LacksNetworkPlugin())
-            return MachineRules.OfOther(name, new(null, $"{name} is not Ready, so it starts no pod"));
-
-        // Await the runner even after the deadline, so that it deletes its pod.
+        // Await each runner even after the deadline or Ctrl+C, so that it deletes its pod.
         using var limit = new TimeoutToken(MachineLimit, services.Time, cancellationToken);
         using var unlimited = new ObservationDeadline(Timeout.InfiniteTimeSpan, services.Time, CancellationToken.None);
-        var reported = await unlimited.ObserveAsync(name, _ => ExamineOther!(api, name, limit.Token));
+        var reports = new ObservationResult<IReadOnlyList<Finding>>[names.Length];
+        await Parallel.ForAsync(
+            0,
+            names.Length,
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
+            async (index, _) =>
+                reports[index] = await unlimited.ObserveAsync(names[index], _ => ExamineOther!(api, names[index], limit.Token))
+        );
         cancellationToken.ThrowIfCancellationRequested();
-        return MachineRules.OfOther(name, reported);
+        return MachineRules.OfOthers([.. names.Zip(reports)]);
     }
 }
 

@@ -1,5 +1,6 @@
 using System.Net;
 using Cpctl.Api.Contract.Checks;
+using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Adoption.Doctor;
 
@@ -49,15 +50,32 @@ internal static class MachineRules
                 ),
             ];
 
-    /// <summary>Takes the findings of another node without their remedies, because a node must not choose what users paste.</summary>
-    public static IEnumerable<Finding> OfOther(string node, ObservationResult<IReadOnlyList<Finding>> reported) =>
-        reported.Value?.Select(finding =>
-            finding with
+    /// <summary>
+    /// Takes the findings of other nodes without their remedies, because a node must not choose what users paste. What was not checked
+    /// there is only a notice: a healthy node may lack cpctl's image, or have an older one, and monitors go by the exit code.
+    /// </summary>
+    public static IEnumerable<Finding> OfOthers(IReadOnlyList<(string Node, ObservationResult<IReadOnlyList<Finding>> Report)> others)
+    {
+        foreach (var (node, report) in others)
+        {
+            foreach (var finding in report.Value ?? [])
             {
-                What = finding.What.StartsWith(node, StringComparison.Ordinal) ? finding.What : $"{node}: {finding.What}",
-                Remedy = "`cpctl doctor --machine --node NAME` shows the remedy.",
+                yield return finding with
+                {
+                    Severity = finding.Severity == Severity.Unchecked ? Severity.Notice : finding.Severity,
+                    What = finding.What.StartsWith(node, StringComparison.Ordinal) ? finding.What : $"{node}: {finding.What}",
+                    Remedy = "`cpctl doctor --machine --node NAME` shows the remedy.",
+                };
             }
-        ) ?? Host.Named([DoctorCheck.Unchecked($"{reported.Problem}. Run `cpctl doctor --machine` on that node")]);
+        }
+
+        if (others.Where(one => one.Report.Value is null).ToList() is [var first, ..] silent)
+        {
+            var what = $"not examined: {NameList.Of(silent.Select(one => one.Node))} ({first.Report.Problem})";
+            const string Remedy = "Run `cpctl doctor --machine` there. With --local, doctor does not try other machines.";
+            yield return new(Severity.Notice, null, what, Remedy) { Check = Host.Name };
+        }
+    }
 
     private static DoctorCheck Collecting(string name, string finds) =>
         new(name, finds, facts => facts.Machines.Where(finding => finding.Check == name));

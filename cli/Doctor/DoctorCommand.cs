@@ -15,9 +15,10 @@ internal static class DoctorCommand
             "Examine a control plane of kubeadm or cpctl, and list its faults with their remedies. Changes nothing.",
             $"""
             The command runs on a control-plane node. It reads the node's files, and asks etcd and the API with the
-            node's own credentials. That takes five seconds at most. It then examines the other nodes' machines, ten at
-            a time, each through a privileged pod that it deletes again. It lists what it could not check. Certificates
-            and manifests are those of this node, so run it on each one.
+            node's own credentials. That takes five seconds at most. It lists what it could not check. It then examines the
+            other nodes' machines for up to 20 seconds, each through a privileged pod that may pull cpctl's image, and that
+            it deletes again. Machines that it can't examine are a notice. Certificates and manifests are those of this
+            node, so run it on each one.
             Checks: {string.Join(",\n", DoctorChecks.All.Chunk(7).Select(line => string.Join(", ", line)))}.
             Exit codes: 0 nothing but notices, 1 a critical finding or a warning, 2 not root or no control-plane node,
             4 no fault was found, but not everything could be checked.

@@ -132,6 +132,9 @@ public sealed class PodTransport(KubernetesClient api, string? image, TimeProvid
     {
         var pods = await PodsAsync(id, cancellationToken);
         var name = pods.FirstOrDefault(pod => pod.Spec?.NodeName == node && !HasEnded(pod))?.Metadata.Name;
+
+        // Set this before the request, which may create the pod even if it is cancelled.
+        _hasPod = true;
         if (name is null)
         {
             name = $"cpctl-run-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
@@ -141,7 +144,6 @@ public sealed class PodTransport(KubernetesClient api, string? image, TimeProvid
             await api.WriteAsync(HttpMethod.Post, ResourceTypes.Pods.Path(Namespace), manifest, "cpctl", cancellationToken);
         }
 
-        _hasPod = true;
         await new Polling(time, TimeSpan.FromMilliseconds(200)).UntilAsync(
             $"pod {Namespace}/{name}",
             TimeSpan.FromMinutes(2),

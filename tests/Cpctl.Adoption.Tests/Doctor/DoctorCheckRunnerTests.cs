@@ -381,14 +381,23 @@ public sealed class DoctorCheckRunnerTests : IDisposable
     }
 
     [Fact]
-    public void OtherMachine_ChoosesNoRemedy_AndIsUncheckedWithoutAReport()
+    public void OtherMachine_ItsFinding_ChoosesNoRemedy()
     {
-        var reported = Assert.Single(MachineRules.OfOther("w9", new([Finding.Error("full", "Run `rm`.")])));
-        var silent = Assert.Single(MachineRules.OfOther("w9", new(null, "w9: no image")));
+        var reported = Assert.Single(MachineRules.OfOthers([("w9", new([Finding.Error("full", "Run `rm`.")]))]));
 
         Assert.Equal(("w9: full", "`cpctl doctor --machine --node NAME` shows the remedy."), (reported.What, reported.Remedy));
-        Assert.Equal((Severity.Unchecked, "host"), (silent.Severity, silent.Check));
-        Assert.Contains("w9: no image", silent.What, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void OtherMachines_NotExamined_AreNoticesThatKeepTheExitCode()
+    {
+        var found = MachineRules
+            .OfOthers([("w7", new([DoctorCheck.Unchecked("slow")])), ("w8", new(null, "w8: no image")), ("w9", new(null, "w9: older"))])
+            .ToList();
+
+        Assert.Equal([Severity.Notice, Severity.Notice], found.Select(one => one.Severity));
+        Assert.Equal("host", found[1].Check);
+        Assert.Matches("w8.*w9 .w8: no image", found[1].What);
     }
 
     private static MachineFacts Failing(string check) => new(null, [], [Finding.Error("wrong", "mend") with { Check = check }]);
