@@ -91,7 +91,7 @@ public sealed class KubeadmRenewal(NodeServices services, TextWriter output, Tex
         await progress.WriteLineAsync($"the old files are kept in {copies}");
         AtomicFile.Write(RestartMarker, "", FileModes.Secret);
         foreach (var (path, text) in plan.Files)
-            Overwrite(path, Encoding.UTF8.GetBytes(text));
+            Overwrite(path, text);
         await progress.WriteLineAsync(
             "note: renew the other control-plane nodes too, and copy admin.conf again. A worker whose kubelet certificate has expired "
                 + "stays NotReady: write its /etc/kubernetes/kubelet.conf from `kubeadm kubeconfig user --org system:nodes "
@@ -99,11 +99,11 @@ public sealed class KubeadmRenewal(NodeServices services, TextWriter output, Tex
         );
     }
 
-    private static void Overwrite(string path, byte[] content)
+    /// <summary>Replaces the text with one write. An interruption before a separate truncation would leave the old end.</summary>
+    private static void Overwrite(string path, string text)
     {
         using var file = new FileStream(path, FileMode.Open, FileAccess.Write);
-        file.Write(content);
-        file.SetLength(content.Length);
+        file.Write(Encoding.UTF8.GetBytes(text.PadRight((int)file.Length, '\n')));
         file.Flush(flushToDisk: true);
     }
 
@@ -159,8 +159,11 @@ public sealed class KubeadmRenewal(NodeServices services, TextWriter output, Tex
     private static IEnumerable<string> Readers(KubeadmNode node) =>
         from file in node.Manifests
         where file.Pod is { Component: not ComponentNames.Etcd }
-        where file.Pod!.Component is not null || file.Pod.Mounts.Any(mount => mount.HostPath.EndsWith(".conf", StringComparison.Ordinal))
+        where file.Pod!.Component is not null || file.Pod.Mounts.Any(mount => IsKubeconfig(node, mount.HostPath))
         select $"{KubectlDocumentReader.FirstDocument(file.Text)?["metadata"]?["name"]}-{node.Name}";
+
+    private static bool IsKubeconfig(KubeadmNode node, string path) =>
+        Path.GetExtension(path) == ".conf" && Path.GetDirectoryName(node.Paths.At(path)) == node.Paths.KubernetesDirectory;
 
     private static async Task<List<CriContainer>> RunningAsync(CriClient cri, string pod, CancellationToken cancellationToken)
     {

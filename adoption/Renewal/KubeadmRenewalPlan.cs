@@ -31,7 +31,8 @@ internal sealed record KubeadmRenewalPlan(IReadOnlyDictionary<string, string> Fi
         {
             try
             {
-                Renew(file.Path);
+                // A kubelet renews its own certificates until they expire, with the lifetime that the cluster has chosen.
+                Renew(file.Path, file.Renewer == CertificateRenewer.Kubelet ? now : now + Lead);
             }
             catch (Exception e) when (e is IOException or CryptographicException or FormatException or YamlFormatException)
             {
@@ -41,12 +42,12 @@ internal sealed record KubeadmRenewalPlan(IReadOnlyDictionary<string, string> Fi
 
         return new(files, problems);
 
-        void Renew(string path)
+        void Renew(string path, DateTimeOffset due)
         {
             var text = File.ReadAllText(path);
             if (!path.EndsWith(".conf", StringComparison.Ordinal))
             {
-                RenewPem(path, text, pem => pem);
+                RenewPem(path, text, due, pem => pem);
                 return;
             }
 
@@ -55,7 +56,7 @@ internal sealed record KubeadmRenewalPlan(IReadOnlyDictionary<string, string> Fi
             {
                 if ($"{user["client-certificate-data"]}" is { Length: > 0 } data)
                 {
-                    RenewPem(path, Encoding.UTF8.GetString(Convert.FromBase64String(data)), pem =>
+                    RenewPem(path, Encoding.UTF8.GetString(Convert.FromBase64String(data)), due, pem =>
                         files
                             .GetValueOrDefault(path, text)
                             .Replace(data, Convert.ToBase64String(Encoding.UTF8.GetBytes(pem)), StringComparison.Ordinal)
@@ -64,17 +65,17 @@ internal sealed record KubeadmRenewalPlan(IReadOnlyDictionary<string, string> Fi
                 else if ($"{user["client-certificate"]}" is { Length: > 0 } named)
                 {
                     var target = Path.GetFullPath(named, Path.GetDirectoryName(path)!);
-                    RenewPem(target, File.ReadAllText(target), pem => pem);
+                    RenewPem(target, File.ReadAllText(target), due, pem => pem);
                 }
             }
         }
 
         // Replaces the first certificate, and keeps the chain or the key that may follow it.
-        void RenewPem(string path, string pem, Func<string, string> fileWith)
+        void RenewPem(string path, string pem, DateTimeOffset due, Func<string, string> fileWith)
         {
             const string End = "-----END CERTIFICATE-----";
             using var leaf = X509Certificate2.CreateFromPem(pem);
-            if (name is null && leaf.NotAfter.ToUniversalTime() > (now + Lead).UtcDateTime)
+            if (name is null && leaf.NotAfter.ToUniversalTime() > due.UtcDateTime)
                 return;
             var start = pem.IndexOf("-----BEGIN CERTIFICATE-----", StringComparison.Ordinal);
             if (LeafRenewal.TryRenew(leaf, authorities, now) is { } renewed)

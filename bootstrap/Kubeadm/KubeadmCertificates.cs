@@ -32,6 +32,8 @@ public static class KubeadmCertificates
             files.Add(Leaf("etcd-server", etcd, "cert-file", "etcd/server.crt", etcdAuthority));
         if (hasPod || etcd?.Flag("peer-cert-file") is not null)
             files.Add(Leaf("etcd-peer", etcd, "peer-cert-file", "etcd/peer.crt", etcdAuthority));
+        if (etcd?.Flag("peer-client-cert-file") is not null)
+            files.Add(Leaf("etcd-peer-client", etcd, "peer-client-cert-file", "etcd/peer.crt", etcdAuthority));
 
         // These files are optional: no component needs the first two, and only a kubelet with serverTLSBootstrap has the third.
         CertificateFile[] optional =

@@ -44,6 +44,14 @@ public sealed class KubeadmRenewalTests : IDisposable
     }
 
     [Fact]
+    public void Plan_ValidCertificateThatTheKubeletRotates_IsLeftToIt()
+    {
+        _files.WriteRotatedKubelet(30);
+
+        Assert.Empty(Plan().Files);
+    }
+
+    [Fact]
     public async Task DryRun_NamesTheFileAndChangesNothing()
     {
         _files.WriteLeaf("apiserver", "ca", -1);
