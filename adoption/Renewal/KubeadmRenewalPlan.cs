@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Bootstrap.Kubeadm;
-using Cpctl.Pki.Leaves;
+using Cpctl.Pki.Import;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Adoption.Renewal;

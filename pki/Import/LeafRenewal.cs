@@ -1,7 +1,9 @@
 using System.Security.Cryptography.X509Certificates;
+using Cpctl.Pki.Inspection;
+using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Signers;
 
-namespace Cpctl.Pki.Leaves;
+namespace Cpctl.Pki.Import;
 
 /// <summary>Issues another installer's certificate again, so that only its serial number and its dates change.</summary>
 public static class LeafRenewal
@@ -12,7 +14,7 @@ public static class LeafRenewal
     /// <returns>The new certificate as PEM; null if none of the CAs is the leaf's issuer and outlives both the leaf and this day.</returns>
     public static string? TryRenew(X509Certificate2 leaf, IEnumerable<Authority> authorities, DateTimeOffset now)
     {
-        if (authorities.FirstOrDefault(one => IsIssuer(one.Certificate, leaf)) is not { } authority)
+        if (authorities.FirstOrDefault(one => CertificateDefects.IsSignedBy(leaf, one.Certificate)) is not { } authority)
             return null;
         var (from, to) = RenewalRule.Validity(authority.Certificate);
         if (to <= now || to <= RenewalRule.Validity(leaf).To)
@@ -30,13 +32,4 @@ public static class LeafRenewal
         );
         return renewed.ExportCertificatePem();
     }
-
-    /// <summary>Compares the names, and the key identifiers if both certificates have one: two CAs may have the same name.</summary>
-    private static bool IsIssuer(X509Certificate2 authority, X509Certificate2 leaf) =>
-        authority.Subject == leaf.Issuer
-        && (
-            leaf.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()?.KeyIdentifier is not { } wanted
-            || authority.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() is not { } own
-            || wanted.Span.SequenceEqual(own.SubjectKeyIdentifierBytes.Span)
-        );
 }
