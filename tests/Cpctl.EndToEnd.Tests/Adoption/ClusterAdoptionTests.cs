@@ -16,26 +16,6 @@ namespace Cpctl.EndToEnd.Tests.Adoption;
 [Trait("Category", "Soak")]
 public sealed class ClusterAdoptionTests(FreshNodes nodes)
 {
-    private const string Widgets = """
-        apiVersion: apiextensions.k8s.io/v1
-        kind: CustomResourceDefinition
-        metadata: {name: widgets.example.org}
-        spec:
-          group: example.org
-          scope: Cluster
-          names: {kind: Widget, plural: widgets}
-          versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
-        """;
-
-    private static readonly LoadOptions Load = new()
-    {
-        EtcdWritesPerSecond = 20,
-        EtcdWriters = 2,
-        ApiRequestsPerSecond = 3,
-        RequestTimeout = TimeSpan.FromSeconds(20),
-        CustomResourcePath = "/apis/example.org/v1/widgets/one",
-    };
-
     /// <summary>Checks that do not keep the later stages from running.</summary>
     private readonly List<Action> _checks = [];
 
@@ -51,14 +31,12 @@ public sealed class ClusterAdoptionTests(FreshNodes nodes)
                 var (members, first) = (all[..3], all[0]);
                 await nodes.AddLoadBalancerAsync();
                 await InstallAsync(nodes.Toolchain, nodes.Endpoint, members, all[3..]);
-                await first.ApplyAsync(Widgets);
-                await first.KubectlAsync("wait --for condition=established crd/widgets.example.org");
-                await first.ApplyAsync("apiVersion: example.org/v1\nkind: Widget\nmetadata: {name: one}");
+                var load = await PrepareLoadAsync(first);
                 var (ids, shop) = (await MembersAsync(first), await ContainersAsync(first, "app=shop"));
 
-                await AdoptAsync(members);
+                await AdoptAsync(members, load);
                 await ChangeAsync(first);
-                await UnderLoadAsync(members, "eject", "--yes");
+                await UnderLoadAsync(members, load, "eject", "--yes");
 
                 await IsKubeadmsAsync(members);
                 await UpgradeAsync(nodes, next, first, all[1..]);
@@ -72,12 +50,12 @@ public sealed class ClusterAdoptionTests(FreshNodes nodes)
         );
     }
 
-    private async Task AdoptAsync(Node[] members)
+    private async Task AdoptAsync(Node[] members, LoadOptions load)
     {
         var first = members[0];
         var (before, containers) = (await ObjectsAsync(first), await ContainersAsync(first));
 
-        await UnderLoadAsync(members, "adopt", "start", "--yes");
+        await UnderLoadAsync(members, load, "adopt", "start", "--yes");
 
         await IsHealthyAsync(first);
         var (after, running) = (await ObjectsAsync(first), await ContainersAsync(first));
@@ -104,9 +82,9 @@ public sealed class ClusterAdoptionTests(FreshNodes nodes)
         Assert.Equal(3, (await first.CpctlAsync("adopt", "abort", "--yes")).ExitCode);
     }
 
-    private async Task UnderLoadAsync(Node[] members, params string[] command)
+    private async Task UnderLoadAsync(Node[] members, LoadOptions options, params string[] command)
     {
-        await using var load = await ClusterLoad.StartAsync(members, nodes.Endpoint.Split(':')[0], Load, Cancellation);
+        await using var load = await ClusterLoad.StartAsync(members, nodes.Endpoint.Split(':')[0], options, Cancellation);
         await RunAsync(members[0], command);
         var report = await load.StopAsync(TimeSpan.Zero, Cancellation);
         Log.Progress.Say(

@@ -1,6 +1,7 @@
 using Cpctl.DevCluster.Nodes;
 using Cpctl.DevCluster.Processes;
 using Cpctl.EndToEnd.Tests.Rollouts;
+using static Cpctl.EndToEnd.Tests.Adoption.AdoptionSteps;
 using static Cpctl.EndToEnd.Tests.Adoption.KubeadmNodes;
 
 namespace Cpctl.EndToEnd.Tests.Adoption;
@@ -10,22 +11,6 @@ namespace Cpctl.EndToEnd.Tests.Adoption;
 [Trait("Category", "Soak")]
 public sealed class InterruptedAdoptionTests(FreshNodes nodes)
 {
-    private const string Manifests = "/etc/kubernetes/manifests";
-
-    private const string BeforeAnyNode = "grep -q \"cpctl's objects\" /root/adopt.log";
-
-    /// <summary>Shell conditions on a node, each of which begins to hold at one step of its adoption.</summary>
-    private static readonly string[] Steps =
-    [
-        "test -d /var/lib/cpctl/kubeadm",
-        $"ls {Manifests}/cpctl-agent-r*",
-        $"ls {Manifests}/etcd-r*",
-        $"test ! -e {Manifests}/etcd.yaml",
-        $"ls {Manifests}/kube-apiserver-r*",
-        $"test ! -e {Manifests}/kube-apiserver.yaml",
-        $"grep -q cpctl.dev/ {Manifests}/kube-scheduler.yaml",
-    ];
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -112,7 +97,7 @@ public sealed class InterruptedAdoptionTests(FreshNodes nodes)
 
     private static async Task RefusesAsync(Node[] members)
     {
-        const string Edit = $"sed -i 's/^    - kube-scheduler$/&\\n    - --v=3/' {Manifests}/kube-scheduler.yaml";
+        const string Edit = $"sed -i 's/^    - kube-scheduler$/&\\n    - --v=3/' {ManifestFolder}/kube-scheduler.yaml";
         const string Webhook = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingWebhookConfiguration
@@ -122,7 +107,7 @@ public sealed class InterruptedAdoptionTests(FreshNodes nodes)
                rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}
             """;
         var (first, other) = (members[0], members[2]);
-        await IsRefusedAsync(other, Edit, "extraArgs", $"sed -i '/--v=3/d' {Manifests}/kube-scheduler.yaml");
+        await IsRefusedAsync(other, Edit, "extraArgs", $"sed -i '/--v=3/d' {ManifestFolder}/kube-scheduler.yaml");
         await IsRefusedAsync(other, "mv /etc/kubernetes/pki/etcd/ca.key /root", "etcd/ca", "mv /root/ca.key /etc/kubernetes/pki/etcd");
         await IsRefusedAsync(
             other,
@@ -149,21 +134,5 @@ public sealed class InterruptedAdoptionTests(FreshNodes nodes)
             Assert.True(refused.ExitCode == 3 && refused.Error.Contains(reason, StringComparison.Ordinal), refused.Error);
             await node.BashAsync(undo);
         }
-    }
-
-    /// <summary>Starts the adoption, and kills the command as soon as a condition holds on a node.</summary>
-    /// <param name="cutsPower">Whether that node loses its power at the same time.</param>
-    private static async Task KillAtAsync(Node commander, Node watched, string condition, bool cutsPower = false)
-    {
-        Log.Progress.Say($"{watched.Name}: until {condition}");
-        await commander.BashAsync("setsid cpctl adopt start --yes &> /root/adopt.log & echo $! > /root/pid");
-        var seen = await watched.ExecAsync(
-            ["timeout", "300", "bash", "-c", $"until {condition} &> /dev/null; do sleep 0.05; done"],
-            cancellationToken: Cancellation
-        );
-        if (cutsPower)
-            await watched.KillAsync(Cancellation);
-        var log = await commander.BashAsync("kill -9 $(cat /root/pid); cat /root/adopt.log");
-        Assert.True(seen.ExitCode == 0, log);
     }
 }

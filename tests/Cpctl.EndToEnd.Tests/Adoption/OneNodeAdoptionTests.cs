@@ -24,16 +24,17 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
 
     [Fact]
     [Trait("Category", "Nodes")]
-    public Task Node_WithItsOwnSettings_IsAdoptedAndEjectedWithThem() => nodes.WithNodesAsync(["adopted1"], async added =>
+    public Task Node_OfKubespray_IsAdoptedAndEjectedWithItsSettings() => nodes.WithNodesAsync(["adopted1"], async added =>
         {
             var node = added[0];
-            await InstallAsync(nodes.Toolchain, $"{node.Address}:6443", added, [], Customized, Customize);
-            var (containers, members) = (await ContainersAsync(node), await MembersAsync(node));
+            await InstallAsync(nodes.Toolchain, new KubesprayLayout(), added, [], Customized, Customize);
+            var (containers, before) = (await ContainersAsync(node), await KeptState.ReadAsync(added));
 
             await RunAsync(node, "adopt", "start", "--yes");
 
             await ControlPlaneHealth.IsWholeAsync(added);
             await KeepsItsSettingsAsync(node, "adopted");
+            await before.IsKeptAsync(added);
 
             await RunAsync(node, "eject", "--yes");
 
@@ -41,7 +42,7 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
             await KeepsItsSettingsAsync(node, "ejected");
             await node.BashAsync("kubeadm certs renew all");
             Assert.Equal(containers, await ContainersAsync(node));
-            Assert.Equal(members, await MembersAsync(node));
+            await before.IsKeptAsync(added);
         });
 
     [Fact]
@@ -154,25 +155,25 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
                 );
         });
 
-    private static void Customize(JsonObject configuration) =>
-        configuration["apiServer"] = JsonNode.Parse(
+    private static void Customize(JsonObject configuration)
+    {
+        var server = configuration["apiServer"]!;
+        server["certSANs"]!.AsArray().Add((JsonNode)"api.example.org");
+        var flags = server["extraArgs"]!;
+        flags["encryption-provider-config"] = "/etc/kubernetes/keys/keys.yaml";
+        flags["audit-policy-file"] = "/etc/kubernetes/keys/audit.yaml";
+        flags["audit-log-path"] = "/var/log/audit/kube.log";
+        flags["service-account-issuer"] = "https://tokens.example.org";
+        flags["api-audiences"] = "https://tokens.example.org,shop";
+        server["extraVolumes"] = JsonNode.Parse(
             """
-            {
-              "certSANs": ["api.example.org"],
-              "extraArgs": {
-                "encryption-provider-config": "/etc/kubernetes/keys/keys.yaml",
-                "audit-policy-file": "/etc/kubernetes/keys/audit.yaml",
-                "audit-log-path": "/var/log/audit/kube.log",
-                "service-account-issuer": "https://tokens.example.org",
-                "api-audiences": "https://tokens.example.org,shop"
-              },
-              "extraVolumes": [
-                {"name": "keys", "hostPath": "/etc/kubernetes/keys", "mountPath": "/etc/kubernetes/keys", "readOnly": true},
-                {"name": "log", "hostPath": "/var/log/audit", "mountPath": "/var/log/audit"}
-              ]
-            }
+            [
+              {"name": "keys", "hostPath": "/etc/kubernetes/keys", "mountPath": "/etc/kubernetes/keys", "readOnly": true},
+              {"name": "log", "hostPath": "/var/log/audit", "mountPath": "/var/log/audit"}
+            ]
             """
         );
+    }
 
     /// <param name="name">Of a ConfigMap that the check creates.</param>
     private static async Task KeepsItsSettingsAsync(Node node, string name)

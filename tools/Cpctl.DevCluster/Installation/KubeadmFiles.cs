@@ -12,13 +12,22 @@ internal static class KubeadmFiles
     private static int Minor(Toolchain toolchain) => int.Parse(toolchain.Kubernetes.Version.Split('.')[1]);
 
     /// <param name="change">Changes the ClusterConfiguration.</param>
-    public static string Configuration(Toolchain toolchain, string endpoint, string address, Action<JsonObject>? change = null)
+    /// <param name="settings">Further fields of the KubeletConfiguration.</param>
+    public static string Configuration(
+        Toolchain toolchain,
+        string endpoint,
+        string address,
+        Action<JsonObject>? change,
+        JsonObject? settings
+    )
     {
         var api = Minor(toolchain) < FirstWithV1Beta3 ? "kubeadm.k8s.io/v1beta2" : "kubeadm.k8s.io/v1beta3";
         var kubelet = KubeletSettings.For(toolchain.Kubernetes.Version);
         kubelet["apiVersion"] = "kubelet.config.k8s.io/v1beta1";
         kubelet["kind"] = "KubeletConfiguration";
         kubelet["cgroupDriver"] = "systemd";
+        foreach (var (name, value) in settings ?? [])
+            kubelet[name] = value?.DeepClone();
         var proxy = KubeProxySettings.For(toolchain.Kubernetes)["config"]?.DeepClone().AsObject() ?? [];
         proxy["apiVersion"] = "kubeproxy.config.k8s.io/v1alpha1";
         proxy["kind"] = "KubeProxyConfiguration";

@@ -23,9 +23,16 @@ internal sealed class KubeadmInstaller(Toolchain toolchain, string endpoint)
     /// <summary>Whether kubeadm installs kube-proxy and CoreDNS.</summary>
     public bool HasAddOns { get; init; }
 
+    /// <summary>Further fields of the KubeletConfiguration.</summary>
+    public JsonObject? Kubelet { get; init; }
+
     /// <param name="change">Changes the ClusterConfiguration.</param>
     public Task ConfigureAsync(Node first, Action<JsonObject>? change, CancellationToken cancellationToken) =>
-        first.WriteFileAsync(ConfigurationPath, KubeadmFiles.Configuration(toolchain, endpoint, first.Address, change), cancellationToken);
+        first.WriteFileAsync(
+            ConfigurationPath,
+            KubeadmFiles.Configuration(toolchain, endpoint, first.Address, change, Kubelet),
+            cancellationToken
+        );
 
     public async Task<KubeadmJoin> InitAsync(Node first, CancellationToken cancellationToken)
     {

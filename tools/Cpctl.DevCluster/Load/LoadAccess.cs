@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
+using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.Etcd.Client;
 
@@ -49,11 +50,13 @@ public sealed record LoadAccess(LoadUser User, EtcdCredentials Etcd) : IDisposab
 
     private static async Task<EtcdCredentials> EtcdAsync(Node node, CancellationToken cancellationToken)
     {
-        var authority = await node.ReadFileAsync($"{Pki}/etcd/ca.crt", cancellationToken);
-        var certificate = await node.ReadFileAsync($"{Pki}/etcd/healthcheck-client.crt", cancellationToken);
-        var key = await node.ReadFileAsync($"{Pki}/etcd/healthcheck-client.key", cancellationToken);
+        var authority = await ReadAsync("CACERT");
+        var certificate = await ReadAsync("CERT");
+        var key = await ReadAsync("KEY");
         var authorities = new X509Certificate2Collection();
         authorities.ImportFromPem(authority);
         return new EtcdCredentials(authorities, X509Certificate2.CreateFromPem(certificate, key));
+
+        Task<string> ReadAsync(string file) => node.ShellAsync($"{HostEtcd.Access}\ncat $ETCDCTL_{file}", cancellationToken);
     }
 }

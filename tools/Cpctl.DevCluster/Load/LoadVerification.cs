@@ -1,4 +1,4 @@
-using Cpctl.Api.Contract.Configuration;
+using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.Etcd.Client;
 
@@ -10,9 +10,7 @@ internal static class LoadVerification
     private const int Shown = 5;
     private const int Portion = 2_000;
 
-    private static readonly string Etcdctl =
-        $"ETCDCTL_API=3 etcdctl --command-timeout=60s --endpoints https://127.0.0.1:{ComponentPorts.EtcdClients} --cacert /etc/kubernetes/pki/etcd/ca.crt "
-        + "--cert /etc/kubernetes/pki/etcd/healthcheck-client.crt --key /etc/kubernetes/pki/etcd/healthcheck-client.key";
+    private const string Etcdctl = $"{HostEtcd.Access}\netcdctl --command-timeout=60s";
 
     public static async Task<IReadOnlySet<string>> KeysAsync(Node node, string prefix, CancellationToken cancellationToken) =>
         Lines(await node.ShellAsync($"{Etcdctl} get --prefix --keys-only {prefix}", cancellationToken));
