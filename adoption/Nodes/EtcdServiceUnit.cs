@@ -56,6 +56,9 @@ internal sealed class EtcdServiceUnit(NodePaths paths, string name)
         await ForgetFailureAsync(cancellationToken);
     }
 
+    /// <summary>Ends a stop early. systemctl fails if the service has stopped meanwhile, which is as good.</summary>
+    public Task KillAsync(CancellationToken cancellationToken) => Systemctl(["kill", "--signal=SIGKILL", name], cancellationToken);
+
     /// <summary>Starts the service without waiting for it. cpctl's manifest of etcd must be gone.</summary>
     public async Task StartAsync(CancellationToken cancellationToken)
     {

@@ -7,6 +7,7 @@ using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
 using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Host;
 
 namespace Cpctl.Adoption.Nodes;
 
@@ -19,6 +20,12 @@ internal sealed class LocalEtcdMember(NodeTaskContext work, ClusterAdminAccess c
             .Files(work.Paths)
             .Select(file => Path.GetFileNameWithoutExtension(file))
             .FirstOrDefault(name => ManifestFile.ComponentOf(name) == ComponentNames.Etcd);
+
+    /// <summary>
+    /// How long a stopping etcd waits for the watches on one listener. It closes its listeners one after the other, in a random order, and
+    /// only then tells their clients to leave. A kill before that fails the requests of those clients.
+    /// </summary>
+    private TimeSpan ListenerTimeout => TimeSpan.FromSeconds(5) + (GoDuration.Parse(work.Task.Spec.Etcd.ElectionTimeout) * 2);
 
     public async Task<bool> IsHealthyAsync(CancellationToken cancellationToken) =>
         Own(await cluster.ObserveAsync(cancellationToken)) is { IsHealthy: true };
@@ -62,19 +69,23 @@ internal sealed class LocalEtcdMember(NodeTaskContext work, ClusterAdminAccess c
         var hasOthers = await service.IsActiveAsync(cancellationToken) && await LeaveAsync(cancellationToken) is not null;
         work.Report($"stopping {service.Name}");
 
-        // etcd closes one listener after the other, and may need a second for each. Requests wait while an only member stops.
-        await service.StopAsync(hasOthers ? 3 : 1, cancellationToken);
+        // Requests wait while an only member stops. Other nodes' API servers are told to leave when the node's listener closes.
+        var stopping = service.StopAsync(hasOthers ? (int)ListenerTimeout.TotalSeconds + 3 : 1, cancellationToken);
+        while (
+            !stopping.IsCompleted
+            && await work.Services.Host.ReachAsync(work.Node.Ip, ComponentPorts.EtcdClients, cancellationToken) == Reachability.Answers
+        )
+            await Task.Delay(TimeSpan.FromMilliseconds(250), work.Time, cancellationToken);
+        if (await Task.WhenAny(stopping, Task.Delay(TimeSpan.FromSeconds(2), work.Time, cancellationToken)) != stopping)
+            await service.KillAsync(cancellationToken);
+        await stopping;
     }
 
-    /// <summary>
-    /// Stops cpctl's etcd slowly enough for API servers on other nodes, which use the member too. etcd tells the clients of its second
-    /// listener to leave only after the watches on its first have outlasted the request timeout. An earlier kill would fail requests.
-    /// </summary>
+    /// <summary>Stops cpctl's etcd slowly enough for API servers on other nodes, which use the member too.</summary>
     /// <param name="remove">Removes the pod, after which the kubelet grants only the short grace period.</param>
     public async Task DrainAsync(Func<Task> remove, CancellationToken cancellationToken)
     {
-        // etcd's request timeout is 5 s plus two election timeouts.
-        var wait = TimeSpan.FromSeconds(6) + (GoDuration.Parse(work.Task.Spec.Etcd.ElectionTimeout) * 2);
+        var wait = ListenerTimeout + TimeSpan.FromSeconds(1);
         var stopping = Pod is { } pod ? work.StopAsync([pod], wait * 2, cancellationToken) : Task.CompletedTask;
         await Task.WhenAny(stopping, Task.Delay(wait, work.Time, cancellationToken));
         await remove();
