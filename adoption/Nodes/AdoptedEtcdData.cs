@@ -10,7 +10,8 @@ namespace Cpctl.Adoption.Nodes;
 /// </summary>
 /// <remarks>
 /// The folder "etcd" of the <see cref="KubeadmFileTree"/> records the original state: a link to the data directory, and empty directories
-/// with the original owners and modes. Without that folder, as in an ejection, the steps do nothing.
+/// with the original owners and modes. Without that folder, as in an ejection or in a tree of an earlier release, the steps do
+/// nothing. The names are the whole format, so it has no version number: an entry with another meaning must get another name.
 /// </remarks>
 internal sealed class AdoptedEtcdData(NodePaths node)
 {

@@ -149,6 +149,15 @@ internal sealed class KubeadmFileTree(NodePaths node)
         var tokenKey = Path.Combine(node.PkiDirectory, "sa.key");
         if (Directory.Exists(Paths.At(OtherPki)) && File.Exists(tokenKey) && !File.Exists(Paths.At(node.OnNode(tokenKey))))
             File.Delete(tokenKey);
+
+        // An installer whose etcd has its CA elsewhere has no pki/etcd.
+        if (Directory.Exists(node.EtcdPkiDirectory) && !Directory.Exists(Paths.EtcdPkiDirectory))
+        {
+            File.Delete(Path.Combine(node.EtcdPkiDirectory, "ca.crt"));
+            if (!FileLocation.IsLink(node.EtcdPkiDirectory) && !Directory.EnumerateFileSystemEntries(node.EtcdPkiDirectory).Any())
+                Directory.Delete(node.EtcdPkiDirectory);
+        }
+
         Discard();
         Directory.Move(Paths.Root, Partial);
         Discard();

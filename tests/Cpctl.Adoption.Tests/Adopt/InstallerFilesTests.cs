@@ -50,6 +50,36 @@ public sealed class InstallerFilesTests : IDisposable
     }
 
     [Fact]
+    public void EtcdData_AsAnAdoptionHasStoredIt_ReturnsToItsDirectory()
+    {
+        var (tree, data) = (new NodePaths(Paths.KubeadmFilesDirectory), Paths.At("var/lib/etcd/default"));
+        TemporaryNode.Write(Paths.At("var/lib/etcd/member/snap/db"));
+        Directory.CreateDirectory(tree.At("etcd/member"));
+        Directory.CreateDirectory(tree.At("etcd/data"), FileModes.SecretDirectory);
+        Directory.CreateDirectory(tree.At("etcd/standard"));
+        File.CreateSymbolicLink(tree.At("etcd/path"), data);
+
+        new AdoptedEtcdData(Paths).GiveBack();
+
+        Assert.True(File.Exists($"{data}/member/snap/db"));
+        Assert.Equal(FileModes.SecretDirectory, File.GetUnixFileMode(data));
+    }
+
+    [Theory]
+    [InlineData("etc/kubernetes/pki/etcd/ca.crt", true)]
+    [InlineData("etc/kubernetes/pki/ca.crt", false)]
+    public void Return_LeavesEtcdsCaOnlyWhereTheInstallerHadIt(string saved, bool isKept)
+    {
+        var tree = new KubeadmFileTree(Paths);
+        TemporaryNode.Write(tree.Paths.At(saved));
+        TemporaryNode.Write(Paths.At("etc/kubernetes/pki/etcd/ca.crt"));
+
+        tree.Delete();
+
+        Assert.Equal(isKept, Directory.Exists(Paths.EtcdPkiDirectory));
+    }
+
+    [Fact]
     public void EtcdData_Elsewhere_IsRefusedWhileTheUsualDirectoryHasFiles()
     {
         TemporaryNode.Write(Paths.At("data/etcd/member/snap/db"));
