@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Cpctl.Adoption.Access;
+using Cpctl.Adoption.Comparison;
 using Cpctl.Adoption.Nodes;
 using Cpctl.Adoption.Tasks;
 using Cpctl.Api.Contract;
@@ -169,10 +170,14 @@ public sealed class ClusterAdoption(
         _isNewNamespace = await tasks.EnsureNamespaceAsync(progress, cancellationToken);
         try
         {
+            var members = _record.ControlPlane;
+            string[] names = [.. members.SelectMany(node => new[] { node.Name, node.Ip, node.SecondIp }).OfType<string>()];
+            var shown = plan is null ? null : new ShownPlan(NodeComparison.Items(plan.Differences, members[0].Ip), names);
+
             // Skip nodes whose adoption has started: they already passed the check, and may be restarting.
             var checks = nodes
                 .Where(node => !_record.Changed.Any(other => other.Name == node.Name))
-                .Select(node => TaskFor(node, NodeTaskKind.CheckAdoption));
+                .Select(node => TaskFor(node, NodeTaskKind.CheckAdoption) with { Plan = node.Name == plan?.Nodes[0] ? null : shown });
             var results = await tasks.CheckAsync(checks, Refusal, progress, cancellationToken);
 
             // The first revision fixes the pools of control-plane nodes, so a resumed adoption can't change them.

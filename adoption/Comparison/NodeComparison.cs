@@ -23,6 +23,23 @@ internal static partial class NodeComparison
     public static IReadOnlyList<NodeDifference> Expected(NodeBehavior before, NodeBehavior predicted) =>
         [.. Changed(before, predicted).Select(key => Difference(key, before, predicted))];
 
+    /// <summary>Names the items that a node's plan shows, in a form that applies to other nodes too.</summary>
+    public static IReadOnlyList<string> Items(IEnumerable<NodeDifference> shown, string ip) => [.. shown.Select(one => Key(one, ip))];
+
+    /// <summary>Describes what another node has now and would not keep, although the plan does not show that item.</summary>
+    /// <param name="shown">The plan's <see cref="Items"/>.</param>
+    /// <param name="nodes">The control-plane nodes' names and addresses. Installers list them all in every certificate.</param>
+    public static IEnumerable<string> Beyond(
+        IEnumerable<NodeDifference> expected,
+        string ip,
+        IReadOnlyList<string> shown,
+        IReadOnlyList<string> nodes
+    ) =>
+        from one in expected
+        where one.Before is not null && !shown.Contains(Key(one, ip), StringComparer.Ordinal)
+        where !nodes.Contains(one.Name, StringComparer.Ordinal)
+        select $"{one}, which the plan does not show";
+
     /// <summary>Describes each item that has neither its earlier nor its predicted value.</summary>
     public static IReadOnlyList<string> Unexpected(NodeBehavior before, NodeBehavior predicted, NodeBehavior after) =>
         [
@@ -35,6 +52,9 @@ internal static partial class NodeComparison
 
     /// <summary>Whether only the kubelet knows a value: one of its defaults, or a flag with a variable of the pod.</summary>
     private static bool IsOpen(string? value) => value == NodePrediction.Default || value?.Contains("$(", StringComparison.Ordinal) == true;
+
+    private static string Key(NodeDifference one, string ip) =>
+        NodeBehavior.Key(one.Component, one.Kind, one.Name.Replace(ip, "NODE", StringComparison.Ordinal));
 
     private static IEnumerable<string> Changed(NodeBehavior one, NodeBehavior other) =>
         one

@@ -26,6 +26,9 @@ internal sealed class NodeObserver(NodeServices services, string name, string ip
 
     private readonly Polling _polling = new(services.Time, TimeSpan.FromSeconds(1));
 
+    /// <summary>The kubelet's /configz, if the command has just read it; null to ask the kubelet.</summary>
+    public JsonObject? Configz { get; init; }
+
     /// <summary>Observes the node before a change. A kubelet that does not serve /configz is described by its files and flags.</summary>
     /// <exception cref="InvalidDataException">A component does not run.</exception>
     public async Task<NodeBehavior> BeforeAsync(CancellationToken cancellationToken)
@@ -86,7 +89,7 @@ internal sealed class NodeObserver(NodeServices services, string name, string ip
         if (RunningKubelet.TryRead(services.Paths, services.Host) is not { } kubelet)
             return (null, "the kubelet does not run");
 
-        var (configz, problem) = readsConfigz ? await ConfigzAsync(kubelet, cancellationToken) : (null, null);
+        var (configz, problem) = readsConfigz && Configz is null ? await ConfigzAsync(kubelet, cancellationToken) : (Configz, null);
         var node = NodeBehavior.Of(kubelet, configz);
         foreach (var component in ComponentPod.Components.Where(_ => api is not null).Prepend(ComponentNames.Kubelet))
         {

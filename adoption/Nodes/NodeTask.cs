@@ -29,6 +29,9 @@ internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget N
     /// <summary>The settings of the node's pool, as in <see cref="ControlPlaneNodeSpec.PoolKubelet"/>; null for none.</summary>
     public string? PoolKubelet { get; init; }
 
+    /// <summary>What the plan shows, for the check of another node than the first; null otherwise.</summary>
+    public ShownPlan? Plan { get; init; }
+
     /// <summary>The arguments of <c>cpctl join</c> with which an adopted worker joins the cluster.</summary>
     public JoinArguments? Join { get; init; }
 
@@ -82,6 +85,10 @@ internal sealed record NodeTaskTarget(string Name, string Ip, bool IsWorker, str
 /// <param name="Derived">The spec derived from the first node's files.</param>
 /// <param name="Keys">The SHA-256 of its CAs and keys. No key leaves a node: each node loads the same keys from its files.</param>
 internal sealed record FirstNodeBaseline(Guid ClusterId, JsonObject Derived, string Keys);
+
+/// <param name="Items">The items that change, as <see cref="NodeComparison.Items"/> names them.</param>
+/// <param name="Nodes">The names and addresses of the control-plane nodes.</param>
+internal sealed record ShownPlan(IReadOnlyList<string> Items, IReadOnlyList<string> Nodes);
 
 /// <summary>A cluster's settings, translated to kubeadm's configuration.</summary>
 /// <param name="Cluster">The ClusterConfiguration.</param>

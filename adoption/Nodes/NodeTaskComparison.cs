@@ -11,7 +11,11 @@ namespace Cpctl.Adoption.Nodes;
 /// <param name="cluster">Null on a worker.</param>
 internal sealed class NodeTaskComparison(NodeTaskContext work, ClusterAdminAccess? cluster)
 {
-    private readonly NodeObserver _observer = new(work.Services, work.Node.Name, work.Node.Ip, cluster?.Api);
+    private readonly NodeObserver _observer = new(work.Services, work.Node.Name, work.Node.Ip, cluster?.Api)
+    {
+        // A worker may read its /configz only while it is being changed.
+        Configz = work.Task.IsCheck ? work.Task.RunningKubelet : null,
+    };
 
     public async Task<NodeBehavior> BeforeAsync(CancellationToken cancellationToken)
     {
@@ -35,6 +39,19 @@ internal sealed class NodeTaskComparison(NodeTaskContext work, ClusterAdminAcces
             refusals.Add(e.Message);
             return [];
         }
+    }
+
+    /// <summary>Adds to the losses of a node's check what the node would lose beyond the plan, which shows only the first node.</summary>
+    public static async Task<NodeTaskResult> BeyondPlanAsync(NodeTaskContext work, NodeTaskResult check, CancellationToken token)
+    {
+        if (check.Problem is not null || work.Task.Plan is not { } plan || new KubeadmFileTree(work.Paths).Exists)
+            return check;
+
+        using var cluster = work.Node.IsWorker ? null : await ClusterAdminAccess.OpenAsync(work.Services, work.Task.Servers, token);
+        var comparison = new NodeTaskComparison(work, cluster);
+        var before = await comparison.BeforeAsync(token);
+        var expected = NodeComparison.Expected(before, comparison.OfAdoption(before, check.PoolKubelet));
+        return check with { Losses = [.. check.Losses ?? [], .. NodeComparison.Beyond(expected, work.Node.Ip, plan.Items, plan.Nodes)] };
     }
 
     private NodeBehavior OfAdoption(NodeBehavior before, string? pool)

@@ -159,7 +159,8 @@ public sealed class TaskSystemdUnit(NodeServices services)
         switch (work.Task.Action)
         {
             case NodeTaskKind.CheckAdoption:
-                return await new NodeAdoptionCheck(work).RunAsync(pulls: true, cancellationToken);
+                var check = await new NodeAdoptionCheck(work).RunAsync(pulls: true, cancellationToken);
+                return await NodeTaskComparison.BeyondPlanAsync(work, check, cancellationToken);
             case NodeTaskKind.CheckAbort:
                 return new(work.Task.Id, new KubeadmFileTree(work.Paths).Obstacle(work.Time.GetUtcNow()));
             case NodeTaskKind.CheckEjection:

@@ -93,6 +93,26 @@ public sealed class NodeComparisonTests
         Assert.DoesNotContain("etcd flag wait-ports", keys, StringComparer.Ordinal);
     }
 
+    [Theory]
+    [InlineData("flag", "cert-file", "/ssl/member-cp2.pem", false)]
+    [InlineData("listener", "10.0.0.2:2381", "present", false)]
+    [InlineData("certificate-name", "cp1", "present", false)]
+    [InlineData("flag", "snapshot-count", null, false)]
+    [InlineData("flag", "snapshot-count", "5", true)]
+    [InlineData("listener", "10.9.9.9:2381", "present", true)]
+    [InlineData("certificate-name", "etcd.example.org", "present", true)]
+    public void AnotherNode_LosesWhatThePlanDoesNotShow(string kind, string name, string? before, bool isLoss)
+    {
+        NodeDifference[] plan =
+        [
+            new("etcd", "flag", "cert-file", "/ssl/member-cp1.pem", "/pki/server.crt"),
+            new("etcd", "listener", "10.0.0.1:2381", "present", null),
+        ];
+        NodeDifference[] own = [new("etcd", kind, name, before, null)];
+
+        Assert.Equal(isLoss, NodeComparison.Beyond(own, "10.0.0.2", NodeComparison.Items(plan, "10.0.0.1"), ["cp1", "cp2"]).Any());
+    }
+
     [Fact]
     public void Observation_IsStoredWithTheTask()
     {
