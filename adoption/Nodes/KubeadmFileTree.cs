@@ -150,8 +150,9 @@ internal sealed class KubeadmFileTree(NodePaths node)
         if (Directory.Exists(Paths.At(OtherPki)) && File.Exists(tokenKey) && !File.Exists(Paths.At(node.OnNode(tokenKey))))
             File.Delete(tokenKey);
 
-        // An installer whose etcd has its CA elsewhere has no pki/etcd.
-        if (Directory.Exists(node.EtcdPkiDirectory) && !Directory.Exists(Paths.EtcdPkiDirectory))
+        // An installer whose etcd has its CA elsewhere has no pki/etcd. On a worker, that directory is never cpctl's.
+        var isControlPlane = File.Exists(Paths.Manifest(ComponentNames.ApiServer));
+        if (isControlPlane && Directory.Exists(node.EtcdPkiDirectory) && !Directory.Exists(Paths.EtcdPkiDirectory))
         {
             File.Delete(Path.Combine(node.EtcdPkiDirectory, "ca.crt"));
             if (!FileLocation.IsLink(node.EtcdPkiDirectory) && !Directory.EnumerateFileSystemEntries(node.EtcdPkiDirectory).Any())

@@ -72,6 +72,7 @@ public sealed class InstallerFilesTests : IDisposable
     {
         var tree = new KubeadmFileTree(Paths);
         TemporaryNode.Write(tree.Paths.At(saved));
+        TemporaryNode.Write(tree.Paths.Manifest("kube-apiserver"));
         TemporaryNode.Write(Paths.At("etc/kubernetes/pki/etcd/ca.crt"));
 
         tree.Delete();
