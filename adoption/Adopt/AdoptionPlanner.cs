@@ -115,9 +115,10 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
     )
     {
         var derived = SpecFromKubeadmNode.Of(node, node.ReadEndpoint(), inPlace: true);
+        var nodes = await cluster.Api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
+        var pooled = nodes.Count > 1 && options.Patch?.Names("kubelet.extraArgs") != true ? KubeletPools.TakeFlags(derived.Fields) : [];
         var loaded = await WithLoadedEtcdAsync(node, derived.Fields, cancellationToken);
         var spec = await CompleteAsync(node, SpecPatch.Merge(loaded, options.Patch?.Fields ?? []), cancellationToken);
-        var nodes = await cluster.Api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
         var members = AdoptionRules.ControlPlane(view, nodes, node.Name, spec);
         var (workers, skipped) = options.SkipsWorkers ? ([], []) : AdoptionRules.Workers(nodes, spec);
         List<string> refusals = [.. AdoptionRules.Refusals(view, nodes, spec.Rollout.AllowOutage)];
@@ -178,6 +179,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
             [
                 .. doctor.Findings.Where(one => one.Severity < Severity.Notice).Select(one => one.What),
                 .. skipped,
+                .. pooled.Select(flag => $"the kubelet's --{flag} stays in the pools of the nodes that have it; new nodes do not get it"),
                 .. EtcdServiceRules.Changes(node.EtcdService, spec),
                 .. Changes(spec, signers, members),
             ],

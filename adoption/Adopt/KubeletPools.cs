@@ -44,13 +44,31 @@ internal static class KubeletPools
             try
             {
                 var text = await cluster.Api.GetRawAsync($"/api/v1/nodes/{node.Name}/proxy/configz", cancellationToken);
-                return JsonNode.Parse(text)?["kubeletconfig"] as JsonObject;
+                return KubeletSettings.WithLocalHealth(JsonNode.Parse(text)?["kubeletconfig"] as JsonObject);
             }
             catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException or JsonException)
             {
                 return null;
             }
         }
+    }
+
+    /// <summary>
+    /// Removes the kubelet's flags from a spec, so that each node keeps its own in its pool: /configz does not tell whether the other nodes
+    /// have them. The cloud provider stays, because nodes that join later need it too.
+    /// </summary>
+    /// <returns>The names of the removed flags.</returns>
+    public static IReadOnlyList<string> TakeFlags(JsonObject spec)
+    {
+        if (spec["kubelet"] is not JsonObject kubelet || kubelet["extraArgs"] is not JsonObject flags)
+            return [];
+
+        List<string> taken = [.. flags.Select(flag => flag.Key).Where(name => name != "cloud-provider")];
+        foreach (var name in taken)
+            flags.Remove(name);
+        if (flags.Count == 0)
+            kubelet.Remove("extraArgs");
+        return taken;
     }
 
     /// <summary>

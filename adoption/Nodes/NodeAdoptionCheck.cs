@@ -96,10 +96,12 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         if (new AdoptedEtcdData(node.Paths).Obstacle(node.EtcdDataDirectory) is { } obstacle)
             yield return obstacle;
 
+        // sealos lists all members. The API server then needs only its own node's member to be among them.
+        var asksOwn = node.EtcdService is not null || node.EtcdServers.Any(url => url == EtcdUrls.Local || url == EtcdUrls.Client(ip));
         (string What, string? Value, string[] Taken)[] fixedValues =
         [
             ("etcd's --wal-dir", node.Etcd.Flag("wal-dir"), []),
-            ("the API server's --etcd-servers", node.EtcdService is null ? server.Flag("etcd-servers") : null, [EtcdUrls.Local]),
+            ("the API server's --etcd-servers", asksOwn ? null : server.Flag("etcd-servers"), [EtcdUrls.Local]),
             ("the API server's --etcd-servers-overrides", server.Flag("etcd-servers-overrides"), []),
             ("the API server's --secure-port", server.Flag("secure-port"), [$"{ComponentPorts.ApiServer}"]),
             ("the API server's --bind-address", server.Flag("bind-address"), ["0.0.0.0", "::"]),

@@ -37,15 +37,22 @@ internal sealed class AdoptedVolumes(ComponentPod pod)
     public IEnumerable<TranslatedKubeadmSetting> Settings(string field)
     {
         var named = pod.Flags.SelectMany(values => values).Select(pod.MountOf).ToHashSet();
+        List<ExtraVolume> kept = [.. pod.Mounts.Where(mount => !IsPki(mount) && (_needed.Contains(mount) || !named.Contains(mount)))];
         JsonArray volumes =
         [
-            .. from mount in pod.Mounts
-            where !IsPki(mount) && (_needed.Contains(mount) || !named.Contains(mount))
+            .. from mount in kept
+            where !kept.Exists(outer => Shows(outer, mount))
             select JsonSerializer.SerializeToNode(mount with { MountPath = MountPath(mount) }, ApiJson.Default.ExtraVolume),
         ];
         if (volumes.Count > 0)
             yield return TranslatedKubeadmSetting.Of($"the volumes of {pod.Component}", volumes, field, "extraVolumes");
     }
+
+    /// <summary>Whether a volume already shows the files of one inside it. A spec can't have both, because they overlap.</summary>
+    private static bool Shows(ExtraVolume outer, ExtraVolume inner) =>
+        MountPath(inner).StartsWith($"{MountPath(outer)}/", StringComparison.Ordinal)
+        && inner.HostPath == outer.HostPath + MountPath(inner)[MountPath(outer).Length..]
+        && (inner.ReadOnly || !outer.ReadOnly);
 
     private static bool IsPki(ExtraVolume mount) => mount.HostPath is Pki or $"{Pki}/etcd" && mount.MountPath == mount.HostPath;
 

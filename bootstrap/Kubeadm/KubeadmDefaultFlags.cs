@@ -27,7 +27,7 @@ public static class KubeadmDefaultFlags
         """;
 
     private const string Scheduler = """
-        authentication-kubeconfig authorization-kubeconfig bind-address=127.0.0.1 kubeconfig leader-elect=true port=0
+        authentication-kubeconfig authorization-kubeconfig bind-address=127.0.0.1 bind-address=::1 kubeconfig leader-elect=true port=0
         """;
 
     private const string ControllerManager = $"""

@@ -6,14 +6,15 @@ namespace Cpctl.Bootstrap.Kubeadm;
 
 /// <summary>
 /// The kubelet's flags that set a field of its configuration (AddKubeletConfigFlags in the kubelet's options). An entry is the field's
-/// path, preceded by "flag=" unless the flag is the same name with dashes.
+/// path, preceded by "flag=" unless the flag is the same name with dashes. --image-service-endpoint stays a flag, because kubelets before
+/// 1.27 lack its field, and because it names a program that a restored machine lacks.
 /// </summary>
 public static class KubeletFlagFields
 {
     private const string Texts = """
         address authorization.mode cgroupDriver cgroupRoot client-ca-file=authentication.x509.clientCAFile clusterDomain containerLogMaxSize
         containerRuntimeEndpoint cpuCFSQuotaPeriod cpuManagerPolicy cpuManagerReconcilePeriod evictionPressureTransitionPeriod
-        fileCheckFrequency hairpinMode healthzBindAddress httpCheckFrequency imageServiceEndpoint kubeletCgroups kubeReservedCgroup
+        fileCheckFrequency hairpinMode healthzBindAddress httpCheckFrequency kubeletCgroups kubeReservedCgroup
         memoryManagerPolicy minimum-image-ttl-duration=imageMinimumGCAge nodeStatusUpdateFrequency podCIDR pod-manifest-path=staticPodPath
         providerID reserved-cpus=reservedSystemCPUs resolvConf runtimeRequestTimeout streamingConnectionIdleTimeout syncFrequency
         systemCgroups systemReservedCgroup tlsCertFile tlsMinVersion tlsPrivateKeyFile topologyManagerPolicy topologyManagerScope

@@ -1,4 +1,6 @@
+using System.Net;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.NodeLocal.Host;
 
 namespace Cpctl.Bootstrap.Kubeadm;
@@ -50,6 +52,15 @@ public static class KubeletSettings
     public static bool IsOfOneNode(string field, JsonNode? value) =>
         field is "providerID" or "podCIDR" or "registerWithTaints" || (field is "address" && value?.ToString() is not ("0.0.0.0" or "::"));
 
+    /// <summary>
+    /// Returns a configuration whose health endpoint answers at 127.0.0.1, where the agent asks. A kubelet has one address for it, so the
+    /// wildcard replaces an address of the node.
+    /// </summary>
+    public static JsonObject? WithLocalHealth(JsonObject? fields) =>
+        IPAddress.TryParse(fields?["healthzBindAddress"]?.ToString(), out var address) && !address.Equals(IPAddress.IPv6Any)
+            ? SpecPatch.Merge(fields, new JsonObject { ["healthzBindAddress"] = IPAddress.IsLoopback(address) ? "127.0.0.1" : "0.0.0.0" })
+            : fields;
+
     /// <summary>Returns all settings with which this node's kubelet would run as it does now, under the field kubelet.</summary>
     /// <param name="cluster">The cluster's spec, against whose version and network the settings are validated.</param>
     public static SpecFromKubeadmNode InPlace(KubeadmNode node, JsonObject cluster) =>
@@ -61,7 +72,7 @@ public static class KubeletSettings
     /// <summary>Translates the settings that other nodes may share.</summary>
     /// <param name="inPlace">Whether the kubelet stays on its machine and keeps its pods.</param>
     internal static IEnumerable<TranslatedKubeadmSetting> Of(KubeadmNode node, bool inPlace) =>
-        node.Kubelet?.Configuration is not { } fields
+        WithLocalHealth(node.Kubelet?.Configuration) is not { } fields
             ? [TranslatedKubeadmSetting.Impossible("the kubelet's configuration", "its file can't be read")]
             :
             [

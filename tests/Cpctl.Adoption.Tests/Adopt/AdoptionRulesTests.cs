@@ -100,9 +100,12 @@ public sealed class AdoptionRulesTests : IDisposable
     [InlineData("--secure-port=8443")]
     [InlineData("--bind-address=10.0.0.1")]
     [InlineData("--advertise-address=192.0.2.1")]
+    [InlineData("--etcd-servers=https://10.0.0.2:2379")]
     [InlineData("--etcd-servers-overrides=/events#https://127.0.0.1:4002")]
     public void Layout_ServerFlagThatCpctlCannotKeep_IsRefused(string flag)
     {
+        Assert.Empty(Layout());
+        _cluster.Files.WriteManifest("kube-apiserver", "--etcd-servers=https://10.0.0.2:2379,https://10.0.0.1:2379");
         Assert.Empty(Layout());
         _cluster.Files.WriteManifest("kube-apiserver", flag);
 

@@ -60,5 +60,18 @@ public sealed class KubeletPoolsTests
         Assert.Equal((pool, losses), (kubelet.Pool.ToJsonString(), kubelet.Losses.Count));
     }
 
+    [Theory]
+    [InlineData("{extraArgs: {cloud-provider: external}}", "{}")]
+    [InlineData("{extraArgs: {cloud-provider: external, v: '4'}}", """{"extraArgs":{"cloud-provider":"external","v":"4"}}""")]
+    public void TakeFlags_FlagOfTheFirstNode_ReachesOnlyTheNodesThatHaveIt(string own, string pool)
+    {
+        var spec = Fields("{kubelet: {extraArgs: {cloud-provider: external, v: '4'}}}");
+
+        Assert.Equal(["v"], KubeletPools.TakeFlags(spec));
+
+        var kubelet = NodeKubeletSettings.Of(Fields(own), new NodeTask("id", NodeTaskKind.CheckAdoption, Worker, spec, []));
+        Assert.Equal((pool, 0), (kubelet.Pool.ToJsonString(), kubelet.Losses.Count));
+    }
+
     private static JsonObject Fields(string yaml) => Yaml.Read(yaml)!.AsObject();
 }
