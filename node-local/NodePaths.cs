@@ -45,6 +45,9 @@ public sealed class NodePaths
     public string AgentKubeconfig => At("etc/kubernetes/agent.conf");
     public string OperatorKubeconfig => At("etc/kubernetes/operator.conf");
 
+    /// <summary>kubeadm's kubeconfig for system:masters. An adopted node keeps it if another pod or unit uses it.</summary>
+    public string SuperAdminKubeconfig => At("etc/kubernetes/super-admin.conf");
+
     // The directory in which cpctl keeps its state on a node.
     public string StateDirectory => At("var/lib/cpctl");
 

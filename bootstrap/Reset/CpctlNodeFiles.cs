@@ -12,6 +12,7 @@ public static class CpctlNodeFiles
             paths.KubeletConfigFile,
             paths.KubeletPkiDirectory,
             paths.AdminKubeconfig,
+            paths.SuperAdminKubeconfig,
             paths.ControllerManagerKubeconfig,
             paths.SchedulerKubeconfig,
             paths.KubeletKubeconfig,

@@ -52,6 +52,7 @@ internal static class KeyDestruction
                 paths.LocalKubeletKubeconfig,
                 paths.AgentKubeconfig,
                 paths.OperatorKubeconfig,
+                paths.SuperAdminKubeconfig,
             }.Where(File.Exists),
             .. FileShredder.FilesBelow(paths.SignersDirectory),
             .. new[] { paths.AdminKubeconfig }.Where(File.Exists),

@@ -34,6 +34,7 @@ public static class DemotedNodeCredentials
             paths.SchedulerKubeconfig,
             paths.OperatorKubeconfig,
             paths.AdminKubeconfig,
+            paths.SuperAdminKubeconfig,
             paths.SignersDirectory,
             // Delete the directory of test restores too: an interrupted test leaves the backup's keys there.
             paths.DrillDirectory,

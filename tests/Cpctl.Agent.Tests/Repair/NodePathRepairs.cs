@@ -57,6 +57,6 @@ internal static class NodePathRepairs
                 + "LeftMarker KubeadmFilesDirectory NodeTaskDirectory NextRoleDirectory",
             ["written anew by each run of its writer"] = "AgentSocket KubeletStartedFile MachineReportFile MachineRunFile RepairReportFile",
             ["the node does not depend on it"] = "ArchiveDirectory EtcdArchiveDirectory",
-            ["belongs to another program"] = "KubeletShutdownFile RuntimeSocket PodLogsDirectory CniDataDirectory",
+            ["belongs to another program"] = "KubeletShutdownFile RuntimeSocket PodLogsDirectory CniDataDirectory SuperAdminKubeconfig",
         };
 }

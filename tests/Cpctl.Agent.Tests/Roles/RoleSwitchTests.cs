@@ -57,7 +57,7 @@ public sealed class RoleSwitchTests : IDisposable
     public void Finish_DemotionIsInterrupted_EndsAsAWorkerWithoutTheKeys(string? obstacle)
     {
         Promote();
-        Assert.True(File.Exists(_paths.AdminKubeconfig));
+        File.Copy(_paths.AdminKubeconfig, _paths.SuperAdminKubeconfig);
         Switch.Begin();
         DemotedNodeCredentials.Issue(Signers, Settings, Worker, "u1", Switch.Staging, TimeProvider.System);
         Switch.Commit(Worker, Revision.After(null, RevisionRenderer.RenderWorker(TestSpecs.Spec(), TestSpecs.Facts), highest: 1));

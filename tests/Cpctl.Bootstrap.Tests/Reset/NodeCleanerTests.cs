@@ -58,6 +58,7 @@ public sealed class NodeCleanerTests : IDisposable
             Path.Combine(_node.Paths.EtcdPkiDirectory, "healthcheck-client.key"),
             Path.Combine(_node.Paths.KubeletPkiDirectory, "kubelet-client-1.pem"),
             _node.Paths.AdminKubeconfig,
+            _node.Paths.SuperAdminKubeconfig,
             _node.Paths.AgentKubeconfig,
             _node.Paths.KubeletKubeconfig,
             Path.Combine(_node.Paths.Credentials("kube-controller-manager"), "..1a2b3c4d", "pki", "cluster-ca.key"),
