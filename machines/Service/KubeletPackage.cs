@@ -1,5 +1,6 @@
 using Cpctl.Machines.Configuration;
 using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Kubelets;
 
 namespace Cpctl.Machines.Service;
 
@@ -7,6 +8,7 @@ namespace Cpctl.Machines.Service;
 internal sealed class KubeletPackage(NodePaths paths, MachineChangeLedger ledger, HostCommandRunner programs)
 {
     private const string DownloadLimit = "15m";
+    private const string Packaged = "/usr/bin/kubelet";
 
     private KubeletPackageCommands Commands =>
         KubeletPackageCommands.Of(paths)
@@ -47,6 +49,10 @@ internal sealed class KubeletPackage(NodePaths paths, MachineChangeLedger ledger
 
     private async Task UpgradeAsync(string? installed, string release, CancellationToken cancellationToken)
     {
+        var started = KubeletServiceControl.RecordedProgram(paths) ?? Packaged;
+        if (FileLocation.Real(paths.At(started)) != FileLocation.Real(paths.At(Packaged)))
+            throw new MachineException($"the package would not replace {started}: move that file to {Packaged}, and leave a link to it");
+
         // Tolerate a failed refresh: one unreachable source fails it, although another may have the package.
         var refresh = await programs.TryAsync(Commands.Refresh, cancellationToken);
         var offered = await programs.TryAsync(Commands.Offered, cancellationToken);

@@ -78,7 +78,7 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
     /// <exception cref="CpctlException">A systemctl call failed.</exception>
     public async Task RepairAsync(FileRepair repair, CancellationToken cancellationToken)
     {
-        var kubelet = InstalledProgram();
+        var kubelet = RecordedProgram(paths) ?? Program;
         repair.Restore(paths.KubeletGuardFile, KubeletRollbackScript.Script(paths, paths.OnNode, kubelet), FileModes.Public);
         if (!host.HasSystemd)
             return;
@@ -170,17 +170,16 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
         new FileInfo(KubeletUnits.FileOf(paths, $"multi-user.target.wants/{unit}")).LinkTarget is not null;
 
     /// <summary>
-    /// Returns the kubelet's path as recorded in cpctl's systemd drop-in or rollback script. It searches $PATH only if neither has it,
-    /// because $PATH may lack the kubelet's directory when cpctl runs in a systemd unit.
+    /// Returns the kubelet's path as recorded in cpctl's systemd drop-in or rollback script; null if neither has it. Prefer it to
+    /// $PATH, which may lack the kubelet's directory when cpctl runs in a systemd unit.
     /// </summary>
-    private string InstalledProgram() =>
+    public static string? RecordedProgram(NodePaths paths) =>
         new[] { paths.KubeletDropInFile, paths.KubeletGuardFile }
             .Where(File.Exists)
             .Select(file => NamedKubelet().Match(File.ReadAllText(file)))
             .FirstOrDefault(match => match.Success)
             ?.Groups["path"]
-            .Value
-        ?? Program;
+            .Value;
 
     [GeneratedRegex(
         @"(CPCTL_KUBELET|ExecStart)=(?<path>(/[\w.+@-]+)*/kubelet)(?=[\s;])",
