@@ -276,7 +276,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
             paths.BinDirectory,
         ];
         foreach (var directory in open)
-            _files.KeepAccess(directory, mode: null);
+            _files.KeepAccess(FileLocation.Real(directory), mode: null);
 
         string[] files =
         [
