@@ -166,6 +166,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
             cancellationToken
         );
         var differences = await new NodeTaskComparison(work, cluster).ExpectedAsync(check.PoolKubelet, refusals, cancellationToken);
+        var proxy = await cluster.Api.TryGetAsync(ResourceTypes.ConfigMaps, "kube-system", "kube-proxy", cancellationToken);
         return new AdoptionPlan(
             [.. members.Select(member => member.Name)],
             [.. workers.Select(worker => worker.Name)],
@@ -180,6 +181,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
                 .. doctor.Findings.Where(one => one.Severity < Severity.Notice).Select(one => one.What),
                 .. skipped,
                 .. pooled.Select(flag => $"the kubelet's --{flag} stays in the pools of the nodes that have it; new nodes do not get it"),
+                .. AdoptionRules.KubeProxyRisks(proxy?.Data?.Values.AsEnumerable() ?? []),
                 .. EtcdServiceRules.Changes(node.EtcdService, spec),
                 .. Changes(spec, signers, members),
             ],

@@ -14,6 +14,8 @@ namespace Cpctl.Adoption.Adopt;
 /// <summary>Decides from etcd's members and the Nodes whether a cluster can be adopted, and in which order. Pure.</summary>
 internal static class AdoptionRules
 {
+    private static readonly string[] LocalServers = ["server: https://127.0.0.1:", "server: https://localhost:", "server: https://[::1]:"];
+
     /// <summary>
     /// Lists the nodes that run etcd members. The local node comes first, so that a failed adoption fails where the user is logged in.
     /// </summary>
@@ -82,6 +84,13 @@ internal static class AdoptionRules
         join node in nodes on member.Name equals node.Metadata.Name
         where Addresses(node).Any() && !Addresses(node).Contains(member.Ip, StringComparer.Ordinal)
         select $"the address {Addresses(node).First()} of Node {member.Name}: it becomes {member.Ip}, that of its etcd member";
+
+    /// <summary>Warns if kube-proxy needs an installer's proxy on localhost, which a joined or demoted worker does not have.</summary>
+    /// <param name="files">The files in kube-proxy's ConfigMap.</param>
+    public static IEnumerable<string> KubeProxyRisks(IEnumerable<string> files) =>
+        files.Any(text => LocalServers.Any(server => text.Contains(server, StringComparison.Ordinal)))
+            ? ["kube-proxy reaches the API on localhost, where a new worker has no proxy: set spec.kubeProxy.enabled before one joins"]
+            : [];
 
     private static string? Refusal(ObservedMember member, KubeNode? node) =>
         node is null

@@ -76,6 +76,12 @@ public sealed class AdoptionRulesTests : IDisposable
         Assert.Contains(reason, Assert.Single(AdoptionRules.Refusals(View, _cluster.Nodes, allowsOutage: false)), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("    server: https://127.0.0.1:6443", 1)]
+    [InlineData("    server: https://10.0.0.1:6443", 0)]
+    public void KubeProxyRisks_ServerOfTheKubeconfig_WarnsOnlyOfLocalhost(string kubeconfig, int risks) =>
+        Assert.Equal(risks, AdoptionRules.KubeProxyRisks(["metricsBindAddress: 127.0.0.1:10249", kubeconfig]).Count());
+
     [Fact]
     public void ControlPlane_AskedOnTheSecondNode_BeginsThere() =>
         Assert.Equal(
