@@ -128,7 +128,12 @@ internal sealed class NodeAdoption(NodeTaskContext work)
         work.Report("restarting the kubelet");
         await work.Kubelet.EnsureRunningAsync(cancellationToken);
         if (service is not null)
+        {
+            // The agent may replace the API server while the service stops.
+            await KeepInServiceAsync(cluster, cancellationToken);
             await member.TakeFromAsync(service, cancellationToken);
+        }
+
         await work.WaitAsync(
             "the node to become healthy",
             _suspects,
