@@ -123,7 +123,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
         var (workers, skipped) = options.SkipsWorkers ? ([], []) : AdoptionRules.Workers(nodes, spec);
         List<string> refusals = [.. AdoptionRules.Refusals(view, nodes, spec.Rollout.AllowOutage)];
         if (members is not [var own, ..] || own.Name != node.Name)
-            return Refused([$"this node, {node.Name}, has no etcd member or no Node", .. refusals]);
+            return Refused([.. refusals.DefaultIfEmpty($"this node, {node.Name}, has no etcd member or no Node")]);
 
         // Workers that are skipped now count too: they keep their settings only if the spec does not hold those of others.
         var running = await KubeletPools.ReadAsync(cluster, [.. members, .. AdoptionRules.Workers(nodes, spec).Able], cancellationToken);

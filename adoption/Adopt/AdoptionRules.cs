@@ -64,10 +64,10 @@ internal static class AdoptionRules
         return
         [
             .. ClusterApiOwnership.Refusals(nodes),
-            .. view.Members.Select(member => Refusal(member, NodeOf(member, nodes))).OfType<string>(),
+            .. view.Members.Select(member => Refusal(member, Host(member))).OfType<string>(),
             .. from node in nodes
             where NodeLabels.IsControlPlane(node.Metadata.Labels)
-            where !view.Members.Any(member => ReferenceEquals(NodeOf(member, nodes), node))
+            where !view.Members.Any(member => ReferenceEquals(Host(member), node))
             select $"the control-plane Node {node.Metadata.Name} has no etcd member of its name or address: join it, or delete the Node",
             .. view
                 .Alarms.Select(alarm => $"etcd has raised the alarm {alarm.Kind}: `cpctl doctor` names the remedy")
@@ -76,6 +76,11 @@ internal static class AdoptionRules
                 ? ["with two etcd members, writes stop while one restarts: join a third node, or set spec.rollout.allowOutage with --patch"]
                 : Array.Empty<string>(),
         ];
+
+        // A single member often keeps etcd's default peer URL on localhost, so that only its client URL tells where it runs.
+        KubeNode? Host(ObservedMember member) =>
+            NodeOf(member, nodes)
+            ?? nodes.FirstOrDefault(node => NodeLabels.IsControlPlane(node.Metadata.Labels) && ClientAddress(member, node) is not null);
     }
 
     /// <summary>Warns about each node whose kubelet and etcd member have different addresses: cpctl uses one address for both.</summary>
@@ -103,10 +108,27 @@ internal static class AdoptionRules
         : !NodeName.IsValid(node.Metadata.Name!) ? $"cpctl can't use the node name {node.Metadata.Name}"
         : member.Info.PeerUrls is not [var url]
         || ClusterAdminAccess.AddressOf(member.Info) is not { } address
-        || !IPAddress.TryParse(address, out _)
+        || !IPAddress.TryParse(address, out var parsed)
+        || IPAddress.IsLoopback(parsed)
         || url != EtcdUrls.Peer(address)
-            ? $"etcd member {member.Info.Name} must have one peer URL, https://ADDRESS:{ComponentPorts.EtcdPeers}, with an IP address"
+        || NodeOf(member, [node]) is null
+            ? WrongPeerUrl(member, EtcdUrls.Peer(ClientAddress(member, node) ?? Addresses(node).FirstOrDefault("ADDRESS")))
         : null;
+
+    private static string WrongPeerUrl(ObservedMember member, string url) =>
+        $"etcd member {member.Info.Name} must have one peer URL with its node's IP address, but has "
+        + $"{string.Join(',', member.Info.PeerUrls)}: restart it with --listen-peer-urls={url}, --peer-cert-file, --peer-key-file and "
+        + $"--peer-trusted-ca-file, then run `etcdctl member update {MemberId.ToText(member.Info.Id)} --peer-urls={url}`";
+
+    private static string? ClientAddress(ObservedMember member, KubeNode node) =>
+        Addresses(node).FirstOrDefault(address => member.Info.ClientUrls.Contains(EtcdUrls.Client(address), StringComparer.Ordinal));
+
+    private static KubeNode? NodeOf(ObservedMember member, IReadOnlyList<KubeNode> nodes) =>
+        nodes.FirstOrDefault(node => node.Metadata.Name == member.Info.Name)
+        ?? nodes.FirstOrDefault(node =>
+            NodeLabels.IsControlPlane(node.Metadata.Labels)
+            && Addresses(node).Any(address => address == ClusterAdminAccess.AddressOf(member.Info))
+        );
 
     private static NodeTaskTarget NodeAt(KubeNode node, string ip, bool isWorker, ControlPlaneSpec spec) =>
         new(

@@ -24,6 +24,8 @@ public sealed class AdoptionRulesTests : IDisposable
         ["the alarm"] = c => c.Alarms.Add(new(1, EtcdAlarmKind.NoSpace)),
         ["cp2 must have one peer URL"] = c =>
             c.Members[1] = c.Members[1] with { Info = c.Members[1].Info with { PeerUrls = ["https://cp2.example.org:2380"] } },
+        ["2 --peer-urls=https://10.0.0.2:2380`"] = c =>
+            c.Members[1] = c.Members[1] with { Info = c.Members[1].Info with { Name = "etcd2", PeerUrls = ["http://localhost:2380"] } },
         ["with two etcd members"] = c =>
         {
             c.Members.RemoveAt(2);

@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.Tests.Kubeadm;
 
 /// <summary>The specs that are derived in place from the settings that installers add to kubeadm's.</summary>
 [Trait("Category", "Unit")]
-public sealed class InstallerSpecTests : IDisposable
+public sealed class InstallerTemplateTests : IDisposable
 {
     private const string Server = "kube-apiserver";
     private const string Manager = "kube-controller-manager";
@@ -14,7 +14,7 @@ public sealed class InstallerSpecTests : IDisposable
 
     private readonly StoredKubeadmNode _node = new();
 
-    public InstallerSpecTests() => _node.SetFlags(Server, "--token-auth-file=");
+    public InstallerTemplateTests() => _node.SetFlags(Server, "--token-auth-file=");
 
     public void Dispose() => _node.Dispose();
 
