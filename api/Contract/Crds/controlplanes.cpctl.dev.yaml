@@ -1950,6 +1950,23 @@ spec:
                             isSlow:
                               type: boolean
                               description: Whether it has been slow in consecutive measurements.
+                  growth:
+                    type: object
+                    description: Present if the database reaches its quota within a day.
+                    properties:
+                      fullAt:
+                        type: string
+                        format: date-time
+                        description: When it does, at its recent growth.
+                      writer:
+                        type: string
+                        description: The field manager that writes most.
+                      resource:
+                        type: string
+                        description: What it writes.
+                      namespace:
+                        type: string
+                        description: Where it writes most.
                   comparison:
                     type: object
                     description: The latest comparison of the members' keys.
