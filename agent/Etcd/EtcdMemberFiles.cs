@@ -43,8 +43,9 @@ internal sealed class EtcdMemberFiles(NodePaths paths, NodeIdentity node, TimePr
     /// Writes membership.json, which records this node's etcd member and cluster ids. Uses the ids stored in the data directory if that
     /// member still exists, and otherwise this node's entry in the member list.
     /// </summary>
+    /// <param name="room">The others' temporary quota, without which this member would raise NOSPACE for all.</param>
     /// <exception cref="InvalidOperationException">The cluster has no member for this node.</exception>
-    public void WriteIdentity(ClusterView view, long epoch)
+    public void WriteIdentity(ClusterView view, long epoch, long? room = null)
     {
         var data = Data;
         if (data.HasLog && data.TryReadStamp() is { MemberId: { } member } stamp && MemberStateRule.Remembers(view, stamp))
@@ -59,13 +60,14 @@ internal sealed class EtcdMemberFiles(NodePaths paths, NodeIdentity node, TimePr
                 MemberIdentity.StateExisting,
                 stamp.InitialClusterToken,
                 PeerUrl,
-                HasStarted: true
+                HasStarted: true,
+                RoomBytes: room
             ).Save(paths.MembershipFile);
             return;
         }
 
         var invitation = Invitation(view, epoch) ?? throw new InvalidOperationException($"no member with the peer URL {PeerUrl} is listed");
-        invitation.Save(paths.MembershipFile);
+        (invitation with { RoomBytes = room }).Save(paths.MembershipFile);
     }
 
     public void MarkStarted() => (MemberIdentity.Load(paths.MembershipFile) with { HasStarted = true }).Save(paths.MembershipFile);

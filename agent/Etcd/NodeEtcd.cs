@@ -31,10 +31,12 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
     private readonly EtcdExitReader _exits;
     private readonly EtcdInconsistencyCheck _judge;
     private readonly EtcdGracefulStop _drain;
+    private readonly EtcdRoomPoller _rooms;
     private readonly EtcdMetrics _metrics;
     private readonly TimeProvider _time;
     private ClusterView _view = ClusterView.Unknown("not asked yet");
     private EtcdObserverInputs _hints = new([], 1, false);
+    private EtcdRoom? _room;
     private DateTimeOffset _lastHealthy = DateTimeOffset.MinValue;
 
     public NodeEtcd(NodePaths paths, NodeIdentity node, ICri cri, EtcdMetrics metrics, TimeProvider time)
@@ -50,6 +52,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         _exits = new EtcdExitReader(paths, cri, time);
         _judge = new EtcdInconsistencyCheck(_pool, time);
         _drain = EtcdGracefulStop.OfNode(cri, time);
+        _rooms = new EtcdRoomPoller(_pool, time);
         _metrics = metrics;
     }
 
@@ -70,6 +73,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         _view = (await ObserveClusterAsync(identity, hints, cancellationToken)).WithPublishedStatus(hints.Published);
         hints = _hints;
         _metrics.Record(_view);
+        _room = await _rooms.ObserveAsync(_view, hasRoom: identity?.RoomBytes is not null, cancellationToken);
         var own = id is { } known ? _view.Find(known) : null;
         var health = own switch
         {
@@ -105,14 +109,14 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
             HasOtherVoters = id is { } self && _view.SuccessorOf(self) is not null,
             Backends = [.. Backends(id)],
             Gate = id is { } member ? QuorumRules.MayRestart(_view, member, hints.AllowOutage) : GateDecision.Allow("it is not a member"),
-            RestartWithRoom = own is { IsHealthy: true } ? await ObserveRoomAsync(own.Id, identity?.RoomBytes, cancellationToken) : null,
+            RestartWithRoom = own is { IsHealthy: true } ? RestartWithRoom(own.Id, identity?.RoomBytes) : null,
             IsFull = _view.Alarms.Any(alarm => alarm.Kind == EtcdAlarmKind.NoSpace),
             BootstrapMemberLeads = _view.Leader?.Info.Name == MembershipRequests.BootstrapName,
             BootstrapMemberIsGone = TemporaryEtcdCleaner.IsGone(_view, _node),
         };
     }
 
-    public void WriteIdentity() => _files.WriteIdentity(_view, _hints.Epoch);
+    public void WriteIdentity() => _files.WriteIdentity(_view, _hints.Epoch, _room?.Request?.QuotaBytes);
 
     public void MarkStarted() => _files.MarkStarted();
 
@@ -137,10 +141,10 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
     }
 
     /// <summary>Reports a temporary quota as a notice, and returns the one with which the member must restart now.</summary>
-    private async Task<long?> ObserveRoomAsync(ulong member, long? recorded, CancellationToken cancellationToken)
+    private long? RestartWithRoom(ulong member, long? recorded)
     {
         var quota = _hints.QuotaBytes;
-        if (quota == 0 || await EtcdRoom.ObserveAsync(_pool, _view, always: recorded is not null, cancellationToken) is not { } room)
+        if (quota == 0 || _room is not { } room)
             return null;
 
         var running = room.Quotas[member];

@@ -4,6 +4,12 @@ namespace Cpctl.Etcd.Client;
 
 public sealed partial class EtcdMemberClient
 {
+    /// <summary>Reads the quota with which the member runs; null if it has none or does not tell.</summary>
+    public async Task<long?> QuotaAsync(CancellationToken cancellationToken) =>
+        (await MetricsAsync(["etcd_server_quota_backend_bytes"], cancellationToken)).Values.FirstOrDefault() is > 0 and var bytes
+            ? (long)bytes
+            : null;
+
     /// <summary>Reads the Prometheus series whose names start with one of the prefixes, from the member's client port.</summary>
     /// <returns>The values by name and labels, as etcd prints them.</returns>
     public async Task<IReadOnlyDictionary<string, double>> MetricsAsync(IReadOnlyList<string> prefixes, CancellationToken cancellationToken)

@@ -7,7 +7,8 @@ namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
 /// Decides when members take a temporary quota (the room) and when they give it back. etcd reads its quota only at start, and each member
-/// raises NOSPACE by its own, so every member must restart.
+/// raises NOSPACE by its own, so every member must restart. Different quotas can't make members diverge: a member applies a write that
+/// exceeds its quota, and only the replicated alarm makes all reject writes.
 /// </summary>
 /// <param name="View">The cluster, with a quorum.</param>
 /// <param name="Requests">The stored requests. The largest counts, and of equal ones the latest.</param>
@@ -21,7 +22,6 @@ public sealed record EtcdRoom(ClusterView View, IReadOnlyList<RoomRequest> Reque
     private const int FilePercent = 80;
 
     private const long LeastGrowth = 256L << 20;
-    private const string QuotaMetric = "etcd_server_quota_backend_bytes";
 
     public RoomRequest? Request => Requests.MaxBy(request => (request.QuotaBytes, request.Until));
 
@@ -51,13 +51,12 @@ public sealed record EtcdRoom(ClusterView View, IReadOnlyList<RoomRequest> Reque
             var quotas = new Dictionary<ulong, long>();
             foreach (var member in view.Members.Where(one => one.IsHealthy))
             {
-                var series = await pool.At(member.Info.ClientUrl!).MetricsAsync([QuotaMetric], cancellationToken);
-                if (!series.TryGetValue(QuotaMetric, out var quota))
+                if (await pool.At(member.Info.ClientUrl!).QuotaAsync(cancellationToken) is not { } quota)
                     return null;
-                quotas[member.Id] = (long)quota;
+                quotas[member.Id] = quota;
             }
 
-            return new(view, requests, quotas);
+            return quotas.Count > 0 ? new(view, requests, quotas) : null;
         }
         catch (EtcdException)
         {

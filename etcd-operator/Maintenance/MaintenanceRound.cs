@@ -23,6 +23,7 @@ internal sealed class MaintenanceRound(
     private readonly MaintenanceExecutor _executor = new(pool);
     private readonly GateClient _gate = new(new EtcdGateStore(pool), time);
     private readonly ContentHasher _hasher = new(pool);
+    private readonly EtcdRoomPoller _rooms = new(pool, time);
     private readonly MemberLatencyMonitor _latency = new(
         (member, token) => pool.At(member.Info.ClientUrl!).MetricsAsync(LatencyMeter.Prefixes, token),
         // Measure the member's response delays with the system clock, not the injected one, because gRPC's deadlines use it too.
@@ -64,7 +65,7 @@ internal sealed class MaintenanceRound(
                 DefragmentedTo = _defragmentedTo,
             };
             var rules = MaintenanceRules.Of(controlPlane.Spec.Etcd);
-            var room = await EtcdRoom.ObserveAsync(pool, view, always: false, cancellationToken);
+            var room = await _rooms.ObserveAsync(view, hasRoom: false, cancellationToken);
             var step =
                 room?.Next(rules.QuotaBytes, memory, time.GetUtcNow())
                 ?? MaintenancePlan.Next(view, rules with { QuotaBytes = room?.Quotas.Values.Min() ?? rules.QuotaBytes }, memory);

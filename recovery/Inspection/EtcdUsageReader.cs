@@ -16,8 +16,6 @@ namespace Cpctl.Recovery.Inspection;
 /// <summary>Reads what fills etcd, from a member or from a backup.</summary>
 public static class EtcdUsageReader
 {
-    private const string QuotaMetric = "etcd_server_quota_backend_bytes";
-
     /// <summary>
     /// Reads a member's snapshot, because only that has the old revisions, needs no quorum, and costs the member no memory.
     /// </summary>
@@ -107,8 +105,7 @@ public static class EtcdUsageReader
     {
         try
         {
-            var metrics = await member.MetricsAsync([QuotaMetric], cancellationToken);
-            return metrics.TryGetValue(QuotaMetric, out var quota) && quota > 0 ? (long)quota : null;
+            return await member.QuotaAsync(cancellationToken);
         }
         catch (EtcdException)
         {

@@ -43,7 +43,12 @@ public sealed class RoomMaker(NodeServices services, Func<string, Task> report)
         if (!room.Requests.Any(request => request.RoleName == role))
             await EtcdErrorTranslator.ExplainAsync(() => leader.AddRoleAsync(role, cancellationToken));
 
-        await FollowAsync(etcd, quota, LimitForEachMember * view.Members.Count, cancellationToken);
+        if (!await FollowAsync(etcd, quota, LimitForEachMember * view.Members.Count, cancellationToken))
+        {
+            await report("no room was needed: --keep ran out while the database still accepted writes");
+            return;
+        }
+
         await report("etcd accepts writes. Stop the writer now and delete its objects; `cpctl etcd usage` names it.");
         await report(Invariant($"The room goes back by itself when the data is below {EtcdRoom.DataPercent} % of the real quota."));
     }
@@ -63,7 +68,8 @@ public sealed class RoomMaker(NodeServices services, Func<string, Task> report)
             throw Refused(Invariant($"the disk of {directory} lacks {(missing >> 20) + 1} MiB"), "Free that space, and try again.");
     }
 
-    private async Task FollowAsync(NodeEtcdAccess etcd, long quota, TimeSpan limit, CancellationToken cancellationToken)
+    /// <returns>False if the operator has ended the request before every member took the room.</returns>
+    private async Task<bool> FollowAsync(NodeEtcdAccess etcd, long quota, TimeSpan limit, CancellationToken cancellationToken)
     {
         var started = services.Time.GetTimestamp();
         var awaited = "";
@@ -79,9 +85,11 @@ public sealed class RoomMaker(NodeServices services, Func<string, Task> report)
                     {
                         foreach (var alarm in view.Alarms.Where(one => one.Kind == EtcdAlarmKind.NoSpace))
                             await etcd.Pool.At(view.Leader!.Info.ClientUrl!).DisarmAsync(alarm, cancellationToken);
-                        return;
+                        return true;
                     }
 
+                    if (room.Request is null)
+                        return false;
                     if (awaited != left.Info.Display)
                         await report($"waiting for {left.Info.Display}");
                     awaited = left.Info.Display;
