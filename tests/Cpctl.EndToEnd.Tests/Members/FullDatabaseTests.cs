@@ -11,19 +11,21 @@ namespace Cpctl.EndToEnd.Tests.Members;
 public sealed class FullDatabaseTests(FreshNodes nodes)
 {
     private const string Scale = "scale deployment -n runaway reporter --replicas 0";
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(8);
+    private static readonly string[] Names = ["runaway1", "runaway2", "runaway3"];
 
     [Theory]
-    [InlineData("configmaps", """ "kind":"ConfigMap","data":{"text":"%s"} """)]
-    [InlineData("events", """ "kind":"Event","involvedObject":{"namespace":"runaway"},"message":"%s" """)]
-    public Task ManyObjects_MakeRoomLetsTheWriterBeStopped_AndTheRoomGoesBack(string resource, string fields) =>
-        WithWriterAsync($"full-{resource}", "create", "report-$i", fields, compaction: "20s", async node =>
+    [InlineData(3, "configmaps", """ "kind":"ConfigMap","data":{"text":"%s"} """)]
+    [InlineData(1, "events", """ "kind":"Event","involvedObject":{"namespace":"runaway"},"message":"%s" """)]
+    public Task ManyObjects_MakeRoomLetsTheWriterBeStopped_AndTheRoomGoesBack(int members, string resource, string fields) =>
+        WithWriterAsync(members, "create", "report-$i", fields, compaction: "20s", async node =>
         {
             await UsageAgreesAsync(node, resource, isSizeSteady: true);
+            await PrintsAsync(node, "cpctl etcd alarms || true", "NoSpace");
             Assert.Contains("would raise the quota", await node.BashAsync("cpctl etcd make-room --dry-run"), StringComparison.Ordinal);
             Assert.Contains("etcd accepts writes", await node.BashAsync("cpctl etcd make-room --keep 1s"), StringComparison.Ordinal);
             await KubectlSucceedsAsync(node, Scale);
-            await PrintsAsync(node, "cpctl status || true", "has raised it from 64");
+            await PrintsAsync(node, "cpctl status -o json || true", "has raised it from 64");
 
             await node.KubectlAsync("delete namespace runaway --wait=false");
             await PrintsAsync(node, "cpctl etcd usage -o json | tr -d ' '", $"\"quotaBytes\":{FullNode.Quota},");
@@ -34,12 +36,13 @@ public sealed class FullDatabaseTests(FreshNodes nodes)
 
     [Fact]
     public Task OneHotObject_TheOperatorClearsTheAlarm_SoThatTheWriterCanBeStopped() =>
-        WithWriterAsync("full-hot", "replace", "hot", """ "kind":"ConfigMap","data":{"text":"%s"} """, compaction: "5m", async node =>
+        WithWriterAsync(members: 1, "replace", "hot", """ "kind":"ConfigMap","data":{"text":"%s"} """, compaction: "5m", async node =>
         {
             await UsageAgreesAsync(node, "configmaps", isSizeSteady: false);
             await KubectlSucceedsAsync(node, Scale);
         });
 
+    /// <param name="isSizeSteady">Whether to wait until the objects themselves fill the quota, so that no defragmentation helps.</param>
     private static Task UsageAgreesAsync(Node node, string resource, bool isSizeSteady) =>
         Eventually.HoldsAsync("`cpctl etcd usage` to name the writer and agree with etcdctl", Limit, async () =>
         {
@@ -51,6 +54,7 @@ public sealed class FullDatabaseTests(FreshNodes nodes)
                 && (string?)usage["top"]?["resource"] == resource
                 && (string?)usage["namespaces"]![0]!["name"] == "runaway"
                 && (long)usage["namespaces"]![0]!["objects"]! == long.Parse(keys, CultureInfo.InvariantCulture)
+                && (!isSizeSteady || (long)usage["bytes"]! > FullNode.Quota / 100 * 85)
                 && (!isSizeSteady || Math.Abs((long)usage["sizeBytes"]! - size) < size / 50);
             return agrees ? null : string.Create(CultureInfo.InvariantCulture, $"etcdctl has {keys.Trim()} keys, {size} bytes: {usage}");
         });
@@ -93,19 +97,23 @@ public sealed class FullDatabaseTests(FreshNodes nodes)
         );
 
     /// <param name="compaction">The API server's interval of compactions, which decides how long old revisions fill the database.</param>
-    private async Task WithWriterAsync(string nodeName, string verb, string name, string fields, string compaction, Func<Node, Task> wayOut)
-    {
-        var node = await nodes.AddAsync(nodeName);
-        try
+    private Task WithWriterAsync(int members, string verb, string name, string fields, string compaction, Func<Node, Task> wayOut) =>
+        nodes.WithNodesAsync(Names[..members], async all =>
         {
-            await nodes.WriteConfigurationAsync(node, change: file =>
-            {
-                file["spec"]!["etcd"]!["quotaBackendBytes"] = FullNode.Quota;
-                var server = file["spec"]!["apiServer"] ??= new JsonObject();
-                (server["extraArgs"] ??= new JsonObject())["etcd-compaction-interval"] = compaction;
-            });
-            var bootstrap = await node.CpctlAsync("bootstrap", "--config", "/etc/cpctl/cluster.yaml");
-            Assert.True(bootstrap.ExitCode == 0, bootstrap.Error);
+            var (node, cancellation) = (all[0], TestContext.Current.CancellationToken);
+            await nodes.Installer.BootstrapAsync(
+                node,
+                file =>
+                {
+                    file["spec"]!["etcd"]!["quotaBackendBytes"] = FullNode.Quota;
+                    var server = file["spec"]!["apiServer"] ??= new JsonObject();
+                    (server["extraArgs"] ??= new JsonObject())["etcd-compaction-interval"] = compaction;
+                },
+                cancellation
+            );
+            if (members > 1)
+                await nodes.Installer.JoinAsync(node, all[1..], cancellationToken: cancellation);
+            await ControlPlaneHealth.IsWholeAsync(all);
             await StartWriterAsync(node, verb, name, fields);
             await PrintsAsync(node, "tail -c 5000 /root/writer.log", "database space exceeded");
 
@@ -113,12 +121,6 @@ public sealed class FullDatabaseTests(FreshNodes nodes)
 
             await PrintsAsync(node, "cpctl etcd alarms", "no alarms");
             await KubectlSucceedsAsync(node, "create configmap -n default after");
-            await ControlPlaneHealth.IsWholeAsync([node]);
-        }
-        finally
-        {
-            await Evidence.KeepAsync(node);
-            await nodes.RemoveAsync(node);
-        }
-    }
+            await ControlPlaneHealth.IsWholeAsync(all);
+        });
 }
