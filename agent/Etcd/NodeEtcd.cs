@@ -156,9 +156,9 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
                 Invariant($"It returns by itself after --keep, when the data is below {EtcdRoom.DataPercent} %. See `cpctl etcd usage`.")
             );
         }
-        else if (running == quota && recorded <= quota)
+        else if (running == quota && recorded is not null && (recorded <= quota || room.Request is null))
         {
-            // The spec's quota has caught up with the room.
+            // The spec's quota has caught up with the room, or the request ended before etcd restarted.
             _files.SetRoom(0);
         }
 

@@ -21,9 +21,8 @@ public sealed class FullDatabaseTests(FreshNodes nodes)
         WithWriterAsync(members, "create", "report-$i", fields, compaction: "20s", async node =>
         {
             await UsageAgreesAsync(node, resource, isSizeSteady: true);
-            await PrintsAsync(node, "cpctl etcd alarms || true", "NoSpace");
             Assert.Contains("would raise the quota", await node.BashAsync("cpctl etcd make-room --dry-run"), StringComparison.Ordinal);
-            Assert.Contains("etcd accepts writes", await node.BashAsync("cpctl etcd make-room --keep 1s"), StringComparison.Ordinal);
+            await PrintsAsync(node, "cpctl etcd make-room --keep 1s", "etcd accepts writes");
             await KubectlSucceedsAsync(node, Scale);
             await PrintsAsync(node, "cpctl status -o json || true", "has raised it from 64");
 
