@@ -109,8 +109,7 @@ internal static class CertificateRules
             CertificateRenewer.Kubelet =>
                 "Read in `journalctl -u kubelet` why the kubelet does not renew it, and look for pending requests with "
                     + "`kubectl get csr`.",
-            CertificateRenewer.KubeletByHand =>
-                "Run `kubeadm init phase kubelet-finalize all`, so that the kubelet renews it from now on.",
+            CertificateRenewer.KubeletByHand => "Run `kubeadm init phase kubelet-finalize all`, so that the kubelet renews it from now on.",
             CertificateRenewer.Issuer => "If its CA's key is on this node, run `cpctl certs renew --kubeadm`. "
                 + "Otherwise have its authority issue a new one, and restart what uses it.",
             _ when First(file) is null || file.Inspection.Certificates[0].HasItsKey == false =>

@@ -23,9 +23,10 @@ internal sealed class MachineObserver(NodeServices services, KubeadmNode? kubead
         string?[] configured =
         [
             own?.Addresses,
-
             // With a cloud provider, --node-ip may be an address that no interface has.
-            kubelet?.Flags.Contains("cloud-provider") == false ? kubelet.Flags["node-ip"].LastOrDefault() : null,
+            kubelet?.Flags.Contains("cloud-provider") == false
+                ? kubelet.Flags["node-ip"].LastOrDefault()
+                : null,
             kubeadm?.ApiServer?.Flag("bind-address"),
             kubeadm?.Etcd?.Flag("listen-peer-urls"),
             kubeadm?.Etcd?.Flag("listen-client-urls"),

@@ -46,7 +46,11 @@ internal static class MachineRules
                     from finding in machine.Preflight
                     let isFault = AlwaysFaults.Contains(finding.Check, StringComparer.Ordinal)
                         || (finding.IsError && machine.KubeletProblem is not null)
-                    select finding with { Severity = isFault ? finding.Severity : Severity.Notice, What = $"{node}: {finding.What}" }
+                    select finding with
+                    {
+                        Severity = isFault ? finding.Severity : Severity.Notice,
+                        What = $"{node}: {finding.What}",
+                    }
                 ),
             ];
 

@@ -111,7 +111,10 @@ internal sealed record AdoptionRecord(AdoptionOperation Kind, JsonObject Spec, I
                 pools.Remove(node);
         }
 
-        return this with { Pools = pools };
+        return this with
+        {
+            Pools = pools,
+        };
     }
 
     public AdoptionRecord Without(NodeTaskTarget node) =>

@@ -252,13 +252,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
 
     private void Access()
     {
-        string[] secret =
-        [
-            paths.SignersDirectory,
-            paths.CredentialsDirectory,
-            paths.EncryptionConfigDirectory,
-            paths.RevisionsDirectory,
-        ];
+        string[] secret = [paths.SignersDirectory, paths.CredentialsDirectory, paths.EncryptionConfigDirectory, paths.RevisionsDirectory];
         foreach (var directory in secret)
             _files.KeepAccess(directory, FileModes.SecretDirectory);
 

@@ -59,8 +59,7 @@ public static class KubeadmDefaultFlags
         || Matches(Words(Harmless), flag, value)
         || (component, flag, value) is (ComponentNames.ApiServer, "bind-address", "0.0.0.0" or "::");
 
-    private static bool Matches(string[] entries, string flag, string value) =>
-        Array.Exists(entries, entry => entry.Split('=', 2) switch
+    private static bool Matches(string[] entries, string flag, string value) => Array.Exists(entries, entry => entry.Split('=', 2) switch
             {
                 [var name, ['/', ..] file] => name == flag && value.EndsWith(file, StringComparison.Ordinal),
                 [var name, var usual] => name == flag && value.Equals(usual, StringComparison.OrdinalIgnoreCase),

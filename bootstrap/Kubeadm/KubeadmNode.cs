@@ -49,10 +49,7 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
 
     /// <summary>The socket of the kubelet's container runtime, from a flag or from its configuration; null for none.</summary>
     public string? RuntimeSocket =>
-        (
-            KubeletFlags["container-runtime-endpoint"].LastOrDefault()
-            ?? Kubelet?.Configuration?["containerRuntimeEndpoint"]?.ToString()
-        )
+        (KubeletFlags["container-runtime-endpoint"].LastOrDefault() ?? Kubelet?.Configuration?["containerRuntimeEndpoint"]?.ToString())
             is { Length: > 0 } socket
             ? socket.Replace("unix://", "", StringComparison.Ordinal)
             : null;

@@ -100,6 +100,5 @@ public static class KubeletFlagFields
 
     private static JsonValue Switch(string text) => JsonValue.Create(text is ['t' or 'T' or '1', ..]);
 
-    private static string Key(string name) =>
-        name.Replace("-", "", StringComparison.Ordinal).Replace(".", "", StringComparison.Ordinal);
+    private static string Key(string name) => name.Replace("-", "", StringComparison.Ordinal).Replace(".", "", StringComparison.Ordinal);
 }

@@ -115,9 +115,10 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
         const string Issuer = $"https://{ServiceName}";
         return kubelet?.Configuration?["clusterDomain"]?.ToString().TrimEnd('.') is { Length: > 0 } domain
             ? domain
-            : server.Flags["service-account-issuer"].FirstOrDefault(url => url.StartsWith(Issuer, StringComparison.Ordinal))?[
-                Issuer.Length..
-            ];
+            : server
+                .Flags["service-account-issuer"]
+                .FirstOrDefault(url => url.StartsWith(Issuer, StringComparison.Ordinal))
+                ?[Issuer.Length..];
     }
 
     private static string Version(ComponentPod pod) =>

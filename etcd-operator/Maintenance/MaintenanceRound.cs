@@ -66,8 +66,7 @@ internal sealed class MaintenanceRound(
             };
             var rules = MaintenanceRules.Of(controlPlane.Spec.Etcd);
             var room = await _rooms.ObserveAsync(view, hasRoom: false, cancellationToken);
-            var step =
-                room?.Next(rules.QuotaBytes, memory, time.GetUtcNow())
+            var step = room?.Next(rules.QuotaBytes, memory, time.GetUtcNow())
                 ?? MaintenancePlan.Next(view, rules with { QuotaBytes = room?.Quotas.Values.Min() ?? rules.QuotaBytes }, memory);
             var claim = Defragmentation.ClaimOf(step, view, claimant: ownEndpoint);
             var facts = DisruptionApiInputs.Of(controlPlane, nodes, time.GetUtcNow());

@@ -27,13 +27,7 @@ public static class KubeletUnits
 
     /// <summary>The directories in which packages and administrators put systemd units (systemd.unit(5)).</summary>
     public static IReadOnlyList<string> Folders { get; } =
-    [
-        Folder,
-        "run/systemd/system/",
-        "usr/local/lib/systemd/system/",
-        "usr/lib/systemd/system/",
-        "lib/systemd/system/",
-    ];
+    [Folder, "run/systemd/system/", "usr/local/lib/systemd/system/", "usr/lib/systemd/system/", "lib/systemd/system/"];
 
     /// <summary>A minimal unit for a kubelet that came without one. The drop-in supplies the command line.</summary>
     private const string Service = $"""

@@ -80,10 +80,7 @@ internal sealed record CopySettings(string Version, IReadOnlyDictionary<string, 
     private ComponentPod Completed(ComponentPod pod, ComponentPod present, string from) =>
         pod with
         {
-            Image =
-                pod.Image == present.Image && !EffectiveSpec.IsSame(from, Version)
-                    ? ImageTag.With(pod.Image, Version)
-                    : pod.Image,
+            Image = pod.Image == present.Image && !EffectiveSpec.IsSame(from, Version) ? ImageTag.With(pod.Image, Version) : pod.Image,
             Mounts =
             [
                 .. present

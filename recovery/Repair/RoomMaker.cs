@@ -22,8 +22,7 @@ public sealed class RoomMaker(NodeServices services, Func<string, Task> report)
     {
         using var etcd = NodeEtcdAccess.Open(services);
         var view = await etcd.ObserveQuorumAsync(cancellationToken);
-        var room =
-            await EtcdRoom.ObserveAsync(etcd.Pool, view, always: true, cancellationToken)
+        var room = await EtcdRoom.ObserveAsync(etcd.Pool, view, always: true, cancellationToken)
             ?? throw new CpctlException(ExitCode.Unreachable, "the quotas can't be read", "a member did not answer", "Try again.");
         if (room.QuotaToRequest() is not { } quota)
         {

@@ -52,12 +52,7 @@ public sealed class DoctorCheckRunnerTests : IDisposable
             "renew --kubeadm`"
         ),
         ["new certificate for a day"] = (c => c.Files.WriteLeaf("apiserver", "ca", 1, 0), "Error certificates", "in 1 day", "certs renew"),
-        ["expired kubeconfig"] = (
-            c => c.Files.WriteKubeconfig("scheduler", -1),
-            "Error certificates",
-            "expired at",
-            "renew --kubeadm`"
-        ),
+        ["expired kubeconfig"] = (c => c.Files.WriteKubeconfig("scheduler", -1), "Error certificates", "expired at", "renew --kubeadm`"),
         ["certificate of tomorrow"] = (
             c => c.Files.WriteLeaf("apiserver", "ca", 300, -1),
             "Error certificates",

@@ -30,8 +30,8 @@ public sealed class InstallerLayoutTests(FreshNodes nodes)
     [InlineData("kubekey")]
     [InlineData("sealos")]
     [InlineData("capi")]
-    public Task Node_OfAnInstaller_IsAdoptedWithItsSettingsAndRestored(string installer) => nodes.WithNodesAsync([$"{installer}1"], all =>
-            Stages.OfAsync(async stages =>
+    public Task Node_OfAnInstaller_IsAdoptedWithItsSettingsAndRestored(string installer) =>
+        nodes.WithNodesAsync([$"{installer}1"], all => Stages.OfAsync(async stages =>
             {
                 InstallerLayout layout = installer switch
                 {
@@ -51,8 +51,7 @@ public sealed class InstallerLayoutTests(FreshNodes nodes)
                 await stages.RunAsync("what the adoption keeps", () => before.IsKeptAsync(all));
                 await AbortAsync(stages, before, all, all, hasEtcdPod: layout is not KubeKeyLayout);
                 Assert.Equal(containers, await ContainersAsync(all[0]));
-            })
-        );
+            }));
 
     private static async Task IsRefusedWhileOwnedAsync(KeptState before, Node[] all)
     {

@@ -88,8 +88,7 @@ internal static class KubeadmNodes
         Node[] workers,
         string prepare = "true",
         Action<JsonObject>? change = null
-    ) =>
-        Log.Progress.StepAsync($"installing {layout.GetType().Name}", async () =>
+    ) => Log.Progress.StepAsync($"installing {layout.GetType().Name}", async () =>
         {
             var address = controlPlane[0].Address;
             if (layout.EndpointName is { } name)

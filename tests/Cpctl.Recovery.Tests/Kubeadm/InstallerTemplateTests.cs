@@ -77,8 +77,7 @@ public sealed class InstallerTemplateTests : IDisposable
     private static IEnumerable<string> HostPaths(JsonObject spec) =>
         spec["apiServer"]!["extraVolumes"]!.AsArray().Select(volume => $"{volume!["hostPath"]}");
 
-    private void Mount(string component, string name, string host, string? inside = null) =>
-        _node.Edit(component, spec =>
+    private void Mount(string component, string name, string host, string? inside = null) => _node.Edit(component, spec =>
         {
             spec["volumes"]!.AsArray().Add(JsonNode.Parse($$"""{"name": "{{name}}", "hostPath": {"path": "{{host}}"} }"""));
             var mount = JsonNode.Parse($$"""{"name": "{{name}}", "mountPath": "{{inside ?? host}}"}""");
