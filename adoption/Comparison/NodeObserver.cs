@@ -7,6 +7,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.KubeClient;
+using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Access;
 using Cpctl.KubeClient.Resilience;
 using Cpctl.NodeLocal.Host;
