@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
+using Cpctl.NodeLocal.Kubelets;
 
 namespace Cpctl.Bootstrap.Kubeadm;
 

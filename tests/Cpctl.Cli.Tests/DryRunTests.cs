@@ -20,18 +20,17 @@ public sealed class DryRunTests : IDisposable
     private const string Reads = """
         adopt plan, archive list, backup diff, backup inspect, backup keygen, backup list, backup log, backup open, backup verify,
         certs inspect, certs list, completion, config migrate, config print, config validate, diff, doctor, etcd alarms, etcd inspect,
-        etcd members, etcd status, images list, kubeconfig list, node describe, release verify, render, rollout diff, rollout history,
-        rollout status, status, support, token list, ui, upgrade plan, upgrade rehearse, version
+        etcd members, etcd status, etcd usage, images list, kubeconfig list, node describe, release verify, render, rollout diff,
+        rollout history, rollout status, status, support, token list, ui, upgrade plan, upgrade rehearse, version
         """;
 
     private const string Writes = """
         adopt abort, adopt start, apply, archive prune, backup copy, backup create, backup pause, backup prune, backup resume, bootstrap,
         certs break-glass, certs renew, certs rotate, config init, eject, endpoint move, etcd alarms disarm, etcd defrag, etcd make-room,
-        etcd move-leader,
-        etcd repair, images build-kubelet, images load, images pull, images save, join, kubeconfig revoke, kubeconfig user, node demote,
-        node pool, node promote, node reboot, node remove, node replace, node restart, node userdata, preflight, recover, recover quorum,
-        release build, release publish, release sign, reset, restore, restore objects, rollout pause, rollout resume, rollout retry,
-        rollout undo, token create, token delete, undelete, upgrade approve, upgrade commit, upgrade undo, verify
+        etcd move-leader, etcd repair, images build-kubelet, images load, images pull, images save, join, kubeconfig revoke,
+        kubeconfig user, node demote, node pool, node promote, node reboot, node remove, node replace, node restart, node userdata,
+        preflight, recover, recover quorum, release build, release publish, release sign, reset, restore, restore objects, rollout pause,
+        rollout resume, rollout retry, rollout undo, token create, token delete, undelete, upgrade approve, upgrade commit, upgrade undo, verify
         """;
 
     private readonly TemporaryNode _node = new();

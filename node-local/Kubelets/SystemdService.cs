@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using Cpctl.Api.Contract.Text;
-using Cpctl.NodeLocal.Kubelets;
+using Cpctl.NodeLocal.Host;
 
-namespace Cpctl.NodeLocal.Host;
+namespace Cpctl.NodeLocal.Kubelets;
 
 /// <summary>A service as its unit file and drop-ins define it (systemd.exec(5)), whether it runs or not.</summary>
 /// <param name="Settings">The values of each setting in their order. An empty assignment has discarded those before it.</param>
