@@ -117,7 +117,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
         var derived = SpecFromKubeadmNode.Of(node, node.ReadEndpoint(), inPlace: true);
         var nodes = await cluster.Api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
         var pooled = nodes.Count > 1 && options.Patch?.Names("kubelet.extraArgs") != true ? KubeletPools.TakeFlags(derived.Fields) : [];
-        var loaded = await WithLoadedEtcdAsync(node, derived.Fields, cancellationToken);
+        var loaded = await EtcdService.WithLoadedImageAsync(node, derived.Fields, services.Time, cancellationToken);
         var spec = await CompleteAsync(node, SpecPatch.Merge(loaded, options.Patch?.Fields ?? []), cancellationToken);
         var members = AdoptionRules.ControlPlane(view, nodes, node.Name, spec);
         var (workers, skipped) = options.SkipsWorkers ? ([], []) : AdoptionRules.Workers(nodes, spec);
@@ -192,18 +192,6 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
             Differences = differences,
             Record = refusals.Count == 0 ? record : null,
         };
-    }
-
-    /// <summary>A service has no image. Prefers one on the node that is tagged with its plain version to the registry's tag.</summary>
-    private async Task<JsonObject> WithLoadedEtcdAsync(KubeadmNode node, JsonObject fields, CancellationToken cancellationToken)
-    {
-        if (node.EtcdService is not { Version: var version })
-            return fields;
-
-        using var cri = new CriClient(services.Paths.WithRuntime(node.RuntimeSocket).RuntimeSocket, services.Time);
-        return await cri.TryGetImageAsync($"{fields["imageRepository"]}/etcd:{version}", cancellationToken) is null
-            ? fields
-            : SpecPatch.Merge(fields, new JsonObject { ["etcd"] = new JsonObject { ["version"] = version } });
     }
 
     /// <summary>

@@ -224,7 +224,7 @@ public sealed class ClusterAdoption(
         {
             try
             {
-                _bundle = await SafetyBackup.MakeAsync(access, "adoption", progress, cancellationToken);
+                _bundle = await SafetyBackup.MakeAsync(access, _record.ReadSpec(), progress, cancellationToken);
             }
             catch (Exception) when (_isNewNamespace && !cancellationToken.IsCancellationRequested)
             {

@@ -174,7 +174,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
         await tasks.EnsureNamespaceAsync(progress, cancellationToken);
         var checks = record.Changed.Select(node => record.TaskFor(node, NodeTaskKind.CheckEjection));
         var results = await tasks.CheckAsync(checks, Refusal, progress, cancellationToken);
-        _bundle = await SafetyBackup.MakeAsync(access, "ejection", progress, cancellationToken);
+        _bundle = await SafetyBackup.MakeAsync(access, adopted: null, progress, cancellationToken);
 
         var before = await cluster.Api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
         try

@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Phases;
@@ -14,20 +15,21 @@ namespace Cpctl.Adoption.Tasks;
 /// </summary>
 internal static class SafetyBackup
 {
-    /// <param name="occasion">The suffix of the file's name.</param>
+    /// <param name="adopted">The spec of the adoption; null in an ejection.</param>
     /// <returns>The path of the backup bundle, which has passed a test restore.</returns>
     public static async Task<string> MakeAsync(
         BackupOpenDependencies access,
-        string occasion,
+        ControlPlaneSpec? adopted,
         IPhaseProgress progress,
         CancellationToken cancellationToken
     )
     {
         var (paths, time) = (access.Services.Paths, access.Services.Time);
         NodeDirectory.Ensure(paths.ArchiveDirectory, FileModes.SecretDirectory);
+        var occasion = adopted is null ? "ejection" : "adoption";
         var file = Path.Combine(paths.ArchiveDirectory, $"{CompactTime.Seconds(time.GetUtcNow())}-before-{occasion}.tar");
         progress.Report($"writing {file}");
-        await new BackupCreateCommand(access.Services, TextWriter.Null, access.Connect).RunAsync(
+        await new BackupCreateCommand(access.Services, TextWriter.Null, access.Connect) { Adopted = adopted }.RunAsync(
             file,
             [],
             plaintext: true,

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Host;
 using Cpctl.NodeLocal.Kubelets;
 
@@ -30,6 +31,31 @@ public sealed record EtcdService(string Unit, string Version, string User)
 
     /// <summary>The member's flags, from its command line, its environment or its configuration file. Paths are the host's.</summary>
     public ComponentPod Pod { get; init; } = new();
+
+    /// <summary>A service has no image. Makes a derived spec prefer one on the node whose tag is the plain version.</summary>
+    public static async Task<JsonObject> WithLoadedImageAsync(
+        KubeadmNode node,
+        JsonObject fields,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        if (node.EtcdService is not { Version: var version })
+            return fields;
+
+        using var cri = new CriClient(node.Paths.WithRuntime(node.RuntimeSocket).RuntimeSocket, time);
+        try
+        {
+            return await cri.TryGetImageAsync($"{fields["imageRepository"]}/etcd:{version}", cancellationToken) is null
+                ? fields
+                : SpecPatch.Merge(fields, new JsonObject { ["etcd"] = new JsonObject { ["version"] = version } });
+        }
+        catch (CriException)
+        {
+            // A backup must work without a container runtime.
+            return fields;
+        }
+    }
 
     /// <summary>The member as kubeadm would run it, with the image tag that Kubernetes' registry gives to its version.</summary>
     internal ComponentPod AsStaticPod(string repository) =>

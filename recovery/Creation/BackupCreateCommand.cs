@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Bootstrap;
 using Cpctl.Bootstrap.Kubeadm;
@@ -18,6 +19,9 @@ namespace Cpctl.Recovery.Creation;
 public sealed class BackupCreateCommand(NodeServices services, TextWriter progress, Func<KubernetesClient> connect)
 {
     public bool Compress { get; init; }
+
+    /// <summary>The spec that an adoption will give this kubeadm cluster; null outside an adoption.</summary>
+    public ControlPlaneSpec? Adopted { get; init; }
 
     /// <param name="output">Null for a generated name in the current directory.</param>
     /// <param name="recipients">The age recipients to encrypt to; if empty, spec.backup.recipients are used.</param>
@@ -45,6 +49,8 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
         CheckRecipients(readers, plaintext);
         var node = KubeadmNode.TryRead(services.Paths, services.Host);
         var kubeadm = node is null ? null : KubeadmBackupCollector.Read(node, services.Time);
+        if (kubeadm is not null)
+            await kubeadm.ChooseEtcdImageAsync(Adopted, cancellationToken);
         using var etcd = node is null ? NodeEtcdAccess.Open(services) : NodeEtcdAccess.Open(node.EtcdClient, node.EtcdServers);
         var view = await etcd.ObserveAsync(cancellationToken);
         var source = SnapshotMemberSelector.Choose(view)

@@ -14,6 +14,7 @@ using Cpctl.Pki.Import;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Restore.Foreign;
+using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Recovery.Creation;
 
@@ -30,12 +31,14 @@ internal sealed class KubeadmBackupCollector
     private readonly ImportedEncryptionKeys _encryption;
     private readonly SpecFromKubeadmNode _derived;
     private readonly TimeProvider _time;
+    private JsonObject _fields;
 
     private KubeadmBackupCollector(KubeadmNode node, TimeProvider time)
     {
         (_node, _time) = (node, time);
         _endpoint = node.ReadEndpoint() ?? node.ApiUrl;
         _derived = SpecFromKubeadmNode.Of(node, _endpoint);
+        _fields = _derived.Fields;
         _pki = node.ReadKeys(keepsEtcd: false, time);
         _encryptionFile = ApiServerEncryptionConfig.FileOf(node.Paths, node.ApiServer!);
         _encryption = ApiServerEncryptionConfig.Read(node.Paths, node.ApiServer!);
@@ -64,6 +67,21 @@ internal sealed class KubeadmBackupCollector
         }
     }
 
+    /// <summary>Chooses the image with which a drill or a restore runs an etcd that is a service.</summary>
+    /// <param name="adopted">The spec of an adoption, whose choice wins; null for none.</param>
+    public async Task ChooseEtcdImageAsync(ControlPlaneSpec? adopted, CancellationToken cancellationToken) =>
+        _fields =
+            adopted is null || _node.EtcdService is null
+                ? await EtcdService.WithLoadedImageAsync(_node, _fields, _time, cancellationToken)
+                : SpecPatch.Merge(
+                    _fields,
+                    new JsonObject
+                    {
+                        ["etcd"] = new JsonObject { ["version"] = adopted.EtcdVersion },
+                        ["images"] = new JsonObject { ["etcd"] = Images.Etcd(adopted) },
+                    }
+                );
+
     /// <summary>Chooses the bundle's files other than the snapshot, and generates those that a kubeadm node does not have.</summary>
     /// <param name="staging">A directory that only root can read.</param>
     /// <exception cref="InvalidDataException">A value in the snapshot can't be read.</exception>
@@ -75,7 +93,7 @@ internal sealed class KubeadmBackupCollector
         CancellationToken cancellationToken
     )
     {
-        var fields = _node.HasExternalEtcd ? WithEtcdOf(view) : _derived.Fields;
+        var fields = _node.HasExternalEtcd ? WithEtcdOf(view) : _fields;
         var problems = ConfigFile.ForeignClusterProblems(fields);
         var spec = problems.Count == 0 ? ConfigFile.ForeignCluster(fields, BundleLayout.ControlPlane).Spec : null;
         var prefix = _node.ApiServer!.Flag("etcd-prefix") ?? EtcdPrefix.Default;

@@ -30,7 +30,8 @@ public sealed class DryRunTests : IDisposable
         etcd move-leader, etcd repair, images build-kubelet, images load, images pull, images save, join, kubeconfig revoke,
         kubeconfig user, node demote, node pool, node promote, node reboot, node remove, node replace, node restart, node userdata,
         preflight, recover, recover quorum, release build, release publish, release sign, reset, restore, restore objects, rollout pause,
-        rollout resume, rollout retry, rollout undo, token create, token delete, undelete, upgrade approve, upgrade commit, upgrade undo, verify
+        rollout resume, rollout retry, rollout undo, token create, token delete, undelete, upgrade approve, upgrade commit,
+        upgrade undo, verify
         """;
 
     private readonly TemporaryNode _node = new();
