@@ -23,6 +23,9 @@ public sealed record EtcdRoom(ClusterView View, IReadOnlyList<RoomRequest> Reque
 
     private const long LeastGrowth = 256L << 20;
 
+    /// <summary>How long after a request's end the operator still waits for restarts. An agent may never restart its member.</summary>
+    private static readonly TimeSpan RestartTimeout = TimeSpan.FromMinutes(15);
+
     public RoomRequest? Request => Requests.MaxBy(request => (request.QuotaBytes, request.Until));
 
     public bool IsFull => View.Alarms.Any(alarm => alarm.Kind == EtcdAlarmKind.NoSpace);
@@ -94,9 +97,12 @@ public sealed record EtcdRoom(ClusterView View, IReadOnlyList<RoomRequest> Reque
     /// <summary>The operator's step towards giving the room back; null if the ordinary maintenance applies.</summary>
     internal MaintenanceStep? Next(long specQuota, MaintenanceHistory memory, DateTimeOffset now)
     {
-        if (Request?.Until > now)
-            return View.EveryVoterIsHealthy ? null : new MaintenanceStep.Wait("a member may be restarting with a larger quota");
-        if (View.Alarms.Count > 0 || !View.EveryVoterIsHealthy)
+        // The gate stores no grant under the alarm, so only this wait keeps a defragmentation apart from another member's restart.
+        var isRestarting =
+            !View.EveryVoterIsHealthy || Quotas.Keys.Any(id => RestartWith(id, specQuota, allowOutage: false, now) is not null);
+        if (isRestarting && Request?.Until > (IsFull ? now - RestartTimeout : now))
+            return new MaintenanceStep.Wait("a member may be restarting with a larger quota");
+        if (Request?.Until > now || View.Alarms.Count > 0 || !View.EveryVoterIsHealthy)
             return null;
         if (Quotas.Values.Max() <= specQuota)
             return new MaintenanceStep.EndRoom(Requests);

@@ -86,6 +86,18 @@ public sealed class EtcdRoomTests
         Assert.IsType<MaintenanceStep.EndRoom>(Room(100, isFull: false, Real).Next(Real * MiB, History, Later));
     }
 
+    [Theory]
+    [InlineData(Real, 0, true)]
+    [InlineData(Real, 40, true)]
+    [InlineData(Real, 60, false)]
+    [InlineData(Raised, 0, false)]
+    public void Next_UnderTheAlarm_WaitsForTheLastRestartButNotForever(long last, int minutes, bool waits)
+    {
+        var step = Room(Real, isFull: true, Raised, Raised, last).Next(Real * MiB, History, Views.Start.AddMinutes(minutes));
+
+        Assert.Equal(waits, step is MaintenanceStep.Wait);
+    }
+
     [Fact]
     public void RaisingQuota_NeverLowersTheQuotaOfTheManifest()
     {
