@@ -75,6 +75,9 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         _metrics.Record(_view);
         _room = await _rooms.ObserveAsync(_view, hasRoom: identity?.RoomBytes is not null, cancellationToken);
         var own = id is { } known ? _view.Find(known) : null;
+        if (identity?.RoomBytes is not null && own is not null)
+            await RequestRoomAsync(own.Id, cancellationToken);
+
         var health = own switch
         {
             { IsHealthy: true } => PodHealth.Good,
@@ -138,6 +141,20 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
     {
         _pool.Dispose();
         _epochProbePool.Dispose();
+    }
+
+    /// <summary>Stores the request for a restored member's room, so that the members that join take it too.</summary>
+    private async Task RequestRoomAsync(ulong member, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (_room?.MissingRequest(member, _hints.QuotaBytes, _time.GetUtcNow()) is { } request)
+                await _pool.At(EtcdUrls.Client(_node.Ip)).AddRoleAsync(request.RoleName, cancellationToken);
+        }
+        catch (EtcdException e)
+        {
+            Attempt.Fail(e);
+        }
     }
 
     /// <summary>Reports a temporary quota as a notice, and returns the one with which the member must restart now.</summary>

@@ -68,6 +68,9 @@ public sealed record EtcdRoom(ClusterView View, IReadOnlyList<RoomRequest> Reque
         }
     }
 
+    /// <summary>The room with which a restored member starts. It exceeds the real quota only if the file is too large to go back.</summary>
+    public static long ForRestored(long fileBytes) => fileBytes * 100 / FilePercent;
+
     /// <summary>The quota to request: a quarter more, or the requested one while it is not used up. Null if no room is needed.</summary>
     public long? QuotaToRequest()
     {
@@ -79,6 +82,12 @@ public sealed record EtcdRoom(ClusterView View, IReadOnlyList<RoomRequest> Reque
         var size = Math.Max(LargestFile, Quotas.Values.Max());
         return size + Math.Max(size / 4, LeastGrowth);
     }
+
+    /// <summary>The request that a member with a room must store, because a restore drops roles; null if none is missing.</summary>
+    public RoomRequest? MissingRequest(ulong member, long ownQuota, DateTimeOffset now) =>
+        Request is null && ownQuota > 0 && Quotas.GetValueOrDefault(member) > ownQuota && !IsBelow(LargestFile, ownQuota, FilePercent)
+            ? new(Quotas[member], now)
+            : null;
 
     /// <summary>The free bytes that a member's disk needs, so that it is not full before the database has reached the quota.</summary>
     public long DiskNeededFor(long quota) => quota - LargestFile + FileSystemSpace.ReserveForEtcd;

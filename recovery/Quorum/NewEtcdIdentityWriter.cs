@@ -1,5 +1,6 @@
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
+using Cpctl.Etcd.Maintenance;
 
 namespace Cpctl.Recovery.Quorum;
 
@@ -13,17 +14,18 @@ internal sealed class NewEtcdIdentityWriter(RecoveryContext recovery)
     /// <param name="epoch">The epoch of the new etcd.</param>
     public void Write(string phase, long epoch)
     {
-        var member = recovery.Member;
+        var (member, data) = (recovery.Member, new DataDirectory(recovery.Paths.EtcdDataDirectory));
         var identity = MemberIdentity.First(member.Name, member.PeerUrl, epoch, member.Token) with
         {
             ClusterId = MemberId.ToText(member.ClusterId),
             MemberId = MemberId.ToText(member.MemberId),
             HasStarted = true,
+            RoomBytes = EtcdRoom.ForRestored(data.ReceivedBytes()),
         };
         if (MemberIdentity.TryLoad(recovery.Paths.MembershipFile) is { } old && old.ClusterId != identity.ClusterId)
             recovery.Record(phase, "archived-identity", recovery.Archive.Move(recovery.Paths.MembershipFile));
 
-        new DataDirectory(recovery.Paths.EtcdDataDirectory).Stamp(identity);
+        data.Stamp(identity);
         identity.Save(recovery.Paths.MembershipFile);
     }
 }

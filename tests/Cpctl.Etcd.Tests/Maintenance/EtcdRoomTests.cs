@@ -98,6 +98,18 @@ public sealed class EtcdRoomTests
         Assert.Equal(waits, step is MaintenanceStep.Wait);
     }
 
+    [Theory]
+    [InlineData(1500, null)]
+    [InlineData(2400, 3000 * MiB)]
+    public void ForRestored_DataNearOrAboveTheQuota_GetsARoomThatIsRequestedForTheOthers(long size, long? expected)
+    {
+        var quota = Math.Max(Real, EtcdRoom.ForRestored(size * MiB) / MiB);
+        var room = Room(size, isFull: false, quota);
+
+        Assert.Equal(expected, (room with { Requests = [] }).MissingRequest(1, Real * MiB, Later)?.QuotaBytes);
+        Assert.Null(room.MissingRequest(1, Real * MiB, Later));
+    }
+
     [Fact]
     public void RaisingQuota_NeverLowersTheQuotaOfTheManifest()
     {
