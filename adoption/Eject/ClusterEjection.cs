@@ -10,6 +10,7 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.Cluster.KubeProxy;
 using Cpctl.Cluster.Manifests;
+using Cpctl.Etcd.Maintenance;
 using Cpctl.Etcd.Observation;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Resilience;
@@ -74,7 +75,12 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
         });
 
     /// <summary>Lists the reasons why the cluster can't be ejected to kubeadm in its current state. Pure.</summary>
-    internal static IEnumerable<string> Refusals(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> nodes, ClusterView view)
+    internal static IEnumerable<string> Refusals(
+        ControlPlane controlPlane,
+        IReadOnlyList<ControlPlaneNode> nodes,
+        ClusterView view,
+        EtcdRoom? room = null
+    )
     {
         var (spec, status) = (controlPlane.Spec, controlPlane.Status);
         if (LegacyOperatorCheck.Manages(controlPlane))
@@ -91,6 +97,8 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
             yield return rotation;
         if (!view.IsLinearizable || !view.EveryVoterIsHealthy || view.Learners.Any())
             yield return "not every etcd member is a healthy voter: `cpctl status` names the cause";
+        if (room is not null)
+            yield return "etcd has a temporary quota, which kubeadm would drop: wait until it ends, or raise spec.etcd.quotaBackendBytes";
         if (view.Voters.Count() == 2 && !spec.Rollout.AllowOutage)
             yield return "with two etcd members, writes stop while one restarts: join a third node, or set spec.rollout.allowOutage";
         if (status?.ObservedGeneration != controlPlane.Metadata.Generation)
@@ -117,12 +125,14 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
         var down = (await api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken)).Where(node =>
             !node.IsReady() && !node.LacksNetworkPlugin()
         );
+        var view = await cluster.ObserveAsync(cancellationToken);
+        var room = await EtcdRoom.ObserveAsync(cluster.Etcd, view, always: false, cancellationToken);
         string[] refusals =
             stored is { Origin: not null } && stored.ControlPlane.Any(node => !stored.Adopted.Contains(node.Name))
                 ? ["its adoption is unfinished: run `cpctl adopt start` or `cpctl adopt abort`"]
                 :
                 [
-                    .. Refusals(controlPlane, managed, await cluster.ObserveAsync(cancellationToken)),
+                    .. Refusals(controlPlane, managed, view, room),
                     .. from node in down
                     join own in managed on node.Metadata.Name equals own.Metadata.Name
                     select $"{node.Metadata.Name} is not Ready: start it, or remove it with `cpctl node remove`",

@@ -5,6 +5,7 @@ using Cpctl.Adoption.Tests.Doctor;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Maintenance;
 using Cpctl.Etcd.Observation;
 using Cpctl.NodeLocal.Tests.Host;
 
@@ -66,6 +67,18 @@ public sealed class AdoptionRulesTests : IDisposable
         var refusals = ClusterEjection.Refusals(controlPlane, [], View);
 
         Assert.Equal(isRefused, refusals.Any(one => one.StartsWith("v1.34.3 is on trial", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void Refusals_EjectionDuringTheRoom_IsRefused()
+    {
+        var (controlPlane, room) = (new ControlPlane(), new EtcdRoom(View, [], new Dictionary<ulong, long>()));
+
+        var added = ClusterEjection
+            .Refusals(controlPlane, [], View, room)
+            .Except(ClusterEjection.Refusals(controlPlane, [], View), StringComparer.Ordinal);
+
+        Assert.Contains("temporary quota", Assert.Single(added), StringComparison.Ordinal);
     }
 
     [Theory]
