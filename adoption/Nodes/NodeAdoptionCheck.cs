@@ -81,7 +81,8 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
     }
 
     /// <summary>Checks that a kubeadm node's flags and paths have the fixed values that cpctl's pods require. Pure.</summary>
-    internal static IEnumerable<string> Layout(KubeadmNode node, string ip)
+    /// <param name="servers">The addresses of the control-plane nodes.</param>
+    internal static IEnumerable<string> Layout(KubeadmNode node, string ip, IReadOnlyList<string>? servers = null)
     {
         foreach (var component in ComponentPod.Components.Where(one => one != ComponentNames.Etcd || node.EtcdService is null))
         {
@@ -96,8 +97,9 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         if (new AdoptedEtcdData(node.Paths).Obstacle(node.EtcdDataDirectory) is { } obstacle)
             yield return obstacle;
 
-        // sealos lists all members. The API server then needs only its own node's member to be among them.
-        var asksOwn = node.EtcdService is not null || node.EtcdServers.Any(url => url == EtcdUrls.Local || url == EtcdUrls.Client(ip));
+        // sealos lists several members, which may lack this node's. Any member shows that the API server uses this etcd cluster.
+        string[] members = [EtcdUrls.Local, .. (servers ?? []).Append(ip).Select(address => EtcdUrls.Client(address))];
+        var asksOwn = node.EtcdService is not null || node.EtcdServers.Intersect(members, StringComparer.Ordinal).Any();
         (string What, string? Value, string[] Taken)[] fixedValues =
         [
             ("etcd's --wal-dir", node.Etcd.Flag("wal-dir"), []),
@@ -152,7 +154,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
     private void ControlPlane(List<string> problems, List<string> losses)
     {
         var origin = work.Task.Origin!;
-        problems.AddRange(Layout(_node, work.Node.Ip));
+        problems.AddRange(Layout(_node, work.Node.Ip, work.Task.Servers));
         problems.AddRange(EtcdServiceRules.Problems(_node, work.Node.Ip));
         var pods = ComponentPod.Components.Where(component => component != ComponentNames.Etcd);
         if (_node.Etcd is null || pods.Any(component => StaticPodManifestFile.PodOf(_node.Manifests, component) is null))

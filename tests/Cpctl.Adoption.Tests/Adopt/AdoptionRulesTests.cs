@@ -117,6 +117,14 @@ public sealed class AdoptionRulesTests : IDisposable
         Assert.Equal(["no agent goes to w7 now: the Node is not Ready", "no agent goes to w8 now: cpctl runs only on Linux"], skipped);
     }
 
+    [Fact]
+    public void Layout_ServerThatAsksOnlyOtherMembers_IsAccepted()
+    {
+        _cluster.Files.WriteManifest("kube-apiserver", "--etcd-servers=https://10.0.0.2:2379");
+
+        Assert.Empty(NodeAdoptionCheck.Layout(KubeadmNode.Read(_cluster.Files.Paths, new FakeHost()), "10.0.0.1", ["10.0.0.2"]));
+    }
+
     [Theory]
     [InlineData("--secure-port=8443")]
     [InlineData("--bind-address=10.0.0.1")]
