@@ -183,6 +183,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
                 .. pooled.Select(flag => $"the kubelet's --{flag} stays in the pools of the nodes that have it; new nodes do not get it"),
                 .. AdoptionRules.KubeProxyRisks(proxy?.Data?.Values.AsEnumerable() ?? []),
                 .. EtcdServiceRules.Changes(node.EtcdService, spec),
+                .. new KubeadmFileTree(services.Paths).Risks(),
                 .. Changes(spec, signers, members),
             ],
             refusals

@@ -124,6 +124,13 @@ internal sealed class KubeadmFileTree(NodePaths node)
             File.Delete(file);
     }
 
+    /// <summary>Warns if <see cref="Disarm"/> will keep a kubeconfig that then expires.</summary>
+    public IEnumerable<string> Risks()
+    {
+        if (File.Exists(node.SuperAdminKubeconfig) && new FileUsers(node).Unused([node.SuperAdminKubeconfig]) is [])
+            yield return "super-admin.conf stays because a pod or unit uses it, but cpctl does not renew it: use admin.conf there";
+    }
+
     /// <summary>Copies the saved kubeadm files, except the static pod manifests, to their paths on the node.</summary>
     public void PlaceFiles()
     {

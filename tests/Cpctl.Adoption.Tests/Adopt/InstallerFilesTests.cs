@@ -122,7 +122,9 @@ public sealed class InstallerFilesTests : IDisposable
     {
         TemporaryNode.Write(Paths.At("etc/kubernetes/super-admin.conf"));
         TemporaryNode.Write(Paths.At("etc/kubernetes/pki/ca.key"));
+        Assert.Empty(new KubeadmFileTree(Paths).Risks());
         TemporaryNode.Write(Paths.At(user), text);
+        Assert.Single(new KubeadmFileTree(Paths).Risks());
 
         new KubeadmFileTree(Paths).Disarm();
 
