@@ -318,3 +318,14 @@ tests:
     exp_samples:
     - {labels: '{alertname="CpctlSecurityFixMissing"}', value: 1}
     - {labels: '{alertname="CpctlNoReleaseIndex"}', value: 1}
+
+- name: the forecast for etcd's quota comes within six hours
+  interval: 1m
+  input_series:
+  - {series: 'cpctl_operator_leader{instance="cp1"}', values: '1x90'}
+  - {series: 'cpctl_etcd_quota_forecast_timestamp_seconds', values: '25200x90'}
+  promql_expr_test:
+  - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 60m, exp_samples: []}
+  - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+    eval_time: 70m
+    exp_samples: [{labels: '{alertname="CpctlEtcdFillingUp"}', value: 1}]

@@ -324,6 +324,15 @@ spec:
         description: The leader changed more than five times within an hour. A rollout changes it at most once per node.
         runbook: The usual causes are slow disks and packet loss between the nodes. Check etcd_disk_wal_fsync_duration_seconds of job etcd, and the network.
         runbook_page: docs/troubleshooting.md#cpctletcdleaderchanges
+    - alert: CpctlEtcdFillingUp
+      expr: max(cpctl_etcd_quota_forecast_timestamp_seconds) - time() < 6 * 3600
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: etcd's database reaches its quota within six hours
+        description: It then rejects writes.
+        runbook: "`cpctl etcd usage` names the writer. Stop it, or raise spec.etcd.quotaBackendBytes."
+        runbook_page: docs/troubleshooting.md#cpctletcdfillingup
     - alert: CpctlEtcdDatabaseAlmostFull
       expr: max by (member) (cpctl_etcd_member_db_size_bytes) > on () group_left () 0.8 * max(cpctl_etcd_quota_bytes)
       for: 10m
