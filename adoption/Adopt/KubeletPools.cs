@@ -44,7 +44,7 @@ internal static class KubeletPools
             try
             {
                 var text = await cluster.Api.GetRawAsync($"/api/v1/nodes/{node.Name}/proxy/configz", cancellationToken);
-                return KubeletSettings.WithLocalHealth(JsonNode.Parse(text)?["kubeletconfig"] as JsonObject);
+                return KubeletSettings.AsKept(JsonNode.Parse(text)?["kubeletconfig"] as JsonObject);
             }
             catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException or JsonException)
             {

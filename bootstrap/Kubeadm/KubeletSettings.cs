@@ -52,11 +52,25 @@ public static class KubeletSettings
     public static bool IsOfOneNode(string field, JsonNode? value) =>
         field is "providerID" or "podCIDR" or "registerWithTaints" || (field is "address" && value?.ToString() is not ("0.0.0.0" or "::"));
 
+    /// <summary>Returns a kubelet's configuration as cpctl keeps it.</summary>
+    public static JsonObject? AsKept(JsonObject? fields)
+    {
+        var kept = WithLocalHealth(fields)?.DeepClone().AsObject();
+
+        // Nobody would remove Cluster API's taint from a Node that registers again. The kubelet adds the cloud provider's by itself.
+        if (kept?["registerWithTaints"] is JsonArray taints && taints.RemoveAll(IsUninitialized) > 0 && taints.Count == 0)
+            kept.Remove("registerWithTaints");
+        return kept;
+
+        static bool IsUninitialized(JsonNode? taint) =>
+            taint?["key"]?.ToString() is "node.cluster.x-k8s.io/uninitialized" or "node.cloudprovider.kubernetes.io/uninitialized";
+    }
+
     /// <summary>
     /// Returns a configuration whose health endpoint answers at 127.0.0.1, where the agent asks. A kubelet has one address for it, so the
     /// wildcard replaces an address of the node.
     /// </summary>
-    public static JsonObject? WithLocalHealth(JsonObject? fields) =>
+    private static JsonObject? WithLocalHealth(JsonObject? fields) =>
         IPAddress.TryParse(fields?["healthzBindAddress"]?.ToString(), out var address) && !address.Equals(IPAddress.IPv6Any)
             ? SpecPatch.Merge(fields, new JsonObject { ["healthzBindAddress"] = IPAddress.IsLoopback(address) ? "127.0.0.1" : "0.0.0.0" })
             : fields;
@@ -72,7 +86,7 @@ public static class KubeletSettings
     /// <summary>Translates the settings that other nodes may share.</summary>
     /// <param name="inPlace">Whether the kubelet stays on its machine and keeps its pods.</param>
     internal static IEnumerable<TranslatedKubeadmSetting> Of(KubeadmNode node, bool inPlace) =>
-        WithLocalHealth(node.Kubelet?.Configuration) is not { } fields
+        AsKept(node.Kubelet?.Configuration) is not { } fields
             ? [TranslatedKubeadmSetting.Impossible("the kubelet's configuration", "its file can't be read")]
             :
             [
@@ -110,7 +124,7 @@ public static class KubeletSettings
             ];
 
     private static IEnumerable<KeyValuePair<string, JsonNode?>> OfOneNode(KubeadmNode node) =>
-        (node.Kubelet?.Configuration ?? []).Where(field => IsChosen(field.Key, field.Value) && IsOfOneNode(field.Key, field.Value));
+        (AsKept(node.Kubelet?.Configuration) ?? []).Where(field => IsChosen(field.Key, field.Value) && IsOfOneNode(field.Key, field.Value));
 
     private static bool IsChosen(string field, JsonNode? value) =>
         !Standard.Contains(field, StringComparer.Ordinal)

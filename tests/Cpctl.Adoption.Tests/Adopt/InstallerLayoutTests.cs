@@ -26,6 +26,17 @@ public sealed class InstallerLayoutTests
         Assert.Equal(isSame, JsonNode.DeepEquals(first, aligned));
     }
 
+    [Theory]
+    [InlineData("""[{"key":"node.cluster.x-k8s.io/uninitialized"}]""", null)]
+    [InlineData("""[{"key":"node.cloudprovider.kubernetes.io/uninitialized"},{"key":"gpu"}]""", """[{"key":"gpu"}]""")]
+    [InlineData("[]", "[]")]
+    public void AsKept_TaintOfAnUninitializedNode_IsDropped(string taints, string? expected)
+    {
+        var kept = KubeletSettings.AsKept(new JsonObject { ["registerWithTaints"] = JsonNode.Parse(taints) });
+
+        Assert.Equal(expected, kept!["registerWithTaints"]?.ToJsonString());
+    }
+
     [Fact]
     public void Refusals_NodeOfClusterApi_IsRefusedUntilItIsReleased()
     {
