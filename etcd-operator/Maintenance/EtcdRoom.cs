@@ -85,7 +85,11 @@ public sealed record EtcdRoom(ClusterView View, IReadOnlyList<RoomRequest> Reque
 
     /// <summary>The request that a member with a room must store, because a restore drops roles; null if none is missing.</summary>
     public RoomRequest? MissingRequest(ulong member, long ownQuota, DateTimeOffset now) =>
-        Request is null && ownQuota > 0 && Quotas.GetValueOrDefault(member) > ownQuota && !IsBelow(LargestFile, ownQuota, FilePercent)
+        Request is null
+        && View.Voters.Count() == 1
+        && ownQuota > 0
+        && Quotas.GetValueOrDefault(member) > ownQuota
+        && !IsBelow(LargestFile, ownQuota, FilePercent)
             ? new(Quotas[member], now)
             : null;
 
