@@ -114,8 +114,8 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
         CancellationToken cancellationToken
     )
     {
-        var derived = SpecFromKubeadmNode.Of(node, node.ReadEndpoint(), inPlace: true);
         var nodes = await cluster.Api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
+        var derived = SpecFromKubeadmNode.Of(node, node.ReadEndpoint(), inPlace: true, AdoptionRules.NamesOfWorkers(nodes));
         var pooled = nodes.Count > 1 && options.Patch?.Names("kubelet.extraArgs") != true ? KubeletPools.TakeFlags(derived.Fields) : [];
         var loaded = await EtcdService.WithLoadedImageAsync(node, derived.Fields, services.Time, cancellationToken);
         var spec = await CompleteAsync(node, SpecPatch.Merge(loaded, options.Patch?.Fields ?? []), cancellationToken);
@@ -134,13 +134,14 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
         // The uid of kube-system is the conventional cluster id, and stays the same when an interrupted adoption resumes.
         var id = Guid.Parse((await cluster.Api.GetAsync(ResourceTypes.Namespaces, null, "kube-system", cancellationToken)).Metadata.Uid!);
         var signers = NodeAdoptionCheck.Signers(node, id, services.Time);
+        var dropped = derived.DroppedNames.Count > 0 ? derived.DroppedNames : null;
         var record = new AdoptionRecord(
             AdoptionOperation.Adoption,
             JsonSerializer.SerializeToNode(spec, ApiJson.Default.ControlPlaneSpec)!.AsObject(),
             members
         )
         {
-            Origin = new(id, KubeletPools.Split(derived.Fields, running).Shared, NodeAdoptionCheck.Fingerprint(signers)),
+            Origin = new(id, KubeletPools.Split(derived.Fields, running).Shared, NodeAdoptionCheck.Fingerprint(signers), dropped),
         };
         var task = record.TaskFor(own, NodeTaskKind.CheckAdoption) with { RunningKubelet = running.GetValueOrDefault(own) };
         using var work = new NodeTaskContext(task, services, _ => { });

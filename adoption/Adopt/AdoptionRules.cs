@@ -33,6 +33,12 @@ internal static class AdoptionRules
             select NodeAt(node, ClusterAdminAccess.AddressOf(member.Info) ?? "", isWorker: false, spec),
         ];
 
+    /// <summary>Lists the names and addresses of the Nodes that run no API server.</summary>
+    public static IEnumerable<string> NamesOfWorkers(IEnumerable<KubeNode> nodes) =>
+        nodes
+            .Where(node => !NodeLabels.IsControlPlane(node.Metadata.Labels))
+            .SelectMany(node => Addresses(node).Append(node.Metadata.Name!));
+
     /// <summary>Lists the workers that can get an agent now, and says why each of the others can't.</summary>
     public static (IReadOnlyList<NodeTaskTarget> Able, IReadOnlyList<string> Skipped) Workers(
         IEnumerable<KubeNode> nodes,

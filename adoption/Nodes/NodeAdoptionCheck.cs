@@ -160,7 +160,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         if (_node.Etcd is null || pods.Any(component => StaticPodManifestFile.PodOf(_node.Manifests, component) is null))
             return;
 
-        var own = SpecFromKubeadmNode.Of(_node, _node.ReadEndpoint(), inPlace: true);
+        var own = SpecFromKubeadmNode.Of(_node, _node.ReadEndpoint(), inPlace: true, origin.DroppedNames);
         var fields = PerNodeAddresses.Aligned(own.Fields, origin.Derived, _node, work.Task.Spec.ControlPlaneEndpoint!);
 
         // The kubelet's settings are compared separately, because a pool may keep them.

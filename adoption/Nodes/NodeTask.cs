@@ -84,7 +84,8 @@ internal sealed record NodeTaskTarget(string Name, string Ip, bool IsWorker, str
 /// <summary>What every control-plane node of an adopted cluster must have in common with the first.</summary>
 /// <param name="Derived">The spec derived from the first node's files.</param>
 /// <param name="Keys">The SHA-256 of its CAs and keys. No key leaves a node: each node loads the same keys from its files.</param>
-internal sealed record FirstNodeBaseline(Guid ClusterId, JsonObject Derived, string Keys);
+/// <param name="DroppedNames">The workers' names that certSANs could not hold; null if it holds all names.</param>
+internal sealed record FirstNodeBaseline(Guid ClusterId, JsonObject Derived, string Keys, IReadOnlyList<string>? DroppedNames = null);
 
 /// <param name="Items">The items that change, as <see cref="NodeComparison.Items"/> names them.</param>
 /// <param name="Nodes">The names and addresses of the control-plane nodes.</param>

@@ -15,11 +15,18 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
 {
     private const string ServiceName = "kubernetes.default.svc.";
 
+    /// <summary>The schema's limit for spec.certSANs.</summary>
+    private const int MostNames = 100;
+
+    /// <summary>The workers' names and addresses that were left out of certSANs, because it can't hold all names.</summary>
+    public IReadOnlyList<string> DroppedNames { get; init; } = [];
+
     /// <param name="inPlace">Whether the spec will run on the same machines, which keep their addresses and files.</param>
+    /// <param name="workers">The workers' names and addresses. Some installers list them in the certificate needlessly.</param>
     /// <exception cref="InvalidDataException">A manifest is missing, or lacks what every spec needs.</exception>
     /// <exception cref="IOException">The API server's certificate can't be read.</exception>
     /// <exception cref="System.Security.Cryptography.CryptographicException">The API server's certificate is damaged.</exception>
-    public static SpecFromKubeadmNode Of(KubeadmNode node, Uri? endpoint, bool inPlace = false)
+    public static SpecFromKubeadmNode Of(KubeadmNode node, Uri? endpoint, bool inPlace = false, IEnumerable<string>? workers = null)
     {
         var (server, manager) = (Pod(node, ComponentNames.ApiServer), Pod(node, ComponentNames.ControllerManager));
         List<(string Field, ComponentPod Pod)> components =
@@ -32,17 +39,21 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
             components.Insert(0, ("etcd", node.EtcdService?.AsStaticPod(Repository(server)) ?? Pod(node, ComponentNames.Etcd)));
         var names = CertifiedNames(node);
         var basis = Basis(server, manager, node.Kubelet);
-        return Accepted(
+        var domain = basis["networking"]!["dnsDomain"]?.ToString() ?? "cluster.local";
+        var ofWorkers = (workers ?? []).SelectMany(name => new[] { name, $"{name}.{domain}" });
+        string[] dropped = names.Count > MostNames ? [.. names.Intersect(ofWorkers, StringComparer.OrdinalIgnoreCase)] : [];
+        var spec = Accepted(
             basis,
             [
                 .. components.Select(component => Image(basis, component.Field, component.Pod)),
-                .. Addresses(node, endpoint, basis, names, inPlace),
+                .. Addresses(node, endpoint, basis, [.. names.Where(name => !dropped.Contains(name, StringComparer.Ordinal))], inPlace),
                 .. Cluster(manager),
                 .. components.SelectMany(component => new KubeadmFlagTranslator(node, component.Pod, component.Field, inPlace).Read()),
                 .. Encryption(node),
                 .. KubeletSettings.Of(node, inPlace),
             ]
         );
+        return spec with { DroppedNames = dropped };
     }
 
     /// <summary>
@@ -181,9 +192,11 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
             $"{ServiceName}{basis["networking"]!["dnsDomain"]?.ToString() ?? "cluster.local"}",
             .. isShared ? [own, endpoint!.IdnHost] : Array.Empty<string?>(),
         ];
-        var further = names.Where(name => !usual.Except(listed, StringComparer.Ordinal).Contains(name, StringComparer.Ordinal));
-        if (TranslatedKubeadmSetting.List(further) is { Count: > 0 } list)
+        var further = names.Where(name => !usual.Except(listed, StringComparer.Ordinal).Contains(name, StringComparer.Ordinal)).ToList();
+        if (TranslatedKubeadmSetting.List(further.Take(MostNames)) is { Count: > 0 } list)
             yield return TranslatedKubeadmSetting.Of("the names in the API server's certificate", list, "certSANs");
+        foreach (var name in further.Skip(MostNames))
+            yield return TranslatedKubeadmSetting.Impossible($"the name {name} in the API server's certificate", "spec.certSANs is full");
     }
 
     private static IEnumerable<TranslatedKubeadmSetting> Cluster(ComponentPod manager)

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Kubeadm;
@@ -72,6 +74,28 @@ public sealed class InstallerTemplateTests : IDisposable
 
         Assert.Equal(expected, (string?)spec["kubelet"]!["healthzBindAddress"]);
         Assert.Equal(["/var/log/kubernetes/audit", "/opt/trust"], HostPaths(spec).TakeLast(2));
+    }
+
+    [Theory]
+    [InlineData(10, true, 21, 0)]
+    [InlineData(60, true, 1, 0)]
+    [InlineData(60, false, 100, 21)]
+    public void Of_KubeKeyListsEveryHost_DropsOnlyWhatCertSansCannotHold(int count, bool knowsWorkers, int kept, int lost)
+    {
+        string[] workers = [.. Enumerable.Range(1, count).Select(number => FormattableString.Invariant($"w{number}"))];
+        var names = new SubjectAlternativeNameBuilder();
+        foreach (var name in workers.SelectMany(one => new[] { one, $"{one}.cluster.local" }).Append("api.example.org"))
+            names.AddDnsName(name);
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=kube-apiserver", key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(names.Build());
+        using var certificate = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddDays(1));
+        _node.Write("/etc/kubernetes/pki/apiserver.crt", certificate.ExportCertificatePem());
+
+        var derived = SpecFromKubeadmNode.Of(_node.Read(), endpoint: null, inPlace: true, knowsWorkers ? workers : null);
+
+        Assert.Equal(kept, derived.Fields["certSANs"]!.AsArray().Count);
+        Assert.Equal(lost, derived.LeftOut.Count(line => line.EndsWith("spec.certSANs is full", StringComparison.Ordinal)));
     }
 
     private static IEnumerable<string> HostPaths(JsonObject spec) =>
