@@ -84,6 +84,8 @@ public sealed class DoctorTests(FreshNodes nodes)
             """
             ctl del --prefix /fill/
             ctl compact --physical $(ctl endpoint status -w fields | awk '/"Revision"/ {print $3}')
+            # etcd counts freed pages only at later commits, and the alarm rejects every put.
+            ctl role add commit; ctl role delete commit
             """,
             "warning etcd-fragmentation:",
             "ctl defrag; ctl alarm disarm"
