@@ -127,7 +127,8 @@ public sealed class DoctorTests(FreshNodes nodes)
                   $(kubeadm version -o short) > short.yaml
                 kubeadm certs renew all --config short.yaml
                 own=/var/lib/kubelet/pki/kubelet-client-current.pem
-                openssl x509 -in $own -CA /etc/kubernetes/pki/ca.crt -CAkey /etc/kubernetes/pki/ca.key -days 0 > kubelet.pem
+                openssl x509 -in $own -x509toreq -signkey $own -copy_extensions copy -ext keyUsage,extendedKeyUsage |
+                  openssl x509 -req -copy_extensions copy -CA /etc/kubernetes/pki/ca.crt -CAkey /etc/kubernetes/pki/ca.key -days 0 > kubelet.pem
                 openssl pkey -in $own >> kubelet.pem
                 cat kubelet.pem > $own
                 {{Identity}} > identity
