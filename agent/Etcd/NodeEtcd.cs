@@ -168,7 +168,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         if (running > quota && recorded is not null)
         {
             Notice(
-                "returning etcd to its quota",
+                "keeping etcd within its quota",
                 Invariant($"`cpctl etcd make-room` has raised it from {quota >> 20} to {running >> 20} MiB"),
                 Invariant($"It returns by itself after --keep, when the data is below {EtcdRoom.DataPercent} %. See `cpctl etcd usage`.")
             );

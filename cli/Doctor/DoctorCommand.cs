@@ -12,7 +12,7 @@ internal static class DoctorCommand
     {
         var command = new CommandWithLongHelp(
             "doctor",
-            "Examine a control plane of kubeadm or cpctl, and list its faults with their remedies. Changes nothing.",
+            "Examine a control plane of kubeadm or cpctl, and list its faults with their remedies. Repairs nothing.",
             $"""
             The command runs on a control-plane node. It reads the node's files, and asks etcd and the API with the
             node's own credentials. That takes five seconds at most. It lists what it could not check. It then examines the

@@ -22,8 +22,8 @@ internal static class RecoverClusterCommand
             The command asks every host of the file over ssh, and shows what is left. While etcd has its quorum, it proposes to
             replace the lost nodes. Otherwise it compares every disk and backup by its last write, proposes the one that loses
             least, and shows the ways that it rejects. After one confirmation it does so, joins the other hosts and verifies the
-            cluster. It does not apply the file's settings. Only a host that the file calls control-plane gets the recovery key,
-            and never on its disk. After an interruption, run it again.
+            cluster. It does not apply the file's settings. The recovery key stays here: a host that the file calls control-plane
+            gets only what opens the one backup. After an interruption, run it again.
 
             Exit codes: 0 done, 1 failed, 2 invalid input or not confirmed, 3 refused as unsafe, 4 a host does not answer.
 

@@ -32,7 +32,7 @@ public sealed class RiskNoticeRule(Func<IReadOnlyList<KubeNode>> listNodes) : IC
         var writer = growth.Writer.Length > 0 ? $": {growth.Writer} writes most, to {growth.Resource}{place}" : "";
         yield return (
             NoticeReasons.EtcdFillingUp,
-            $"at its recent growth, etcd's database reaches its quota at {ReadableTime.Minutes(fullAt)}{EscapedText.OfLine(writer)} "
+            $"etcd's database has grown at a rate that fills its quota by {ReadableTime.Minutes(fullAt)}{EscapedText.OfLine(writer)} "
                 + "(run `cpctl etcd usage`, and stop the writer)"
         );
     }
