@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Bootstrap.Kubeadm;
 
@@ -63,7 +64,7 @@ public static class KubeletFlagFields
             var items = flag.SelectMany(one => one.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
             JsonNode value = kind switch
             {
-                Numbers when long.TryParse(flag.Last(), CultureInfo.InvariantCulture, out var number) => JsonNode.Parse(
+                Numbers when long.TryParse(flag.Last(), CultureInfo.InvariantCulture, out var number) => StrictJson.Parse(
                     number.ToString(CultureInfo.InvariantCulture)
                 )!,
                 Switches => Switch(flag.Last()),

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
 using Cpctl.NodeLocal.Kubelets;
@@ -48,11 +49,11 @@ public sealed record RunningKubelet(ILookup<string, string> Flags, JsonObject? C
                 );
             }
 
-            var fields = hasFile ? Document(files[0]) : JsonNode.Parse(WithoutFile)!.AsObject();
+            var fields = hasFile ? Document(files[0]) : StrictJson.Parse(WithoutFile)!.AsObject();
             foreach (var dropIn in files.Skip(hasFile ? 1 : 0).Select(Document))
             {
                 if (dropIn["evictionHard"] is not null)
-                    fields["evictionHard"] ??= JsonNode.Parse(Thresholds);
+                    fields["evictionHard"] ??= StrictJson.Parse(Thresholds);
                 fields = SpecPatch.Merge(fields, dropIn);
             }
 
