@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Adoption.Access;
 using Cpctl.Adoption.Nodes;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.KubeClient;
 using Cpctl.StaticPods.Rendering;
@@ -44,7 +45,7 @@ internal static class KubeletPools
             try
             {
                 var text = await cluster.Api.GetRawAsync($"/api/v1/nodes/{node.Name}/proxy/configz", cancellationToken);
-                return KubeletSettings.AsKept(JsonNode.Parse(text)?["kubeletconfig"] as JsonObject);
+                return KubeletSettings.AsKept(StrictJson.Parse(text)?["kubeletconfig"] as JsonObject);
             }
             catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException or JsonException)
             {

@@ -75,7 +75,10 @@ internal sealed class LocalEtcdMember(NodeTaskContext work, ClusterAdminAccess c
             !stopping.IsCompleted
             && await work.Services.Host.ReachAsync(work.Node.Ip, ComponentPorts.EtcdClients, cancellationToken) == Reachability.Answers
         )
+        {
             await Task.Delay(TimeSpan.FromMilliseconds(250), work.Time, cancellationToken);
+        }
+
         if (await Task.WhenAny(stopping, Task.Delay(TimeSpan.FromSeconds(2), work.Time, cancellationToken)) != stopping)
             await service.KillAsync(cancellationToken);
         await stopping;

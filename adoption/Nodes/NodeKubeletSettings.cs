@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.Recovery.Restore;
 using Cpctl.StaticPods.Rendering;
@@ -65,8 +66,8 @@ internal sealed record NodeKubeletSettings(JsonObject Pool, IReadOnlyList<string
             // /configz omits the fields that are false or zero.
             _ => shared?.GetValueKind() switch
             {
-                JsonValueKind.True or JsonValueKind.False => JsonNode.Parse("false"),
-                JsonValueKind.Number => JsonNode.Parse("0"),
+                JsonValueKind.True or JsonValueKind.False => StrictJson.Parse("false"),
+                JsonValueKind.Number => StrictJson.Parse("0"),
                 _ => null,
             },
         };
