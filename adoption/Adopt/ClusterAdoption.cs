@@ -337,5 +337,6 @@ public sealed class ClusterAdoption(
             ? "There is no node to adopt. Nothing to do.\n"
             : $"cpctl manages {NameList.Of(_record.Adopted)}.\n"
                 + (_bundle is null ? "" : $"The cluster as it was before is in {_bundle}.\n")
-                + "Next: `cpctl status`. Change settings with `kubectl edit controlplane cluster`, or go back with `cpctl eject`.\n";
+                + "Next: `cpctl status`. Change settings with `kubectl edit controlplane cluster`.\n"
+                + (_record.Origin is null ? "" : "`cpctl adopt abort` restores the old files; later, `cpctl eject` goes back.\n");
 }

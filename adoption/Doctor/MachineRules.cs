@@ -30,6 +30,7 @@ internal static class MachineRules
                                 $"{node}: {problem}",
                                 "Correct this first: no pod starts without it. Read `journalctl -u kubelet`, "
                                     + "then run `systemctl restart kubelet`."
+                                    + (IsExpired(problem) ? " If certificates have expired, renew them instead." : "")
                             ),
                         ]
                         : []
@@ -80,6 +81,9 @@ internal static class MachineRules
             yield return new(Severity.Notice, null, what, Remedy) { Check = Host.Name };
         }
     }
+
+    /// <summary>A kubelet whose certificate has expired looks for the kubeconfig of its first start, which kubeadm deleted.</summary>
+    private static bool IsExpired(string problem) => problem.Contains("bootstrap-kubelet.conf", StringComparison.Ordinal);
 
     private static DoctorCheck Collecting(string name, string finds) =>
         new(name, finds, facts => facts.Machines.Where(finding => finding.Check == name));

@@ -124,11 +124,16 @@ internal sealed class KubeadmFileTree(NodePaths node)
             File.Delete(file);
     }
 
-    /// <summary>Warns if <see cref="Disarm"/> will keep a kubeconfig that then expires.</summary>
+    /// <summary>Warns if <see cref="Disarm"/> will keep a kubeconfig that then expires, and of the installers' timer.</summary>
     public IEnumerable<string> Risks()
     {
         if (File.Exists(node.SuperAdminKubeconfig) && new FileUsers(node).Unused([node.SuperAdminKubeconfig]) is [])
             yield return "super-admin.conf stays because a pod or unit uses it, but cpctl does not renew it: use admin.conf there";
+
+        // Kubespray and KubeKey install it. Its script removes the control plane's pods, at the same time on every node.
+        const string Timer = "k8s-certs-renew.timer";
+        if (File.Exists(node.At($"etc/systemd/system/{Timer}")))
+            yield return $"{Timer} would restart cpctl's pods: run `systemctl disable --now {Timer}` on every control-plane node";
     }
 
     /// <summary>Copies the saved kubeadm files, except the static pod manifests, to their paths on the node.</summary>

@@ -93,7 +93,8 @@ public sealed class KubeadmRenewal(NodeServices services, TextWriter output, Tex
         foreach (var (path, text) in plan.Files)
             Overwrite(path, text);
         await progress.WriteLineAsync(
-            "note: renew the other control-plane nodes too, and copy admin.conf again. A worker whose kubelet certificate has expired "
+            "note: renew the other control-plane nodes too, and replace copies of admin.conf, such as ~/.kube/config. "
+                + "A worker whose kubelet certificate has expired "
                 + "stays NotReady: write its /etc/kubernetes/kubelet.conf from `kubeadm kubeconfig user --org system:nodes "
                 + "--client-name system:node:NAME`, delete /var/lib/kubelet/pki/kubelet-client* there, and restart its kubelet."
         );

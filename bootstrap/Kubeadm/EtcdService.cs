@@ -32,6 +32,9 @@ public sealed record EtcdService(string Unit, string Version, string User)
     /// <summary>The member's flags, from its command line, its environment or its configuration file. Paths are the host's.</summary>
     public ComponentPod Pod { get; init; } = new();
 
+    /// <summary>The certificate that the unit's environment names for etcdctl; null for none.</summary>
+    internal string? EtcdctlCertificate { get; private init; }
+
     /// <summary>A service has no image. Makes a derived spec prefer one on the node whose tag is the plain version.</summary>
     public static async Task<JsonObject> WithLoadedImageAsync(
         KubeadmNode node,
@@ -79,17 +82,22 @@ public sealed record EtcdService(string Unit, string Version, string User)
                 continue;
 
             var variables = process is null ? null : HostFileReader.TryRead(paths.At($"proc/{process.Id}/environ"))?.Split('\0');
+            var environment = variables is null ? service?.Environment : SystemdService.Assignments(variables);
             var pod = new ComponentPod
             {
                 Component = ComponentNames.Etcd,
                 IsOnHost = true,
-                Flags = Flags(paths, command, variables is null ? service?.Environment : SystemdService.Assignments(variables), service),
+                Flags = Flags(paths, command, environment, service),
             };
             if (!servers.Any(server => Serves(pod, server, host)))
                 continue;
 
             var version = VersionOf(paths, host, program);
-            return new(unit, version, service?.Settings["User"].LastOrDefault() ?? "root") { Pod = pod with { Image = $"etcd:{version}" } };
+            return new(unit, version, service?.Settings["User"].LastOrDefault() ?? "root")
+            {
+                Pod = pod with { Image = $"etcd:{version}" },
+                EtcdctlCertificate = environment?.GetValueOrDefault("ETCDCTL_CERT") ?? environment?.GetValueOrDefault("ETCDCTL_CERT_FILE"),
+            };
         }
 
         return null;

@@ -34,6 +34,8 @@ public static class KubeadmCertificates
             files.Add(Leaf("etcd-peer", etcd, "peer-cert-file", "etcd/peer.crt", etcdAuthority));
         if (etcd?.Flag("peer-client-cert-file") is not null)
             files.Add(Leaf("etcd-peer-client", etcd, "peer-client-cert-file", "etcd/peer.crt", etcdAuthority));
+        if (node.EtcdService?.EtcdctlCertificate is { } admin && File.Exists(node.Paths.At(admin)))
+            files.Add(new("etcdctl", node.Paths.At(admin), CertificateRenewer.Issuer));
 
         // These files are optional: no component needs the first two, and only a kubelet with serverTLSBootstrap has the third.
         CertificateFile[] optional =

@@ -82,12 +82,12 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
     public bool HasExternalEtcd =>
         Etcd is null && !EtcdServers.Any(server => Uri.TryCreate(server, UriKind.Absolute, out var url) && url.IsLoopback);
 
-    /// <summary>The API server's credentials for etcd, which a node with external etcd has too.</summary>
+    /// <summary>The API server's credentials for etcd. While its manifest is moved away, those of an etcd service stand in.</summary>
     public EtcdCredentialFiles EtcdClient =>
         new(
-            FileOf(ApiServer, "etcd-cafile", "etcd/ca.crt"),
-            FileOf(ApiServer, "etcd-certfile", "apiserver-etcd-client.crt"),
-            FileOf(ApiServer, "etcd-keyfile", "apiserver-etcd-client.key")
+            ClientFile("etcd-cafile", "trusted-ca-file", "etcd/ca.crt"),
+            ClientFile("etcd-certfile", "cert-file", "apiserver-etcd-client.crt"),
+            ClientFile("etcd-keyfile", "key-file", "apiserver-etcd-client.key")
         );
 
     /// <summary>The URL of this node's API server, with its advertised address: kubeadm's certificate omits loopback.</summary>
@@ -132,6 +132,9 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
     /// <summary>Returns the path that a component's flag names, or else kubeadm's default path in the PKI directory.</summary>
     internal string FileOf(ComponentPod? pod, string flag, string standard) =>
         pod?.HostFile(flag) is { } file ? Paths.At(file) : Path.Combine(Paths.PkiDirectory, standard);
+
+    private string ClientFile(string flag, string ofService, string standard) =>
+        ApiServer is null ? FileOf(EtcdService?.Pod, ofService, standard) : FileOf(ApiServer, flag, standard);
 
     private KubeadmNode WithEtcdService(IHost host) =>
         Etcd is null && (ApiServer is not null || File.Exists(Paths.AdminKubeconfig))

@@ -40,8 +40,16 @@ public sealed class NodeEtcdAccess : IDisposable
     }
 
     /// <summary>Connects to the etcd of a cluster that cpctl does not manage.</summary>
+    /// <exception cref="CpctlException">Exit code 3: a file is missing.</exception>
     public static NodeEtcdAccess Open(EtcdCredentialFiles files, IReadOnlyList<string> endpoints)
     {
+        var usesTls = endpoints.Any(url => url.StartsWith("https:", StringComparison.Ordinal));
+        if (usesTls && Array.Find([files.Authority, files.Certificate, files.Key], file => !File.Exists(file)) is { } missing)
+        {
+            const string remedy = "Put the file or the API server's manifest back; `cpctl doctor` lists what else is missing.";
+            throw new CpctlException(ExitCode.Refused, "this node has no credentials for etcd", $"{missing} is missing", remedy);
+        }
+
         var pool = new EtcdClientPool(files);
         return new NodeEtcdAccess(pool, token => new ClusterObserver(pool).ObserveAsync(endpoints, token));
     }
@@ -56,8 +64,8 @@ public sealed class NodeEtcdAccess : IDisposable
                 ExitCode.Unreachable,
                 "no etcd member answers",
                 view.Problem ?? "none could be reached",
-                "`crictl ps -a` and etcd's log in /var/log/pods show why etcd does not run. "
-                    + "On a node of cpctl, `cpctl status` shows what its agent knows."
+                "`cpctl doctor` finds causes such as expired certificates. Otherwise read etcd's log: in /var/log/pods, or with "
+                    + "journalctl if it is a service. On a node of cpctl, `cpctl status` shows what its agent knows."
             );
     }
 

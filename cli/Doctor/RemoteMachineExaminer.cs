@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Checks;
+using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient.Http;
 using Cpctl.NodeLocal.Jobs;
 using Cpctl.Workstation.Runner;
@@ -19,7 +20,7 @@ internal sealed class RemoteMachineExaminer(TimeProvider time)
         var streams = new CommandStdStreams(TextReader.Null, output, error, IsTerminal: false, () => Stream.Null, () => Stream.Null);
         await new RemoteCommandRunner(command, [new PodTransport(api, image: null, time)], streams, time).RunAsync(cancellationToken);
         var report = output.ToString();
-        if (!report.StartsWith('{') || JsonNode.Parse(report)?["findings"] is not JsonArray findings)
+        if (!report.StartsWith('{') || StrictJson.Parse(report)?["findings"] is not JsonArray findings)
         {
             // The first line is the runner's, and names the node.
             var said = error.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries).Skip(1);

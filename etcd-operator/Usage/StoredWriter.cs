@@ -20,11 +20,13 @@ internal readonly ref struct StoredWriter
 
     private StoredWriter(ReadOnlySpan<byte> name, long time)
     {
-        Name = name.IsEmpty ? "(unknown)"u8 : name[..Math.Min(name.Length, LongestName)];
+        Name = name.IsEmpty ? Unknown : name[..Math.Min(name.Length, LongestName)];
         Time = time;
     }
 
     public ReadOnlySpan<byte> Name { get; }
+
+    public static ReadOnlySpan<byte> Unknown => "(unknown)"u8;
 
     /// <summary>When the writer last changed the object, in Unix seconds; 0 if unknown.</summary>
     public long Time { get; }

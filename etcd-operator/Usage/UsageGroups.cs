@@ -7,6 +7,7 @@ namespace Cpctl.Etcd.Usage;
 internal sealed class UsageGroups
 {
     internal const int MostGroups = 20_000;
+    private const int LongestName = 100;
     private const string More = "(more)";
 
     private readonly List<Group> _groups = [];
@@ -21,7 +22,7 @@ internal sealed class UsageGroups
         if (_cache.TryGetValue(id, out var index))
             return index;
 
-        var parsed = ResourceKey.Parse(key);
+        var parsed = writer.SequenceEqual(StoredWriter.Unknown) && !key.StartsWith("/registry/"u8) ? Foreign(key) : ResourceKey.Parse(key);
         var name = (Writer: Encoding.UTF8.GetString(writer), Resource: parsed.Type, Namespace: parsed.Namespace ?? "-");
         if (_groups.Count >= MostGroups && !_indexes.ContainsKey(name))
             name.Namespace = More;
@@ -65,6 +66,14 @@ internal sealed class UsageGroups
                 .OrderByDescending(row => row.Bytes + row.OldBytes)
                 .ThenBy(row => row.Name, StringComparer.Ordinal),
         ];
+
+    /// <summary>Names a key that another program keeps in etcd, such as a network plugin, by its first two directories.</summary>
+    private static ResourceKey Foreign(ReadOnlySpan<byte> key)
+    {
+        var directories = Encoding.UTF8.GetString(key[..Math.Min(key.Length, LongestName)]).Split('/')[..^1];
+        var name = string.Join('/', directories.Take(key.StartsWith("/"u8) ? 3 : 2));
+        return name.Length > 0 ? new ResourceKey($"{name}/", null) : ResourceKey.Parse(key);
+    }
 
     internal sealed record Group(string Writer, string Resource, string Namespace)
     {

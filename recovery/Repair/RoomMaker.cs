@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Maintenance;
@@ -20,6 +21,14 @@ public sealed class RoomMaker(NodeServices services, Func<string, Task> report)
     /// <param name="keep">How long the room stays at least.</param>
     public async Task RunAsync(TimeSpan keep, bool dryRun, CancellationToken cancellationToken)
     {
+        if (KubeadmNode.TryRead(services.Paths, services.Host) is not null)
+        {
+            throw Refused(
+                "kubeadm manages this cluster, so no agent can restart its members",
+                "Raise --quota-backend-bytes in etcd's manifest or service, one node at a time. Then run `etcdctl alarm disarm`."
+            );
+        }
+
         using var etcd = NodeEtcdAccess.Open(services);
         var view = await etcd.ObserveQuorumAsync(cancellationToken);
         var room = await EtcdRoom.ObserveAsync(etcd.Pool, view, always: true, cancellationToken)

@@ -114,6 +114,14 @@ public sealed class InstallerFilesTests : IDisposable
         Assert.Equal(refusals, NodeAdoptionCheck.Links(Paths).Count());
     }
 
+    [Fact]
+    public void Risks_TimerThatRenewsCertificates_IsNamed()
+    {
+        TemporaryNode.Write(Paths.At("etc/systemd/system/k8s-certs-renew.timer"));
+
+        Assert.Contains("systemctl disable --now", Assert.Single(new KubeadmFileTree(Paths).Risks()), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("etc/kubernetes/manifests/kube-vip.yaml", "hostPath: {path: /etc/kubernetes/super-admin.conf}")]
     [InlineData("etc/systemd/system/watch.service.d/access.conf", "Environment=KUBECONFIG=/etc/kubernetes/super-admin.conf")]

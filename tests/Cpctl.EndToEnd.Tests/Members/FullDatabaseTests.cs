@@ -77,7 +77,8 @@ public sealed class FullDatabaseTests(FreshNodes nodes)
             set -e
             export KUBECONFIG=/etc/kubernetes/admin.conf
             kubectl create namespace runaway
-            kubectl create configmap -n runaway hot
+            # Kubernetes never records the writers of an object that was created empty.
+            kubectl create configmap -n runaway hot --from-literal text=first
             kubectl create deployment -n runaway reporter --image none --replicas 0
             kubectl patch deployment -n runaway reporter --type merge -p '{"spec":{"paused":true} }'
             kubectl delete replicasets -n runaway --all

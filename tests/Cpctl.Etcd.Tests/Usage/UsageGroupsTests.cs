@@ -6,6 +6,20 @@ namespace Cpctl.Etcd.Tests.Usage;
 [Trait("Category", "Unit")]
 public sealed class UsageGroupsTests
 {
+    [Theory]
+    [InlineData("/calico/ipam/v2/block", "/calico/ipam/", "-")]
+    [InlineData("cilium/state/identities/v1/id/7", "cilium/state/", "-")]
+    [InlineData("/fill/1", "/fill/", "-")]
+    [InlineData("/registry/serviceaccounts/shop/default", "serviceaccounts", "shop")]
+    public void IndexOf_KeyWithoutAWriter_IsAResourceOnlyBelowKubernetesPrefix(string key, string resource, string space)
+    {
+        var groups = new UsageGroups();
+
+        var index = groups.IndexOf(Encoding.UTF8.GetBytes(key), StoredWriter.Unknown);
+
+        Assert.Equal((resource, space), (groups.All[index].Resource, groups.All[index].Namespace));
+    }
+
     [Fact]
     public void IndexOf_EndlessNamespaces_AreMergedAndKeepTheirWriter()
     {

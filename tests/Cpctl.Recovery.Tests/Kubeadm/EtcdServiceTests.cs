@@ -41,6 +41,23 @@ public sealed class EtcdServiceTests : IDisposable
     }
 
     [Fact]
+    public void Read_WithoutTheApiServersManifest_UsesTheServicesCredentialsAndKnowsThoseOfEtcdctl()
+    {
+        File.Delete(_node.Paths.Manifest("kube-apiserver"));
+        const string Files = "--trusted-ca-file=/ssl/ca.pem --cert-file=/ssl/member.pem --key-file=/ssl/member-key.pem";
+        _node.Write(Unit, $"[Service]\nEnvironment=ETCDCTL_CERT=/ssl/admin.pem\nExecStart=/bin/etcd --listen-client-urls={Url} {Files}\n");
+        _node.Write("/ssl/admin.pem", "");
+
+        var node = KubeadmNode.Read(_node.Paths, _host);
+
+        Assert.Equal(
+            ["/ssl/ca.pem", "/ssl/member.pem", "/ssl/member-key.pem"],
+            new[] { node.EtcdClient.Authority, node.EtcdClient.Certificate, node.EtcdClient.Key }.Select(_node.Paths.OnNode)
+        );
+        Assert.Contains(KubeadmCertificates.Of(node), file => file.Path == _node.Paths.At("/ssl/admin.pem"));
+    }
+
+    [Fact]
     public void Read_RunningServiceWithItsOwnAuthority_GivesKeysAndSpec()
     {
         var (certificate, key) = (_node.Paths.At("/etc/ssl/etcd/ssl/ca.pem"), _node.Paths.At("/etc/ssl/etcd/ssl/ca-key.pem"));
