@@ -72,9 +72,19 @@ internal sealed class GrowthMonitor(Func<EtcdGrowthStatus?, CancellationToken, T
     {
         var after = Math.Max(Math.Max(_sampled, 1), revision - SampledRevisions);
         _sampled = revision;
-        if (after >= revision)
-            return;
+        while (after < revision && !await TrySampleAsync(member, after, revision, countsRewrites, cancellationToken))
+            after += (revision - after + 1) / 2;
+    }
 
+    /// <returns>False if the first of these revisions is compacted.</returns>
+    private async Task<bool> TrySampleAsync(
+        EtcdMemberClient member,
+        long after,
+        long revision,
+        bool countsRewrites,
+        CancellationToken cancellationToken
+    )
+    {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(SampleLimit);
         try
@@ -84,13 +94,19 @@ internal sealed class GrowthMonitor(Func<EtcdGrowthStatus?, CancellationToken, T
                 foreach (var change in batch.Changes.Where(one => !one.IsDeletion))
                     Count(change, countsRewrites);
                 if (batch.Changes is [.., var last] && last.Revision >= revision)
-                    return;
+                    break;
             }
+        }
+        catch (EtcdException e) when (e.IsCompacted)
+        {
+            return false;
         }
         catch (Exception e) when (e is EtcdException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
         {
-            // These revisions are compacted, or the member is slow. The next round samples later ones.
+            // The member is slow. The next round samples later revisions.
         }
+
+        return true;
     }
 
     private void Count(EtcdChange change, bool countsRewrites)

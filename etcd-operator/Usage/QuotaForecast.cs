@@ -17,18 +17,23 @@ internal sealed class QuotaForecast
         _sizes.RemoveAll(size => size.At > now || now - size.At >= Window * 3);
         _sizes.Add((now, inUse));
         var room = Math.Max(quota - inUse, 0);
-        return (inUse >= quota / 3 ? Within(EtcdUsage.LongestHistory, room, Surge(now, inUse)) : null)
+
+        // Until compactions have been seen, a rise may be the first tooth, which the next compaction ends.
+        var ahead = now - _sizes[0].At < EtcdUsage.LongestHistory ? EtcdUsage.LongestHistory / 2 : EtcdUsage.LongestHistory;
+        return (inUse >= quota / 3 ? Within(ahead, room, Surge(now, inUse)) : null)
             ?? (inUse >= quota / 10 ? Within(TimeSpan.FromDays(1), room, Trend(now)) : null);
     }
 
     private static TimeSpan? Within(TimeSpan limit, long room, double bytesPerSecond) =>
         bytesPerSecond > 0 && room / bytesPerSecond <= limit.TotalSeconds ? TimeSpan.FromSeconds(room / bytesPerSecond) : null;
 
-    /// <summary>The rate at which the last minute has risen above every earlier size. A steady saw-tooth has none.</summary>
+    /// <summary>The lesser rate at which the last minute's halves rose above all earlier sizes. A saw-tooth or one step has none.</summary>
     private double Surge(DateTimeOffset now, long inUse)
     {
-        var earlier = _sizes.Where((size, index) => index == 0 || now - size.At >= Minute).ToList();
-        return (inUse - earlier.Max(size => size.Bytes)) / Math.Max((now - earlier[^1].At).TotalSeconds, Minute.TotalSeconds);
+        var (first, second) = (Highest(Minute), Highest(Minute / 2));
+        return Math.Min(second - first, inUse - second) / (Minute / 2).TotalSeconds;
+
+        long Highest(TimeSpan ago) => _sizes.Where((size, index) => index == 0 || now - size.At >= ago).Max(size => size.Bytes);
     }
 
     /// <summary>The lesser of the two rises between three windows' smallest sizes. One step, such as an installation, has none.</summary>
