@@ -75,6 +75,11 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
         {
             return Refused([e.Message]);
         }
+        catch (CpctlException e) when (e.InnerException is InvalidDataException invalid)
+        {
+            // The API's error translation also wraps what the plan finds in this node's files.
+            return Refused([invalid.Message]);
+        }
         catch (CpctlException e) when (e.Code == ExitCode.Refused)
         {
             return Refused([.. e.Why.Split('\n').Select(line => $"{e.What}: {line}")]);

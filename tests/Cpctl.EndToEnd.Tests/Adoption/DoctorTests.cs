@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Cpctl.DevCluster.Nodes;
+using Cpctl.EndToEnd.Tests.FromWorkstation;
 using Cpctl.EndToEnd.Tests.Recovery;
 
 namespace Cpctl.EndToEnd.Tests.Adoption;
@@ -146,7 +147,10 @@ public sealed class DoctorTests(FreshNodes nodes)
             Assert.True(run.ExitCode == 0, run.Output + run.Error);
             await node.BashAsync($"{Identity} | diff /root/identity - && ls /var/backups/cpctl-*/etc/kubernetes/admin.conf");
             await FindsNothingAsync(node, "--ignore", "backup");
-            await node.BashAsync("cpctl adopt plan");
+
+            // The fixture encrypts with two keys, which is now the only obstacle.
+            (await node.CpctlAsync("adopt", "plan")).Says(3, "written with different keys");
+            await node.BashAsync($"sed -i '/\\[configmaps\\]/,$d' {KubeadmCluster.Encryption} && cpctl adopt plan");
         });
 
     [Fact]
