@@ -18,9 +18,10 @@ public sealed class KubeletPackageTests(FreshNodes nodes)
             await nodes.WriteConfigurationAsync(node);
             await node.WriteFileAsync(
                 "/etc/systemd/system/kubelet.service.d/99-typo.conf",
-                "[Service]\nRestartSec=0.2\nExecStart=\nExecStart=/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml --no-such-flag\n",
+                "[Service]\nRestartSec=0.2\nEnvironmentFile=/etc/default/typo\n",
                 TestContext.Current.CancellationToken
             );
+            await node.BashAsync("echo CPCTL_KUBELET_ARGS=--no-such-flag > /etc/default/typo");
             await node.BashAsync(Enable);
 
             var result = await node.CpctlAsync("bootstrap", "--config", ControlPlaneFile.Path);
