@@ -15,9 +15,9 @@ internal static class EtcdUsageCommand
             "usage",
             "Show what fills the database, who writes it, and when it reaches the quota.",
             """
-            The command reads a backup, or a member's snapshot, for which it needs room in /var/tmp or $TMPDIR. It also works on
-            kubeadm's clusters, and prints no value. The writer is an object's newest field manager, or an Event's reporting
-            component. OLD MB are replaced and deleted revisions, which a compaction frees. Growth is measured since the last
+            The command reads a backup, or a member's database. Another machine's, or a small one, is copied to /var/tmp or $TMPDIR.
+            It also works on kubeadm's clusters, and prints no value. The writer is an object's newest field manager, or an Event's
+            reporting component. OLD MB are replaced and deleted revisions, which a compaction frees. Growth is measured since the last
             compaction. Tables have ten rows; JSON has every resource, namespace and writer.
 
             Examples:

@@ -1,8 +1,10 @@
+using System.Net;
 using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
+using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Usage;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
@@ -25,47 +27,35 @@ public static class EtcdUsageReader
         var node = KubeadmNode.TryRead(services.Paths, services.Host);
         using var etcd = node is null ? NodeEtcdAccess.Open(services) : NodeEtcdAccess.Open(node.EtcdClient, node.EtcdServers);
         var view = await etcd.ObserveAsync(cancellationToken);
-        if (SnapshotMemberSelector.Choose(view) is not { Status: { } status, Info: { ClientUrl: { } url } info })
+        var own = view.Voters.FirstOrDefault(voter => voter.IsHealthy && IsOnThisMachine(voter.Info.ClientUrl));
+        if ((own ?? SnapshotMemberSelector.Choose(view)) is not { Status: { } status, Info: { ClientUrl: { } url } info })
         {
             const string remedy = "Start a control-plane node, or name a backup: cpctl etcd usage BACKUP";
             throw new CpctlException(ExitCode.Unreachable, "no etcd voter answers", view.Problem ?? "none could be reached", remedy);
         }
 
-        // /tmp is often kept in memory.
-        var directory = services.Host.Variable("TMPDIR") is { Length: > 0 } given ? given : services.Paths.At("var/tmp");
-        var data = node?.EtcdDataDirectory ?? services.Paths.EtcdDataDirectory;
-        if (BackupDiskSpace.Missing([(directory, status.DbSize)], [data], FileSystemSpace.Of) is { } missing)
-            throw NoCopy(missing);
-
         var member = etcd.Pool.At(url);
-        try
+        var data = node?.EtcdDataDirectory ?? services.Paths.EtcdDataDirectory;
+        var isInPlace = own is not null && status.DbSize >= EtcdMemberClient.SmallestPinnedSnapshot;
+        var usage = isInPlace ? await InPlaceAsync(member, data, cancellationToken) : null;
+        if (usage is null)
         {
-            // The copy has every Secret. It loses its name at once, so that nothing stays even if this process is killed.
-            var path = Path.Combine(directory, $"cpctl-usage-{Guid.NewGuid():N}");
-            var options = new FileStreamOptions
-            {
-                Mode = FileMode.CreateNew,
-                Access = FileAccess.Write,
-                UnixCreateMode = FileModes.Secret,
-                BufferSize = 0,
-            };
-            await using var copy = new FileStream(path, options);
-            File.Delete(path);
-            await EtcdErrorTranslator.ExplainAsync(() => member.SnapshotAsync(copy, cancellationToken));
-            using var snapshot = new FileByteSource($"/proc/self/fd/{copy.SafeFileHandle.DangerousGetHandle()}");
-            return Tally(snapshot, $"the database of {info.Display}", cancellationToken) with
-            {
-                Member = info.Display,
-                SizeBytes = status.DbSize,
-                InUseBytes = status.DbSizeInUse,
-                QuotaBytes = await QuotaAsync(member, cancellationToken),
-                IsFull = status.IsFull,
-            };
+            // /tmp is often kept in memory.
+            var directory = services.Host.Variable("TMPDIR") is { Length: > 0 } given ? given : services.Paths.At("var/tmp");
+            if (BackupDiskSpace.Missing([(directory, status.DbSize)], [data], FileSystemSpace.Of) is { } missing)
+                throw NoCopy(missing);
+
+            usage = await OfCopyAsync(member, directory, $"the database of {info.Display}", cancellationToken);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+
+        return usage with
         {
-            throw NoCopy(e.Message);
-        }
+            Member = info.Display,
+            SizeBytes = status.DbSize,
+            InUseBytes = status.DbSizeInUse,
+            QuotaBytes = await QuotaAsync(member, cancellationToken),
+            IsFull = status.IsFull,
+        };
     }
 
     /// <param name="backup">A path, "-" (standard input), or s3://BUCKET/NAME.</param>
@@ -86,6 +76,53 @@ public static class EtcdUsageReader
 
         using var snapshot = new FileByteSource(local.Path);
         return Tally(snapshot, backup, cancellationToken);
+    }
+
+    private static bool IsOnThisMachine(string? url) =>
+        url is not null && IPAddress.TryParse(new Uri(url).IdnHost, out var address) && HostAddresses.All.Contains(address);
+
+    /// <returns>Null if the file is unreadable, or changed because the member restarted. A copy then shows any damage.</returns>
+    private static async Task<EtcdUsage?> InPlaceAsync(EtcdMemberClient member, string data, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var file = new DataDirectory(data).Database;
+            return await member.ReadInPlaceAsync(file, database => UsageTally.Read(database, cancellationToken), cancellationToken);
+        }
+        catch (Exception e) when (e is IOException or InvalidDataException or EtcdException)
+        {
+            return null;
+        }
+    }
+
+    private static async Task<EtcdUsage> OfCopyAsync(
+        EtcdMemberClient member,
+        string directory,
+        string name,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            // The copy has every Secret. It loses its name at once, so that nothing stays even if this process is killed.
+            var path = Path.Combine(directory, $"cpctl-usage-{Guid.NewGuid():N}");
+            var options = new FileStreamOptions
+            {
+                Mode = FileMode.CreateNew,
+                Access = FileAccess.Write,
+                UnixCreateMode = FileModes.Secret,
+                BufferSize = 0,
+            };
+            await using var copy = new FileStream(path, options);
+            File.Delete(path);
+            await EtcdErrorTranslator.ExplainAsync(() => member.SnapshotAsync(copy, cancellationToken));
+            using var snapshot = new FileByteSource($"/proc/self/fd/{copy.SafeFileHandle.DangerousGetHandle()}");
+            return Tally(snapshot, name, cancellationToken);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw NoCopy(e.Message);
+        }
     }
 
     private static EtcdUsage Tally(IByteSource snapshot, string name, CancellationToken cancellationToken)

@@ -3,6 +3,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
+using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Usage;
 using Microsoft.Extensions.Time.Testing;
 
@@ -36,6 +37,39 @@ public sealed class UsageTests
         Assert.Equal(new UsageSource("loop", "configmaps", "shop", 30 * hot), usage.Top);
         Assert.Equal(new UsageObject(Hot, "loop", hot, 29), Assert.Single(usage.MostRewritten));
         Assert.Equal((29L, 29 * hot), (usage.Growth!.Seconds, usage.Growth.WrittenBytes));
+    }
+
+    [Theory]
+    [InlineData("bookworm")]
+    [InlineData("testing")]
+    public async Task ReadInPlace_WhileEverythingIsReplacedAndCompacted_SeesTheStateOfItsStart(string suite)
+    {
+        await using var cluster = await TestCluster.StartAsync(suite, "cp1");
+        var member = cluster.Client("cp1");
+        var keys = Enumerable.Range(10, (int)(EtcdMemberClient.SmallestPinnedSnapshot >> 20)).Select(i => $"{Hot}{i}").ToList();
+        await ReplaceAsync(1 << 20);
+        var file = new DataDirectory(cluster.Node("cp1").DataDirectory).Database;
+
+        var usage = await member.ReadInPlaceAsync(
+            file,
+            database =>
+            {
+                Task.Run(() => ReplaceAsync(1 << 10), Cancellation).Wait(Cancellation);
+                Task.Run(() => ReplaceAsync(1 << 19), Cancellation).Wait(Cancellation);
+                return UsageTally.Read(database, Cancellation);
+            },
+            Cancellation
+        );
+
+        Assert.Equal((keys.Count, keys.Sum(key => key.Length + (1L << 20))), (usage!.Objects, usage.Bytes));
+
+        async Task ReplaceAsync(int bytes)
+        {
+            var revision = 0L;
+            foreach (var key in keys)
+                revision = await member.PutAsync(key, new byte[bytes], Cancellation);
+            await member.CompactAsync(revision, Cancellation);
+        }
     }
 
     [Fact]
