@@ -1,0 +1,26 @@
+namespace Cpctl.Simulation.Kernel;
+
+/// <summary>What a program is started with.</summary>
+/// <param name="Arguments">The command and its arguments.</param>
+/// <param name="Resolve">Turns a path inside the container into a path under the machine's folder, following the pod's mounts.</param>
+internal sealed record Container(
+    string Pod,
+    string Image,
+    IReadOnlyList<string> Arguments,
+    IReadOnlyDictionary<string, string> Environment,
+    Func<string, string> Resolve
+)
+{
+    /// <summary>A flag with this in its value makes a modelled program exit at its start, like a setting that nobody can check.</summary>
+    public const string Fatal = "fatal";
+
+    /// <summary>The image's tag, without a leading "v" or a suffix.</summary>
+    public string Version => Image[(Image.LastIndexOf(':') + 1)..].TrimStart('v').Split('-')[0];
+
+    /// <summary>The argument that is fatal, if any.</summary>
+    public string? FatalFlag => Arguments.FirstOrDefault(argument => argument.Contains($"{Fatal}-", StringComparison.Ordinal));
+
+    /// <summary>Returns the last value of --name=value.</summary>
+    public string? Flag(string name) =>
+        Arguments.LastOrDefault(argument => argument.StartsWith($"--{name}=", StringComparison.Ordinal))?[(name.Length + 3)..];
+}
