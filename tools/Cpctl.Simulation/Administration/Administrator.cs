@@ -43,8 +43,11 @@ internal sealed class Administrator(World world)
     public Task<string> TakeBackFatalAsync() => EditAsync("takes the fatal settings back", cluster => WithoutFatal(cluster.Spec));
 
     /// <summary>Returns one control-plane node to its previous revision.</summary>
-    public async Task<string> UndoRolloutAsync(Machine node) =>
-        (await Shell.CpctlAsync(node, "rollout", "undo")).Describe($"cpctl rollout undo on {node}");
+    public async Task<string> UndoRolloutAsync(Machine? node = null)
+    {
+        node ??= _installer.Login();
+        return (await Shell.CpctlAsync(node, "rollout", "undo")).Describe($"cpctl rollout undo on {node}");
+    }
 
     public Task<string> PauseRolloutAsync() => CpctlAsync(null, "rollout", "pause");
 
@@ -60,11 +63,11 @@ internal sealed class Administrator(World world)
             {
                 var running = ReleaseVersion.Parse(cluster.Status?.Version ?? cluster.Spec.Version);
                 if (kind == UpgradeKind.Patch || running.Minor >= SupportedReleases.NewestKubernetesMinor)
-                    return new JsonObject { ["version"] = $"v{running with { Patch = running.Patch + 1 }}" };
+                    return Nested("version", Invariant($"v1.{running.Minor}.{running.Patch + 1}"));
 
                 return new JsonObject
                 {
-                    ["version"] = $"v{running with { Minor = running.Minor + 1, Patch = 3 }}",
+                    ["version"] = Invariant($"v1.{running.Minor + 1}.3"),
                     ["upgrade"] = kind == UpgradeKind.Trial ? Nested("trial", Nested("duration", "10m")) : null,
                 };
             }
