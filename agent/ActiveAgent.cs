@@ -9,6 +9,7 @@ using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Machine;
 using Cpctl.Agent.MainLoop;
 using Cpctl.Agent.Observing;
+using Cpctl.Agent.Platform;
 using Cpctl.Agent.PodNetwork;
 using Cpctl.Agent.Registries;
 using Cpctl.Agent.Repair;
@@ -184,7 +185,7 @@ internal sealed class ActiveAgent : IDisposable
                 (endpoint, timeout, triedKey, token) => KmsPluginProbe.ProbeAsync(endpoint, timeout, triedKey, time, token),
                 time
             ),
-            KubeletRollbackGuard = new KubeletRollbackGuard(paths, KubeletRollbackGuard.HostUptime),
+            KubeletRollbackGuard = new KubeletRollbackGuard(paths, () => AgentHost.Current.Uptime),
             KubeletBinaries = new KubeletBinaries(
                 paths,
                 cri,

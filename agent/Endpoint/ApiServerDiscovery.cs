@@ -1,6 +1,6 @@
-using System.Net;
 using System.Net.Sockets;
 using Cpctl.Agent.Logging;
+using Cpctl.Agent.Platform;
 using Cpctl.Cluster.KubernetesService;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
@@ -69,17 +69,13 @@ internal sealed class ApiServerDiscovery(int port, Func<Uri, CancellationToken, 
 
     private async Task<Uri> ReceiveAsync(CancellationToken cancellationToken)
     {
-        // This constructor creates a dual-stack socket if the machine has IPv6.
-        using var socket = new Socket(SocketType.Dgram, ProtocolType.Udp);
-        var any = new IPEndPoint(socket.AddressFamily == AddressFamily.InterNetworkV6 ? IPAddress.IPv6Any : IPAddress.Any, port);
-        socket.Bind(any);
-        while (true)
+        await foreach (var sender in AgentHost.Current.ReceiveAsync(port, cancellationToken))
         {
-            var received = await socket.ReceiveFromAsync(new byte[1], any, cancellationToken);
-            var sender = ((IPEndPoint)received.RemoteEndPoint).Address;
-            var server = ApiServerProbe.At((sender.IsIPv4MappedToIPv6 ? sender.MapToIPv4() : sender).ToString());
+            var server = ApiServerProbe.At(sender.ToString());
             if (await isReady(server, cancellationToken))
                 return server;
         }
+
+        throw new OperationCanceledException(cancellationToken);
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using Cpctl.Agent.Logging;
+using Cpctl.Agent.Platform;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
 using Microsoft.Extensions.Logging;
@@ -68,7 +69,7 @@ internal sealed class LocalEndpoint(
         _pool.Follow(servers());
         try
         {
-            Port = Listen(new IPEndPoint(IPAddress.Loopback, port));
+            Port = AgentHost.Current.OpenProxy(port, () => _pool.Order, ListenOnLoopback, _end.Token);
             _lastProblem = null;
         }
         catch (SocketException e)
@@ -77,16 +78,6 @@ internal sealed class LocalEndpoint(
                 AgentLog.EndpointNotOpen(logger, port, e.Message);
             _lastProblem = e.Message;
             Attempt.Fail($"port {port} can't be opened: {e.Message}", "Stop the program that has the port; `ss -ltnp` names it.");
-            return;
-        }
-
-        try
-        {
-            Listen(new IPEndPoint(IPAddress.IPv6Loopback, Port.Value));
-        }
-        catch (SocketException)
-        {
-            // Listening on IPv6 is optional: the files that cpctl writes use the IPv4 loopback address.
         }
     }
 
@@ -122,6 +113,21 @@ internal sealed class LocalEndpoint(
             listener.Dispose();
         foreach (var connection in _connections.Keys)
             connection.Dispose();
+    }
+
+    private int ListenOnLoopback()
+    {
+        var opened = Listen(new IPEndPoint(IPAddress.Loopback, port));
+        try
+        {
+            Listen(new IPEndPoint(IPAddress.IPv6Loopback, opened));
+        }
+        catch (SocketException)
+        {
+            // Listening on IPv6 is optional: the files that cpctl writes use the IPv4 loopback address.
+        }
+
+        return opened;
     }
 
     private int Listen(IPEndPoint address)

@@ -18,13 +18,6 @@ internal sealed class KubeletRollbackGuard(NodePaths paths, Func<TimeSpan> uptim
     private static readonly TimeSpan Slack = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// Reads the machine's uptime from /proc/uptime, the clock that the host's kubelet-guard script also uses for its deadline.
-    /// </summary>
-    /// <exception cref="IOException">/proc/uptime can't be read.</exception>
-    public static TimeSpan HostUptime() =>
-        TimeSpan.FromSeconds(double.Parse(File.ReadAllText("/proc/uptime").Split(' ')[0], CultureInfo.InvariantCulture));
-
-    /// <summary>
     /// Whether a change of the kubelet's files has yet to be cleaned up: backup copies or marker files remain. Also true after the host has
     /// reverted the change.
     /// </summary>

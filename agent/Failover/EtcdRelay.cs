@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Cpctl.Agent.Endpoint;
+using Cpctl.Agent.Platform;
 using Cpctl.KubeClient;
 
 namespace Cpctl.Agent.Failover;
@@ -17,17 +18,16 @@ internal sealed class EtcdRelay : IDisposable
 
     private readonly CancellationTokenSource _end = new();
     private readonly ConcurrentDictionary<RelayedConnection, byte> _connections = [];
-    private readonly Socket _listener;
     private readonly IReadOnlyList<Uri> _backends;
     private readonly RelayTls _tls;
     private readonly TimeProvider _time;
+    private Socket? _listener;
     private volatile bool _isReturning;
 
-    private EtcdRelay(Socket listener, IReadOnlyList<Uri> backends, RelayTls tls, TimeProvider time)
+    private EtcdRelay(IReadOnlyList<Uri> backends, RelayTls tls, TimeProvider time)
     {
-        (_listener, _backends, _tls, _time) = (listener, backends, tls, time);
-        Port = ((IPEndPoint)listener.LocalEndPoint!).Port;
-        _ = AcceptAsync();
+        (_backends, _tls, _time) = (backends, tls, time);
+        Port = AgentHost.Current.OpenProxy(0, () => backends, Listen, _end.Token);
     }
 
     public int Port { get; }
@@ -36,19 +36,13 @@ internal sealed class EtcdRelay : IDisposable
 
     /// <summary>Listens on a free port of the loopback address.</summary>
     /// <exception cref="SocketException">No port is free.</exception>
-    public static EtcdRelay Start(IReadOnlyList<Uri> backends, RelayTls tls, TimeProvider time)
-    {
-        var listener = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        listener.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        listener.Listen();
-        return new EtcdRelay(listener, backends, tls, time);
-    }
+    public static EtcdRelay Start(IReadOnlyList<Uri> backends, RelayTls tls, TimeProvider time) => new(backends, tls, time);
 
     /// <summary>Stops accepting, sends GOAWAY on every connection, and closes them after the drain period.</summary>
     public async Task DrainAsync()
     {
         _isReturning = true;
-        _listener.Dispose();
+        _listener?.Dispose();
         try
         {
             await Task.WhenAll(_connections.Keys.Select(connection => connection.SendGoAwayAsync(_end.Token)));
@@ -64,7 +58,7 @@ internal sealed class EtcdRelay : IDisposable
 
     public void Dispose()
     {
-        _listener.Dispose();
+        _listener?.Dispose();
         _end.Cancel();
         foreach (var connection in _connections.Keys)
             connection.Dispose();
@@ -75,12 +69,21 @@ internal sealed class EtcdRelay : IDisposable
     private static bool IsRefusal(Exception error) =>
         error is SocketException or IOException or AuthenticationException or ObjectDisposedException or OperationCanceledException;
 
-    private async Task AcceptAsync()
+    private int Listen()
+    {
+        _listener = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        _listener.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        _listener.Listen();
+        _ = AcceptAsync(_listener);
+        return ((IPEndPoint)_listener.LocalEndPoint!).Port;
+    }
+
+    private async Task AcceptAsync(Socket listener)
     {
         try
         {
             while (true)
-                _ = ServeAsync(await _listener.AcceptAsync(_end.Token));
+                _ = ServeAsync(await listener.AcceptAsync(_end.Token));
         }
         catch (Exception e) when (IsRefusal(e))
         {

@@ -38,8 +38,8 @@ internal sealed class LocalApiServer(
     /// <param name="port">On 127.0.0.1.</param>
     public Task RunAsync(int port, CancellationToken cancellationToken) =>
         Task.WhenAll(
-            ServeAsync(paths.AgentSocket, BindSocket, AnswerRoot, cancellationToken),
-            ServeAsync($"127.0.0.1:{port}", () => BindPort(port), AnswerAnybodyAsync, cancellationToken)
+            ServeAsync(paths.AgentSocket, PrepareSocket, AnswerRoot, cancellationToken),
+            ServeAsync($"127.0.0.1:{port}", () => new IPEndPoint(IPAddress.Loopback, port), AnswerAnybodyAsync, cancellationToken)
         );
 
     private Task<HttpReply> AnswerRoot(string method, string path, CancellationToken cancellationToken)
@@ -94,7 +94,7 @@ internal sealed class LocalApiServer(
 
     private async Task ServeAsync(
         string address,
-        Func<Socket> bind,
+        Func<EndPoint> prepare,
         Func<string, string, CancellationToken, Task<HttpReply>> answer,
         CancellationToken cancellationToken
     )
@@ -104,9 +104,7 @@ internal sealed class LocalApiServer(
         await RetryPipeline.LocalApiListens.RunAsync(
             async token =>
             {
-                using var listener = bind();
-                FailureTracker.Current?.Succeeded(activity);
-                await server.RunAsync(listener, token);
+                await server.RunAsync(prepare(), () => FailureTracker.Current?.Succeeded(activity), token);
                 return true;
             },
             failure => failure is SocketException && !cancellationToken.IsCancellationRequested,
@@ -122,37 +120,11 @@ internal sealed class LocalApiServer(
         );
     }
 
-    private Socket BindSocket()
+    private UnixDomainSocketEndPoint PrepareSocket()
     {
         // Delete any existing socket file. It is stale, because this agent holds the node's lock.
         NodeDirectory.Ensure(paths.RunDirectory);
         File.Delete(paths.AgentSocket);
-        var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        return Listening(listener, new UnixDomainSocketEndPoint(paths.AgentSocket), () =>
-            File.SetUnixFileMode(paths.AgentSocket, FileModes.Secret)
-        );
-    }
-
-    private static Socket BindPort(int port) =>
-        Listening(
-            new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp),
-            new IPEndPoint(IPAddress.Loopback, port),
-            () => { }
-        );
-
-    private static Socket Listening(Socket listener, EndPoint address, Action bound)
-    {
-        try
-        {
-            listener.Bind(address);
-            bound();
-            listener.Listen();
-            return listener;
-        }
-        catch
-        {
-            listener.Dispose();
-            throw;
-        }
+        return new UnixDomainSocketEndPoint(paths.AgentSocket);
     }
 }

@@ -1,4 +1,6 @@
+using System.Net;
 using System.Net.Sockets;
+using Cpctl.Agent.Platform;
 using Cpctl.KubeClient.Runtime;
 using Microsoft.Extensions.Logging;
 
@@ -20,45 +22,38 @@ public sealed partial class MinimalHttpServer(
     /// <summary>How long the answer may take once the request is read.</summary>
     public TimeSpan AnswerLimit { get; init; } = RequestLimit;
 
-    /// <summary>Serves <paramref name="listener"/> (bound and listening).</summary>
+    /// <summary>Serves a TCP port, or a Unix socket that only root may use.</summary>
+    /// <param name="opened">Called once the address accepts connections.</param>
+    /// <exception cref="SocketException">The address is in use.</exception>
     /// <exception cref="OperationCanceledException">
     /// On cancellation. The method never returns normally, so a caller that retries can't mistake cancellation for a failure.
     /// </exception>
-    public async Task RunAsync(Socket listener, CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            var connection = await listener.AcceptAsync(cancellationToken);
-            _ = ServeAsync(connection, cancellationToken);
-        }
-    }
+    public Task RunAsync(EndPoint address, Action opened, CancellationToken cancellationToken) =>
+        AgentHost.Current.ListenAsync(address, opened, connection => ServeAsync(connection, cancellationToken), cancellationToken);
 
-    private async Task ServeAsync(Socket connection, CancellationToken cancellationToken)
+    /// <summary>Answers one request, and closes the connection.</summary>
+    internal async Task ServeAsync(Stream connection, CancellationToken cancellationToken)
     {
         using var limit = new CancellationTokenSource(RequestLimit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, limit.Token);
-        using (connection)
+        await using var stream = connection;
+        try
         {
-            try
-            {
-                await using var stream = new NetworkStream(connection);
-                var request = await HttpRequest.ReadAsync(stream, either.Token);
-                limit.CancelAfter(AnswerLimit);
-                var reply = request is { } read
-                    ? await answer(read.Method, read.Path, either.Token)
-                    : HttpReply.Text(400, "not an HTTP request this server understands");
-                await reply.WriteAsync(stream, either.Token);
-                connection.Shutdown(SocketShutdown.Both);
-            }
-            catch (Exception e) when (e is SocketException or OperationCanceledException or IOException)
-            {
-                // The client disconnected or timed out.
-            }
-            catch (Exception e)
-            {
-                LogFailed(logger, e);
-                FailureTracker.Current?.Notice("answering a local request", e);
-            }
+            var request = await HttpRequest.ReadAsync(stream, either.Token);
+            limit.CancelAfter(AnswerLimit);
+            var reply = request is { } read
+                ? await answer(read.Method, read.Path, either.Token)
+                : HttpReply.Text(400, "not an HTTP request this server understands");
+            await reply.WriteAsync(stream, either.Token);
+        }
+        catch (Exception e) when (e is SocketException or OperationCanceledException or IOException)
+        {
+            // The client disconnected or timed out.
+        }
+        catch (Exception e)
+        {
+            LogFailed(logger, e);
+            FailureTracker.Current?.Notice("answering a local request", e);
         }
     }
 

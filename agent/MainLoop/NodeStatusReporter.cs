@@ -1,6 +1,7 @@
 using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Logging;
 using Cpctl.Agent.Planning;
+using Cpctl.Agent.Platform;
 using Cpctl.Agent.Reporting;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Status;
@@ -189,9 +190,6 @@ internal sealed record AgentStatusSources(
     /// </summary>
     public Func<StatusFieldAge?[]> Ages { get; init; } = () => [];
 
-    /// <summary>The machine's cgroup version, read from the container's cgroup file system; null if there is none.</summary>
-    public int? CgroupVersion { get; } =
-        File.Exists("/sys/fs/cgroup/cgroup.controllers") ? 2
-        : Directory.Exists("/sys/fs/cgroup/memory") ? 1
-        : null;
+    /// <inheritdoc cref="AgentHost.CgroupVersion"/>
+    public int? CgroupVersion { get; } = AgentHost.Current.CgroupVersion;
 }

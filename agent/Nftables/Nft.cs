@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Text.RegularExpressions;
+using Cpctl.Agent.Platform;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
 
@@ -84,7 +85,13 @@ public sealed partial class Nft(IReadOnlyList<string> program, TimeProvider time
         throw new NftablesException($"nft rejected cpctl's rules (exit code {exitCode}): {error.Trim()}");
     }
 
-    private async Task<(int ExitCode, string Output, string Error)> RunAsync(
+    private Task<(int ExitCode, string Output, string Error)> RunAsync(
+        IReadOnlyList<string> arguments,
+        string? input,
+        CancellationToken cancellationToken
+    ) => AgentHost.Current.RunNftAsync(arguments, input, () => RunProcessAsync(arguments, input, cancellationToken));
+
+    private async Task<(int ExitCode, string Output, string Error)> RunProcessAsync(
         IReadOnlyList<string> arguments,
         string? input,
         CancellationToken cancellationToken

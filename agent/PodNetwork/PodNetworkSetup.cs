@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Cpctl.Agent.Nftables;
+using Cpctl.Agent.Platform;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Cri;
 
@@ -33,7 +34,7 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
         if (!IsInstalled)
             return;
 
-        Routes.Remove();
+        AgentHost.Current.ChangePodRoutes(Routes.Remove);
         await Nft.DeleteAsync(Table, cancellationToken);
         foreach (var chain in new[] { "ip filter FORWARD", "ip6 filter FORWARD" })
         {
@@ -75,7 +76,7 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
             await StopPodsAndRemoveAsync(cancellationToken);
 
         NodeDirectory.Ensure(_addresses);
-        Routes.Apply(plan);
+        AgentHost.Current.ChangePodRoutes(() => Routes.Apply(plan));
 
         // Look for the rules each time, because a firewall's reload may flush them.
         var rules = Masquerading(plan);

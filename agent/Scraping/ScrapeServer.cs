@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Cpctl.Agent.Platform;
 using Cpctl.KubeClient.Runtime;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Logging;
@@ -23,7 +24,10 @@ internal sealed class ScrapeServer(IPEndPoint address, Func<bool> isEnabled, Scr
     {
         try
         {
-            await new PeriodicLoop(Name, time).RunAsync(_ => FollowAsync(), Interval, cancellationToken);
+            await AgentHost.Current.ServeMetricsAsync(
+                () => new PeriodicLoop(Name, time).RunAsync(_ => FollowAsync(), Interval, cancellationToken),
+                cancellationToken
+            );
         }
         finally
         {

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using Cpctl.Agent.Platform;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal.Links;
 
@@ -18,7 +19,7 @@ public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<strin
     {
         get
         {
-            var links = NetworkLink.All.Select(link => link.Index).ToHashSet();
+            var links = AgentHost.Current.Links.Select(link => link.Index).ToHashSet();
             return _addresses.All(address => links.Contains(address.Link.Index));
         }
     }
@@ -31,7 +32,7 @@ public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<strin
 
     public string? Locate()
     {
-        var links = NetworkLink.All;
+        var links = AgentHost.Current.Links;
         var addresses = new List<ExpiringAddress>();
         foreach (var address in spec.Address.Split(',').Select(IPAddress.Parse))
         {
@@ -49,7 +50,7 @@ public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<strin
 
     public async Task<string?> FindConflictAsync(CancellationToken cancellationToken)
     {
-        var own = NetworkLink.All.Select(link => link.Mac).ToList();
+        var own = AgentHost.Current.Links.Select(link => link.Mac).ToList();
         var problems = await Task.WhenAll(_addresses.Select(address => FindOwnerAsync(address, own, cancellationToken)));
         return problems.FirstOrDefault(problem => problem is not null);
     }
@@ -57,7 +58,7 @@ public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<strin
     public void Renew(TimeSpan lifetime)
     {
         foreach (var address in _addresses)
-            address.Renew(lifetime);
+            AgentHost.Current.Renew(address, lifetime);
     }
 
     public void Announce()
@@ -66,7 +67,7 @@ public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<strin
         {
             try
             {
-                address.Announce();
+                AgentHost.Current.Announce(address);
             }
             catch (SocketException)
             {
@@ -78,7 +79,7 @@ public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<strin
     public void Remove()
     {
         foreach (var address in _addresses)
-            address.Remove();
+            AgentHost.Current.Remove(address);
     }
 
     private static async Task<string?> FindOwnerAsync(
@@ -89,7 +90,7 @@ public sealed class VirtualAddress(VirtualIPSpec spec, IReadOnlyCollection<strin
     {
         try
         {
-            return await address.FindOwnerAsync(own, cancellationToken) is { } other
+            return await AgentHost.Current.FindOwnerAsync(address, own, cancellationToken) is { } other
                 ? $"another machine has {address.Address}: its MAC address is {Text(other)}"
                 : null;
         }

@@ -31,7 +31,7 @@ internal static class AgentProcess
         using var trim = new MemoryTrimmer(services.Time);
         using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
         using var members = new EtcdClientPool(EtcdCredentialFiles.Agent(services.Paths));
-        var podName = Environment.GetEnvironmentVariable("CPCTL_POD_NAME");
+        var podName = services.Host.Variable("CPCTL_POD_NAME");
         var options = new AgentOptions
         {
             Paths = services.Paths,

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using System.Text;
 using Cpctl.Agent.LocalApi;
 using Cpctl.KubeClient.Metrics;
@@ -17,13 +16,12 @@ internal sealed class ProcessHealth(int port, Func<string> metrics, Func<byte[]>
 {
     public string Name => "health";
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        using var listener = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        listener.Bind(new IPEndPoint(IPAddress.Loopback, port));
-        listener.Listen();
-        await new MinimalHttpServer(AnswerAsync, time, loggers.CreateLogger<ProcessHealth>()).RunAsync(listener, cancellationToken);
-    }
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        new MinimalHttpServer(AnswerAsync, time, loggers.CreateLogger<ProcessHealth>()).RunAsync(
+            new IPEndPoint(IPAddress.Loopback, port),
+            opened: () => { },
+            cancellationToken
+        );
 
     private Task<HttpReply> AnswerAsync(string method, string path, CancellationToken cancellationToken) =>
         Task.FromResult(

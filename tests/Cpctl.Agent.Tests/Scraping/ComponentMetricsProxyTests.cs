@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Cpctl.Agent.LocalApi;
+using Cpctl.Agent.Platform;
 using Cpctl.Agent.Scraping;
 using Cpctl.TestSupport;
 using Microsoft.AspNetCore.Http.Features;
@@ -91,11 +92,12 @@ public sealed class ComponentMetricsProxyTests : IDisposable
         Assert.Contains("\r\nContent-Length: 0\r\n", Received, StringComparison.Ordinal);
     }
 
-    private void Serve(HttpReply reply) =>
-        _ = new MinimalHttpServer((_, _, _) => Task.FromResult(reply), TimeProvider.System, NullLogger.Instance).RunAsync(
-            _listener,
-            Cancellation
-        );
+    private void Serve(HttpReply reply)
+    {
+        var server = new MinimalHttpServer((_, _, _) => Task.FromResult(reply), TimeProvider.System, NullLogger.Instance);
+        var cancellation = Cancellation;
+        _ = AgentHost.AcceptAsync(_listener, connection => server.ServeAsync(connection, cancellation), cancellation);
+    }
 
     private async Task<HttpReply?> CopyAsync(ComponentMetricsProxy? sut = null)
     {
