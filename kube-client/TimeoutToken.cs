@@ -6,6 +6,10 @@ public sealed class TimeoutToken : IDisposable
     private readonly CancellationTokenSource _timer;
     private readonly CancellationTokenSource _linked;
 
+    /// <summary>Measures the limit on the clock of connections.</summary>
+    public TimeoutToken(TimeSpan limit, CancellationToken cancellationToken)
+        : this(limit, Network.Current.Time, cancellationToken) { }
+
     public TimeoutToken(TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {
         _timer = new CancellationTokenSource(limit, time);
@@ -15,6 +19,9 @@ public sealed class TimeoutToken : IDisposable
     public CancellationToken Token => _linked.Token;
 
     public bool TimedOut => _timer.IsCancellationRequested;
+
+    /// <summary>Replaces the limit by one that starts now.</summary>
+    public void Restart(TimeSpan limit) => _timer.CancelAfter(limit);
 
     public void Dispose()
     {

@@ -24,7 +24,7 @@ public sealed class Archive(string directory, TimeProvider time)
         : this(paths.ArchiveDirectory, time) { }
 
     /// <summary>Returns the free bytes of a directory's file system; replaced by tests.</summary>
-    internal Func<string, long> Free { get; init; } = path => new DriveInfo(path).AvailableFreeSpace;
+    internal Func<string, long> Free { get; init; } = HostPlatform.Current.FreeBytes;
 
     /// <summary>
     /// Moves a file or directory into the archive, by a rename if possible. A directory that is on another file system, or is a mount
@@ -52,8 +52,8 @@ public sealed class Archive(string directory, TimeProvider time)
         switch (LibC.Rename(source, target))
         {
             case 0:
-                LibC.SyncDirectory(directory);
-                LibC.SyncDirectory(Path.GetDirectoryName(source)!);
+                HostPlatform.Current.SyncDirectory(directory);
+                HostPlatform.Current.SyncDirectory(Path.GetDirectoryName(source)!);
                 break;
             case LibC.Enoent when !Path.Exists(source):
                 return null; // Another process already removed or moved the source.
@@ -98,7 +98,7 @@ public sealed class Archive(string directory, TimeProvider time)
             throw;
         }
 
-        LibC.SyncDirectory(Path.GetDirectoryName(target)!);
+        HostPlatform.Current.SyncDirectory(Path.GetDirectoryName(target)!);
         FileTreeRemoval.Remove(source);
     }
 
@@ -108,8 +108,8 @@ public sealed class Archive(string directory, TimeProvider time)
         var target = FreeName(beside, name);
         if (LibC.Rename(source, target) is not 0 and var error)
             throw Failed(source, target, error);
-        LibC.SyncDirectory(beside);
-        LibC.SyncDirectory(Path.GetDirectoryName(source)!);
+        HostPlatform.Current.SyncDirectory(beside);
+        HostPlatform.Current.SyncDirectory(Path.GetDirectoryName(source)!);
         return target;
     }
 
@@ -148,8 +148,8 @@ public sealed class Archive(string directory, TimeProvider time)
                 throw Failed(entry, target, error);
         }
 
-        LibC.SyncDirectory(moving);
-        LibC.SyncDirectory(source);
+        HostPlatform.Current.SyncDirectory(moving);
+        HostPlatform.Current.SyncDirectory(source);
         return Finish(moving);
     }
 
@@ -158,7 +158,7 @@ public sealed class Archive(string directory, TimeProvider time)
         var target = moving[..^MovingSuffix.Length];
         if (LibC.Rename(moving, target) is not 0 and var error)
             throw Failed(moving, target, error);
-        LibC.SyncDirectory(Path.GetDirectoryName(target)!);
+        HostPlatform.Current.SyncDirectory(Path.GetDirectoryName(target)!);
         return target;
     }
 

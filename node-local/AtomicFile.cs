@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Cpctl.KubeClient;
 
 namespace Cpctl.NodeLocal;
 
@@ -58,7 +59,7 @@ public static class AtomicFile
     public static void Delete(string path)
     {
         File.Delete(path);
-        LibC.SyncDirectory(Path.GetDirectoryName(path)!);
+        HostPlatform.Current.SyncDirectory(Path.GetDirectoryName(path)!);
     }
 
     /// <summary>
@@ -126,7 +127,7 @@ public static class AtomicFile
     {
         File.Move(temporary, path, overwrite: true);
         reached(AtomicWriteStep.Renamed);
-        LibC.SyncDirectory(Path.GetDirectoryName(path)!);
+        HostPlatform.Current.SyncDirectory(Path.GetDirectoryName(path)!);
     }
 
     private static FileStream CreateTemporary(string temporary)
@@ -155,7 +156,7 @@ public static class AtomicFile
     {
         LibC.GiveToRoot(temporary);
         File.SetUnixFileMode(stream.SafeFileHandle, mode);
-        stream.Flush(flushToDisk: true);
+        HostPlatform.Current.Sync(stream);
     }
 
     private static bool IsSame(string path, FileStream source, UnixFileMode mode)
@@ -188,7 +189,7 @@ public static class AtomicFile
 
     private static void RemoveLitter(string directory, string name)
     {
-        var before = TimeProvider.System.GetUtcNow().UtcDateTime - LitterAge;
+        var before = Network.Current.Time.GetUtcNow().UtcDateTime - LitterAge;
         foreach (var leftOver in Directory.EnumerateFiles(directory, $".{name}.*.tmp", LitterSearch))
         {
             if (File.GetLastWriteTimeUtc(leftOver) < before)

@@ -22,7 +22,7 @@ public static class AtomicLink
             throw new IOException($"cannot replace {path} by a link: {new System.ComponentModel.Win32Exception(error).Message}");
         }
 
-        LibC.SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        HostPlatform.Current.SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
         return true;
     }
 }

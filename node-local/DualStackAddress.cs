@@ -20,7 +20,10 @@ public static class DualStackAddress
 
     /// <returns>The address of the other IP family on the same interface; null if the interface has no stable one.</returns>
     public static IPAddress? Of(IPAddress first) =>
-        Beside(first, first.AddressFamily == AddressFamily.InterNetwork ? AddressFamily.InterNetworkV6 : AddressFamily.InterNetwork);
+        HostPlatform.Current.AddressBeside(
+            first,
+            first.AddressFamily == AddressFamily.InterNetwork ? AddressFamily.InterNetworkV6 : AddressFamily.InterNetwork
+        );
 
     /// <summary>The stable address of a family on the interface that has <paramref name="first"/>; null if there is none.</summary>
     internal static IPAddress? Beside(IPAddress first, AddressFamily family)

@@ -13,11 +13,11 @@ public sealed record FileSystemSpace(string Id, long Free)
 
     /// <param name="path">If the path does not exist, its nearest existing parent is used.</param>
     /// <exception cref="IOException">The mount table or the free space can't be read.</exception>
-    public static FileSystemSpace Of(string path) => new(DeviceOf(Existing(path), File.ReadLines("/proc/self/mountinfo")), FreeIn(path));
+    public static FileSystemSpace Of(string path) => new(DeviceOf(Existing(path), HostPlatform.Current.Mounts()), FreeIn(path));
 
     /// <summary>The free bytes alone, without the cost of reading the mount table.</summary>
     /// <inheritdoc cref="Of"/>
-    public static long FreeIn(string path) => new DriveInfo(Existing(path)).AvailableFreeSpace;
+    public static long FreeIn(string path) => HostPlatform.Current.FreeBytes(Existing(path));
 
     /// <summary>
     /// The device (major:minor) of the mount that contains a path. Of two mounts at one point, the later one wins (proc_pid_mountinfo(5)).

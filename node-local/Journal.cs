@@ -144,7 +144,7 @@ public sealed class Journal : IDisposable
             var isTorn = before > 0 && LastByte(before) != '\n';
             _stream.Seek(before, SeekOrigin.Begin);
             _stream.Write(isTorn ? [(byte)'\n', .. line] : line);
-            _stream.Flush(flushToDisk: true);
+            HostPlatform.Current.Sync(_stream);
         }
         catch (IOException)
         {

@@ -4,7 +4,6 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal.Protocol;
 using Google.Protobuf;
 using Grpc.Core;
-using Grpc.Net.Client;
 
 namespace Cpctl.NodeLocal;
 
@@ -39,10 +38,8 @@ public static class KmsPluginProbe
     )
     {
         var socket = KmsEndpoint.Socket(endpoint);
-        using var channel = GrpcChannel.ForAddress(
-            "http://localhost",
-            new GrpcChannelOptions { HttpHandler = UnixSocketHandler.To(socket), DisposeHttpClient = true }
-        );
+        var channel = UnixSocketHandler.Channel(socket);
+        using var connection = (IDisposable)channel;
         try
         {
             var client = new KeyManagementService.KeyManagementServiceClient(channel);

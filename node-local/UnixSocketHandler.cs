@@ -1,5 +1,7 @@
 using System.Net.Sockets;
 using Cpctl.Api.Contract;
+using Grpc.Core;
+using Grpc.Net.Client;
 
 namespace Cpctl.NodeLocal;
 
@@ -14,6 +16,19 @@ public static class UnixSocketHandler
             UseProxy = false,
             InitialHttp2StreamWindowSize = Http2Window.Bytes,
         };
+
+    /// <summary>Creates a gRPC channel to a socket. It is <see cref="IDisposable"/>.</summary>
+    /// <param name="maxAnswerBytes">The limit of one response; gRPC's own by default.</param>
+    internal static ChannelBase Channel(string path, int maxAnswerBytes = 4 << 20) =>
+        HostPlatform.Current.Channel(
+            new Uri("http://localhost"),
+            new GrpcChannelOptions
+            {
+                HttpHandler = To(path),
+                DisposeHttpClient = true,
+                MaxReceiveMessageSize = maxAnswerBytes,
+            }
+        );
 
     private static async ValueTask<Stream> ConnectAsync(string path, CancellationToken cancellationToken)
     {

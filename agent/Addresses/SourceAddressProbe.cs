@@ -23,13 +23,9 @@ internal static class SourceAddressProbe
     private static async Task<IPAddress?> SourceAddressesAsync(DnsEndPoint other, TimeProvider time, CancellationToken cancellationToken)
     {
         using var limit = new TimeoutToken(Limit, time, cancellationToken);
-        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         try
         {
-            await socket.ConnectAsync(other, limit.Token);
-            return (socket.LocalEndPoint as IPEndPoint)?.Address is { } local && local.IsIPv4MappedToIPv6
-                ? local.MapToIPv4()
-                : (socket.LocalEndPoint as IPEndPoint)?.Address;
+            return await Network.Current.ProbeAsync(other.Host, other.Port, tls: null, limit.Token);
         }
         catch (Exception e) when (e is SocketException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
         {

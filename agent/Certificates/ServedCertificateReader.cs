@@ -37,10 +37,9 @@ public sealed class ServedCertificateReader(string address, Func<string, int?> p
         byte[]? certificate = null;
         try
         {
-            using var client = new TcpClient();
-            await client.ConnectAsync(address, port, limit.Token);
-            await using var tls = new SslStream(client.GetStream());
-            await tls.AuthenticateAsClientAsync(
+            await Network.Current.ProbeAsync(
+                address,
+                port,
                 new SslClientAuthenticationOptions
                 {
                     TargetHost = address,

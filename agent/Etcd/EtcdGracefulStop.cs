@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.KubeClient;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.StaticPods.Rendering.Components;
 
@@ -48,7 +49,7 @@ internal sealed class EtcdGracefulStop(
 
     private static async Task<string?> ReadLocalMetricsAsync(CancellationToken cancellationToken)
     {
-        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { Timeout = Grace };
+        using var http = Network.Current.Client(new SocketsHttpHandler { UseProxy = false }, Grace);
         try
         {
             return await http.GetStringAsync(new Uri($"http://127.0.0.1:{ComponentPorts.EtcdMetrics}/metrics"), cancellationToken);

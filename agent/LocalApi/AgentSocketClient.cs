@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Cluster.Status;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Resilience;
 using Cpctl.NodeLocal;
 
@@ -24,7 +25,8 @@ public sealed class AgentSocketClient : IDisposable
     internal AgentSocketClient(NodePaths paths, TimeSpan limit)
     {
         _socket = paths.AgentSocket;
-        _http = new HttpClient(UnixSocketHandler.To(_socket)) { BaseAddress = new Uri("http://agent"), Timeout = limit };
+        _http = Network.Current.Client(UnixSocketHandler.To(_socket), limit);
+        _http.BaseAddress = new Uri("http://agent");
     }
 
     /// <exception cref="CpctlException">No agent answers (exit code 4), or not as expected (1).</exception>
@@ -82,10 +84,9 @@ public sealed class AgentSocketClient : IDisposable
 
     private async Task<bool> IsListeningAsync(CancellationToken cancellationToken)
     {
-        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         try
         {
-            await socket.ConnectAsync(new UnixDomainSocketEndPoint(_socket), cancellationToken);
+            await Network.Current.ProbeSocketAsync(_socket, cancellationToken);
             return true;
         }
         catch (SocketException)

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient;
 
 namespace Cpctl.Agent.Reporting;
 
@@ -9,7 +10,7 @@ internal sealed class OperatorProbe : IDisposable
 {
     private static readonly string Url = $"http://127.0.0.1:{ComponentPorts.Operator}/standing";
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(3) };
+    private readonly HttpClient _http = Network.Current.Client(new SocketsHttpHandler { UseProxy = false }, TimeSpan.FromSeconds(3));
 
     /// <summary>Throws only on cancellation. An operator that does not answer is reported as a problem.</summary>
     public async Task<OperatorStatus> ProbeAsync(CancellationToken cancellationToken)

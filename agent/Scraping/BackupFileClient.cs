@@ -1,3 +1,4 @@
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Access;
 using Cpctl.NodeLocal;
 
@@ -25,7 +26,7 @@ public sealed class BackupFileClient(NodePaths paths, int port)
             ConnectTimeout = ConnectLimit,
             SslOptions = options,
         };
-        using var http = new HttpClient(handler);
+        using var http = Network.Current.Client(handler);
         var url = new UriBuilder(Uri.UriSchemeHttps, address, port, BackupFileServer.Prefix + name).Uri;
         try
         {

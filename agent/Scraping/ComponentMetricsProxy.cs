@@ -1,6 +1,7 @@
 using System.Net.Security;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.KubeClient;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace Cpctl.Agent.Scraping;
@@ -15,7 +16,7 @@ internal sealed class ComponentMetricsProxy : IDisposable
 
     /// <param name="tls">Provides the agent's certificate, because controller manager and scheduler require authentication.</param>
     public ComponentMetricsProxy(MetricsPortTls tls) =>
-        _http = new HttpClient(
+        _http = Network.Current.Client(
             new SocketsHttpHandler
             {
                 UseProxy = false,
@@ -29,11 +30,9 @@ internal sealed class ComponentMetricsProxy : IDisposable
                     RemoteCertificateValidationCallback = (_, _, _, _) => true,
                     LocalCertificateSelectionCallback = (_, _, _, _, _) => tls.Own().TargetCertificate,
                 },
-            }
-        )
-        {
-            Timeout = Timeout.InfiniteTimeSpan,
-        };
+            },
+            Timeout.InfiniteTimeSpan
+        );
 
     /// <summary>The maximum size of a component's response; a longer one is aborted.</summary>
     internal long MaxBytes { get; init; } = 64 << 20;

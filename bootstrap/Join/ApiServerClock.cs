@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Access;
 
 namespace Cpctl.Bootstrap.Join;
@@ -14,7 +15,7 @@ internal static class ApiServerClock
     public static async Task<DateTimeOffset?> ReadAsync(Uri server, X509Certificate2 authority, CancellationToken cancellationToken)
     {
         using var handler = new SocketsHttpHandler { UseProxy = false, SslOptions = new TrustAnchors([authority]).ClientOptions() };
-        using var http = new HttpClient(handler) { Timeout = Limit };
+        using var http = Network.Current.Client(handler, Limit);
         try
         {
             using var answer = await http.GetAsync(

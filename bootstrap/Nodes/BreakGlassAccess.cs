@@ -113,8 +113,7 @@ public sealed class BreakGlassAccess(NodeServices services, TextWriter output)
     /// </summary>
     private async Task<bool> TryRecordEventAsync(NodeIdentity node, SignerSet signers, string detail, CancellationToken cancellationToken)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(EventLimit);
+        using var limit = new TimeoutToken(EventLimit, cancellationToken);
         try
         {
             var own = new ClusterConnectionConfig { Endpoints = [LocalApi.Url, new Uri($"https://{node.Endpoint}")] };

@@ -37,8 +37,7 @@ public static class LocalApi
 
     private static async Task<string?> FaultAsync(IKubernetesClient api, string path, CancellationToken cancellationToken)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(ProbeTimeout);
+        using var limit = new TimeoutToken(ProbeTimeout, cancellationToken);
         try
         {
             await api.GetRawAsync(path, limit.Token);

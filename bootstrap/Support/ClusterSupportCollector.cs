@@ -127,8 +127,7 @@ internal sealed class ClusterSupportCollector(KubernetesClient api)
         );
         if (pod is null)
             return new InvalidOperationException("its agent has no running pod");
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(NodeLimit);
+        using var limit = new TimeoutToken(NodeLimit, cancellationToken);
         string[] command = [ComponentNames.CpctlPath, "support", "--this-node", "--output", "-", "--log-megabytes", $"{logMegabytes}"];
         var maxBytes = (long)Math.Max(MaxNodeMiB, logMegabytes) << 20;
         try

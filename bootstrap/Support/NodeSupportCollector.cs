@@ -3,6 +3,7 @@ using Cpctl.Agent.LocalApi;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Bootstrap.Members;
 using Cpctl.Cluster.Redacting;
+using Cpctl.KubeClient;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Host;
@@ -80,7 +81,7 @@ internal sealed class NodeSupportCollector(NodeServices services, NodeIdentity i
 
     private static async Task<string> MetricsAsync(int port, CancellationToken cancellationToken)
     {
-        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { Timeout = Limit };
+        using var http = Network.Current.Client(new SocketsHttpHandler { UseProxy = false }, Limit);
         return await http.GetStringAsync(new Uri($"http://127.0.0.1:{port}/metrics"), cancellationToken);
     }
 }

@@ -28,7 +28,7 @@ internal static class WebhookProbe
                 AllowAutoRedirect = false,
                 SslOptions = TrustAnchors.FromPemOrSystem(RemoteCredentialCheck.Decode((string?)config["caBundle"])).ClientOptions(),
             };
-            using var http = new HttpClient(handler) { Timeout = Limit };
+            using var http = Network.Current.Client(handler, Limit);
             using var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
 
             // Only 502, 503 and 504 count as a dead webhook: they come from a load balancer without a backend, not from a live webhook.

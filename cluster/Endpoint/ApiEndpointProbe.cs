@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.KubernetesService;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Access;
 
 namespace Cpctl.Cluster.Endpoint;
@@ -56,7 +57,7 @@ internal static class ApiEndpointProbe
                 result.Fingerprint = Convert.ToHexStringLower(SHA256.HashData(leaf.RawDataMemory.Span));
             return result.Problem is null;
         };
-        using var http = new HttpClient(handler) { Timeout = limit };
+        using var http = Network.Current.Client(handler, limit);
         try
         {
             using var response = await http.GetAsync(

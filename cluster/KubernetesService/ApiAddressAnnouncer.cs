@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.StaticPods.NodeObjects;
 
@@ -36,9 +37,7 @@ public sealed class ApiAddressAnnouncer(Func<IEnumerable<ControlPlaneNode>> node
         {
             try
             {
-                var target = new IPEndPoint(IPAddress.Parse(worker.Spec.Ip), port);
-                using var socket = new Socket(target.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
-                await socket.SendToAsync(ReadOnlyMemory<byte>.Empty, target, cancellationToken);
+                await Network.Current.AnnounceAsync(new IPEndPoint(IPAddress.Parse(worker.Spec.Ip), port), cancellationToken);
             }
             catch (Exception e) when (e is SocketException or FormatException)
             {

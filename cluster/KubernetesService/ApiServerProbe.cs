@@ -1,8 +1,8 @@
-using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Access;
 
 namespace Cpctl.Cluster.KubernetesService;
@@ -25,6 +25,7 @@ public sealed class ApiServerProbe : IDisposable
     private static readonly TimeSpan ConnectionLifetime = TimeSpan.FromSeconds(30);
 
     private readonly string _authorityFile;
+    private readonly TimeSpan _timeout;
     private readonly HttpClient _keeping;
     private readonly HttpClient _connecting;
 
@@ -33,8 +34,9 @@ public sealed class ApiServerProbe : IDisposable
     public ApiServerProbe(string authorityFile, TimeSpan? timeout = null)
     {
         _authorityFile = authorityFile;
-        _keeping = Client(ConnectionLifetime, timeout ?? DefaultTimeout);
-        _connecting = Client(TimeSpan.Zero, timeout ?? DefaultTimeout);
+        _timeout = timeout ?? DefaultTimeout;
+        _keeping = Client(ConnectionLifetime);
+        _connecting = Client(TimeSpan.Zero);
     }
 
     /// <summary>The URL of the API server on the node with this address.</summary>
@@ -46,8 +48,7 @@ public sealed class ApiServerProbe : IDisposable
     /// <inheritdoc cref="IsReadyAsync(string, CancellationToken)"/>
     public async Task<bool> IsReadyAsync(Uri server, CancellationToken cancellationToken)
     {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        deadline.CancelAfter(_keeping.Timeout);
+        using var deadline = new TimeoutToken(_timeout, cancellationToken);
         var isReady = await ProbeAsync(_keeping, server, deadline.Token) || await ProbeAsync(_connecting, server, deadline.Token);
         cancellationToken.ThrowIfCancellationRequested();
         return isReady;
@@ -56,12 +57,10 @@ public sealed class ApiServerProbe : IDisposable
     /// <summary>Whether this node's API server accepts connections, ready or not.</summary>
     public async Task<bool> IsListeningAsync(CancellationToken cancellationToken)
     {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        deadline.CancelAfter(_connecting.Timeout);
-        using var client = new TcpClient();
+        using var deadline = new TimeoutToken(_timeout, cancellationToken);
         try
         {
-            await client.ConnectAsync(IPAddress.Loopback, ComponentPorts.ApiServer, deadline.Token);
+            await Network.Current.ProbeAsync("127.0.0.1", ComponentPorts.ApiServer, tls: null, deadline.Token);
             return true;
         }
         catch (Exception e) when (e is SocketException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
@@ -90,19 +89,17 @@ public sealed class ApiServerProbe : IDisposable
         }
     }
 
-    private HttpClient Client(TimeSpan connectionLifetime, TimeSpan timeout) =>
-        new(
+    private HttpClient Client(TimeSpan connectionLifetime) =>
+        Network.Current.Client(
             new SocketsHttpHandler
             {
                 UseProxy = false,
                 PooledConnectionLifetime = connectionLifetime,
-                ConnectTimeout = timeout,
+                ConnectTimeout = _timeout,
                 SslOptions = new SslClientAuthenticationOptions { RemoteCertificateValidationCallback = IsTrusted },
-            }
-        )
-        {
-            Timeout = timeout,
-        };
+            },
+            _timeout
+        );
 
     private bool IsTrusted(object sender, X509Certificate? certificate, X509Chain? presented, SslPolicyErrors errors)
     {

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
@@ -44,21 +43,14 @@ public sealed class DuplicateNodeProbe(IReadOnlyList<(int Port, string Authority
     private async Task<bool> AnswersAsync(string node, IPEndPoint server, string authorityFile, CancellationToken cancellationToken)
     {
         using var limit = new TimeoutToken(Limit, time, cancellationToken);
-        using var socket = new Socket(server.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try
         {
-            await socket.ConnectAsync(server, limit.Token);
-
-            // The connection may lead to this machine itself, because an unplugged interface keeps its address. That is no duplicate.
-            if (socket.LocalEndPoint is IPEndPoint local && local.Address.Equals(server.Address))
-                return false;
-
             var options = TrustAnchors.FromPem(await File.ReadAllTextAsync(authorityFile, cancellationToken)).ClientOptions();
             options.TargetHost = node;
-            await using var stream = new NetworkStream(socket);
-            await using var tls = new SslStream(stream);
-            await tls.AuthenticateAsClientAsync(options, limit.Token);
-            return true;
+            var local = await Network.Current.ProbeAsync(server.Address.ToString(), server.Port, options, limit.Token);
+
+            // The connection may lead to this machine itself, because an unplugged interface keeps its address. That is no duplicate.
+            return !local.Equals(server.Address);
         }
         catch (Exception e)
             when (e is SocketException or IOException or AuthenticationException or CryptographicException or OperationCanceledException

@@ -1,5 +1,8 @@
 using System.Net;
 using Cpctl.Api.Contract;
+using Cpctl.KubeClient;
+using Cpctl.NodeLocal;
+using Grpc.Core;
 using Grpc.Net.Client;
 
 namespace Cpctl.Etcd.Client;
@@ -9,7 +12,7 @@ internal static class EtcdChannel
 {
     /// <summary>Creates a client for a member's plain HTTP endpoints. The caller sets a deadline for each request.</summary>
     internal static HttpClient CreateHttp(EtcdCredentials credentials) =>
-        new(
+        Network.Current.Client(
             new SocketsHttpHandler
             {
                 SslOptions = credentials.ToClientOptions(),
@@ -27,7 +30,7 @@ internal static class EtcdChannel
     /// Enables keep-alive pings, which detect a frozen member whose machine still responds. Their timer wakes the process about once a
     /// second for the life of the channel, so only a channel that is disposed after its call enables them.
     /// </param>
-    internal static GrpcChannel Create(Uri endpoint, EtcdCredentials credentials, EtcdTimeouts timeouts, bool forLongCall)
+    internal static ChannelBase Create(Uri endpoint, EtcdCredentials credentials, EtcdTimeouts timeouts, bool forLongCall)
     {
         if (!string.Equals(endpoint.Scheme, Uri.UriSchemeHttps, StringComparison.Ordinal))
             throw new ArgumentException($"etcd is spoken to by https only, not {endpoint}", nameof(endpoint));
@@ -52,7 +55,7 @@ internal static class EtcdChannel
             KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
             PooledConnectionIdleTimeout = TimeSpan.FromMinutes(2),
         };
-        return GrpcChannel.ForAddress(
+        return HostPlatform.Current.Channel(
             endpoint,
             new GrpcChannelOptions
             {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Cpctl.KubeClient;
 
 namespace Cpctl.Etcd.Client;
 
@@ -15,8 +16,7 @@ public sealed partial class EtcdMemberClient
     public async Task<IReadOnlyDictionary<string, double>> MetricsAsync(IReadOnlyList<string> prefixes, CancellationToken cancellationToken)
     {
         var series = new Dictionary<string, double>(StringComparer.Ordinal);
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        deadline.CancelAfter(_timeouts.Change);
+        using var deadline = new TimeoutToken(_timeouts.Change, cancellationToken);
         try
         {
             using var text = new StreamReader(await _http.Value.GetStreamAsync(new Uri(Endpoint, "/metrics"), deadline.Token));

@@ -1,4 +1,5 @@
 using Cpctl.Etcd.Database;
+using Cpctl.KubeClient;
 using Etcdserverpb;
 using Grpc.Core;
 
@@ -58,17 +59,16 @@ public sealed partial class EtcdMemberClient
     /// <param name="receive">Takes the next part, and returns whether it wants more.</param>
     private async Task ReadSnapshotAsync(Func<ReadOnlyMemory<byte>, ValueTask<bool>> receive, CancellationToken cancellationToken)
     {
-        using var silence = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        silence.CancelAfter(_timeouts.Silence);
+        using var silence = new TimeoutToken(_timeouts.Silence, cancellationToken);
         try
         {
             using var call = _maintenance.Snapshot(new SnapshotRequest(), new CallOptions(cancellationToken: silence.Token));
             while (await call.ResponseStream.MoveNext(silence.Token))
             {
-                silence.CancelAfter(Timeout.InfiniteTimeSpan);
+                silence.Restart(Timeout.InfiniteTimeSpan);
                 if (!await receive(call.ResponseStream.Current.Blob.Memory))
                     return;
-                silence.CancelAfter(_timeouts.Silence);
+                silence.Restart(_timeouts.Silence);
             }
         }
         catch (Exception e) when (e is RpcException or OperationCanceledException && cancellationToken.IsCancellationRequested)

@@ -1,7 +1,7 @@
+using Cpctl.KubeClient;
 using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;
-using Grpc.Net.Client;
 
 namespace Cpctl.Etcd.Client;
 
@@ -11,8 +11,8 @@ namespace Cpctl.Etcd.Client;
 /// </summary>
 public sealed partial class EtcdMemberClient : IDisposable
 {
-    private readonly GrpcChannel _channel;
-    private readonly Func<GrpcChannel> _channelForLongCall;
+    private readonly ChannelBase _channel;
+    private readonly Func<ChannelBase> _channelForLongCall;
     private readonly Etcdserverpb.Cluster.ClusterClient _cluster;
     private readonly Etcdserverpb.Maintenance.MaintenanceClient _maintenance;
     private readonly KV.KVClient _keyValues;
@@ -33,7 +33,7 @@ public sealed partial class EtcdMemberClient : IDisposable
     /// Creates a channel to the endpoint, as <see cref="EtcdChannel.Create"/> does. This object disposes the channel.
     /// </param>
     /// <param name="timeouts">The deadlines of calls.</param>
-    internal EtcdMemberClient(Uri endpoint, Func<bool, GrpcChannel> channel, EtcdTimeouts timeouts)
+    internal EtcdMemberClient(Uri endpoint, Func<bool, ChannelBase> channel, EtcdTimeouts timeouts)
     {
         Endpoint = endpoint;
         _timeouts = timeouts;
@@ -82,7 +82,7 @@ public sealed partial class EtcdMemberClient : IDisposable
 
     public void Dispose()
     {
-        _channel.Dispose();
+        ((IDisposable)_channel).Dispose();
         if (_http.IsValueCreated)
             _http.Value.Dispose();
     }
@@ -94,9 +94,10 @@ public sealed partial class EtcdMemberClient : IDisposable
         part ?? throw new EtcdException(EtcdFailureKind.Unreachable, Endpoint, "the server is not etcd: a part of its answer is missing");
 
     /// <summary>Runs a call that reads the whole database, on its own channel with keep-alive pings.</summary>
-    private async Task<T> LongCallAsync<T>(Func<GrpcChannel, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellationToken)
+    private async Task<T> LongCallAsync<T>(Func<ChannelBase, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellationToken)
     {
-        using var channel = _channelForLongCall();
+        var channel = _channelForLongCall();
+        using var connection = (IDisposable)channel;
         return await CallAsync(options => call(channel, options), _timeouts.WholeDatabase, cancellationToken);
     }
 
@@ -104,8 +105,8 @@ public sealed partial class EtcdMemberClient : IDisposable
     {
         cancellationToken.ThrowIfCancellationRequested();
 
-        // gRPC compares deadlines with the system clock, so an injected clock cannot be used.
-        var deadline = TimeProvider.System.GetUtcNow().UtcDateTime + timeout;
+        // gRPC compares deadlines with the clock of connections, so no other clock can be used.
+        var deadline = Network.Current.Time.GetUtcNow().UtcDateTime + timeout;
         try
         {
             using var running = call(new CallOptions(deadline: deadline, cancellationToken: cancellationToken));

@@ -1,5 +1,6 @@
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Observation;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Resilience;
 
 namespace Cpctl.Etcd.Consistency;
@@ -24,7 +25,7 @@ public sealed class ContentHasher(EtcdClientPool pool)
                     return MemberHashComparison.Of(revision, hashes, view.Voters.Count());
                 },
                 _ => false,
-                TimeProvider.System,
+                Network.Current.Time,
                 cancellationToken,
                 isFailure: comparison => comparison is null
             );

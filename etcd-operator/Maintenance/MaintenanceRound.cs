@@ -4,6 +4,7 @@ using Cpctl.Etcd.Consistency;
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
 using Cpctl.Etcd.Usage;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
 
 namespace Cpctl.Etcd.Maintenance;
@@ -27,7 +28,7 @@ internal sealed class MaintenanceRound(
     private readonly MemberLatencyMonitor _latency = new(
         (member, token) => pool.At(member.Info.ClientUrl!).MetricsAsync(LatencyMeter.Prefixes, token),
         // Measure the member's response delays with the system clock, not the injected one, because gRPC's deadlines use it too.
-        (member, token) => StallProbe.MeasureAsync(pool.At(member.Info.ClientUrl!).StatusAsync, TimeProvider.System, token),
+        (member, token) => StallProbe.MeasureAsync(pool.At(member.Info.ClientUrl!).StatusAsync, Network.Current.Time, token),
         reporter.MeasuredAsync,
         time
     );

@@ -1,4 +1,5 @@
 using Cpctl.Etcd.Client;
+using Cpctl.KubeClient;
 
 namespace Cpctl.Etcd.Observation;
 
@@ -93,7 +94,7 @@ public sealed class ClusterObserver(EtcdClientPool pool)
     /// </summary>
     private static async Task<bool> SucceedsSoonAsync(Task call)
     {
-        await call.WaitAsync(HeadStart, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await call.WaitAsync(HeadStart, Network.Current.Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return call.IsCompletedSuccessfully;
     }
 

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Cpctl.Etcd.Client;
+using Cpctl.KubeClient;
 
 namespace Cpctl.Etcd.Observation;
 
@@ -67,12 +68,10 @@ public sealed class EndpointSurvey(EtcdClientPool pool)
     private static async Task<bool> ConnectsAsync(string url, CancellationToken cancellationToken)
     {
         var address = new Uri(url);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(ConnectLimit);
+        using var limit = new TimeoutToken(ConnectLimit, cancellationToken);
         try
         {
-            using var client = new TcpClient();
-            await client.ConnectAsync(address.IdnHost, address.Port, limit.Token);
+            await Network.Current.ProbeAsync(address.IdnHost, address.Port, tls: null, limit.Token);
             return true;
         }
         catch (Exception e) when (e is SocketException or OperationCanceledException && !cancellationToken.IsCancellationRequested)

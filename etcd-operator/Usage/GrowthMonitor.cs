@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
+using Cpctl.KubeClient;
 
 namespace Cpctl.Etcd.Usage;
 
@@ -85,8 +86,7 @@ internal sealed class GrowthMonitor(Func<EtcdGrowthStatus?, CancellationToken, T
         CancellationToken cancellationToken
     )
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(SampleLimit);
+        using var limit = new TimeoutToken(SampleLimit, cancellationToken);
         try
         {
             await foreach (var batch in member.WatchAllAsync(after, limit.Token))

@@ -1,7 +1,6 @@
 using Cpctl.NodeLocal.Cri.Containerd.Protocol;
 using Cpctl.NodeLocal.Images;
 using Grpc.Core;
-using Grpc.Net.Client;
 
 namespace Cpctl.NodeLocal.Cri;
 
@@ -47,14 +46,12 @@ public sealed class ContainerdContentClient(string socket, TimeProvider time) : 
     private async Task<T> QueryAsync<T>(
         string what,
         string remedy,
-        Func<GrpcChannel, CallOptions, Task<T>> ask,
+        Func<ChannelBase, CallOptions, Task<T>> ask,
         CancellationToken cancellationToken
     )
     {
-        using var channel = GrpcChannel.ForAddress(
-            "http://localhost",
-            new GrpcChannelOptions { HttpHandler = UnixSocketHandler.To(socket), DisposeHttpClient = true }
-        );
+        var channel = UnixSocketHandler.Channel(socket);
+        using var connection = (IDisposable)channel;
         var options = new CallOptions(Namespace, time.GetUtcNow().UtcDateTime + Limit, cancellationToken);
         try
         {

@@ -1,6 +1,5 @@
 using Cpctl.NodeLocal.Cri.Protocol;
 using Grpc.Core;
-using Grpc.Net.Client;
 
 namespace Cpctl.NodeLocal.Cri;
 
@@ -25,7 +24,7 @@ public sealed class CriClient : ICri, IDisposable
 
     private static readonly TimeSpan PullTimeout = TimeSpan.FromMinutes(10);
 
-    private readonly GrpcChannel _channel;
+    private readonly ChannelBase _channel;
     private readonly RuntimeService.RuntimeServiceClient _runtime;
     private readonly ImageService.ImageServiceClient _images;
     private readonly string _socket;
@@ -35,16 +34,9 @@ public sealed class CriClient : ICri, IDisposable
     {
         _socket = socket;
         _time = time;
-        _channel = GrpcChannel.ForAddress(
-            "http://localhost",
-            new GrpcChannelOptions
-            {
-                HttpHandler = UnixSocketHandler.To(_socket),
-                DisposeHttpClient = true,
-                // Raise gRPC's 4 MB limit, which the ListImages response exceeds on a node with many images.
-                MaxReceiveMessageSize = 64 * 1024 * 1024,
-            }
-        );
+
+        // Raise gRPC's 4 MB limit, which the ListImages response exceeds on a node with many images.
+        _channel = UnixSocketHandler.Channel(socket, maxAnswerBytes: 64 << 20);
         _runtime = new RuntimeService.RuntimeServiceClient(_channel);
         _images = new ImageService.ImageServiceClient(_channel);
     }
@@ -163,7 +155,7 @@ public sealed class CriClient : ICri, IDisposable
             await Ask("Status", QueryTimeout, o => _runtime.StatusAsync(new StatusRequest { Verbose = true }, o), cancellationToken)
         );
 
-    public void Dispose() => _channel.Dispose();
+    public void Dispose() => ((IDisposable)_channel).Dispose();
 
     private static void Fill(Google.Protobuf.Collections.MapField<string, string> selector, IReadOnlyDictionary<string, string>? labels)
     {

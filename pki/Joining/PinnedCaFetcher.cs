@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Contract;
+using Cpctl.KubeClient;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Joining;
@@ -43,15 +44,13 @@ public static class PinnedCaFetcher
         CancellationToken cancellationToken
     )
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(timeout);
+        using var limit = new TimeoutToken(timeout, cancellationToken);
         var presented = new X509Certificate2Collection();
         try
         {
-            using var connection = new TcpClient();
-            await connection.ConnectAsync(host, port, limit.Token);
-            await using var tls = new SslStream(connection.GetStream());
-            await tls.AuthenticateAsClientAsync(
+            await Network.Current.ProbeAsync(
+                host,
+                port,
                 new SslClientAuthenticationOptions
                 {
                     TargetHost = host,

@@ -166,7 +166,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
         var isGone = await RetryPipeline.SignersChange.RunAsync(
             token => TryRemoveAsync(node, own, token),
             _ => false,
-            TimeProvider.System,
+            Network.Current.Time,
             cancellationToken,
             isFailure: removed => !removed
         );

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.NodeLocal;
 
 namespace Cpctl.Recovery.Destinations;
 
@@ -12,7 +13,7 @@ public static class HostMounts
     /// started before the backup directory was configured lacks that mount, and its backups would vanish with the container.
     /// </summary>
     /// <exception cref="IOException">The mount table can't be read.</exception>
-    public static bool Reach(string directory) => IsMounted(Path.GetDirectoryName(directory), File.ReadLines("/proc/self/mountinfo"));
+    public static bool Reach(string directory) => IsMounted(Path.GetDirectoryName(directory), HostPlatform.Current.Mounts());
 
     /// <summary>Whether a directory is on a network file system, such as NFS, SMB or CephFS.</summary>
     internal static bool IsShare(string directory) =>

@@ -4,6 +4,7 @@ using System.Security.Authentication;
 using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Access;
 using Cpctl.KubeClient.Proxies;
 using Cpctl.KubeClient.Resilience;
@@ -25,13 +26,15 @@ internal sealed class ReleaseHttpClient(TrustAnchors? trust, DockerConfigCredent
     private const int MostRedirects = 10;
 
     private readonly HttpClient _http = new(
-        proxies.Apply(
-            new SocketsHttpHandler
-            {
-                UseCookies = false,
-                AllowAutoRedirect = false,
-                SslOptions = (trust ?? TrustAnchors.OfSystem()).ClientOptions(),
-            }
+        Network.Current.Handler(
+            proxies.Apply(
+                new SocketsHttpHandler
+                {
+                    UseCookies = false,
+                    AllowAutoRedirect = false,
+                    SslOptions = (trust ?? TrustAnchors.OfSystem()).ClientOptions(),
+                }
+            )
         )
     )
     {

@@ -22,8 +22,7 @@ public sealed class ReleaseIndexFetcher(IKubernetesClient client, TimeProvider t
     public async Task<SignedIndex> ReadAsync(UpdatesSpec updates, CancellationToken cancellationToken)
     {
         var credentials = OciArtifactAddress.HasOciScheme(updates.Source) ? await CredentialsAsync(cancellationToken) : null;
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(Limit);
+        using var limit = new TimeoutToken(Limit, cancellationToken);
         try
         {
             var trust = updates.CaBundle is { Length: > 0 } authorities ? TrustAnchors.FromPem(authorities) : null;

@@ -62,7 +62,7 @@ internal static class WrongContent
     internal static GrpcChannel Connect(TestCluster cluster, string name)
     {
         var files = cluster.Certificates.Client;
-        return EtcdChannel.Create(
+        return (GrpcChannel)EtcdChannel.Create(
             new Uri(cluster.Node(name).ClientUrl),
             EtcdCredentials.Load(files.Authority, files.Certificate, files.Key),
             EtcdTimeouts.Default,

@@ -1,0 +1,71 @@
+using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
+
+namespace Cpctl.KubeClient;
+
+/// <summary>Opens a process's outgoing connections. This class uses the machine's network; a simulation derives its own.</summary>
+public class Network
+{
+    private static readonly Network Real = new();
+    private static readonly AsyncLocal<Network?> Ambient = new();
+
+    /// <summary>The network of the calling async flow.</summary>
+    public static Network Current
+    {
+        get => Ambient.Value ?? Real;
+        set => Ambient.Value = value;
+    }
+
+    /// <summary>The clock of connections: of their timeouts, their gRPC deadlines and the validity of certificates.</summary>
+    public virtual TimeProvider Time => TimeProvider.System;
+
+    /// <summary>Returns the handler that sends requests with the settings of <paramref name="handler"/>, and owns it.</summary>
+    public virtual HttpMessageHandler Handler(HttpMessageHandler handler) => handler;
+
+    /// <summary>Creates a client that owns <paramref name="handler"/>.</summary>
+    /// <param name="timeout">The limit of each request; HttpClient's 100 seconds if null.</param>
+    public virtual HttpClient Client(HttpMessageHandler handler, TimeSpan? timeout = null) =>
+        timeout is { } limit ? new(handler) { Timeout = limit } : new(handler);
+
+    /// <summary>Opens a TCP connection and closes it without sending data.</summary>
+    /// <param name="tls">The options of a TLS handshake, whose callback sees the server's certificate; null for no handshake.</param>
+    /// <returns>This machine's address on the connection.</returns>
+    /// <exception cref="SocketException">No connection was made.</exception>
+    /// <exception cref="IOException">The server broke the handshake off.</exception>
+    /// <exception cref="System.Security.Authentication.AuthenticationException">The handshake failed.</exception>
+    public virtual async Task<IPAddress> ProbeAsync(
+        string host,
+        int port,
+        SslClientAuthenticationOptions? tls,
+        CancellationToken cancellationToken
+    )
+    {
+        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        await socket.ConnectAsync(host, port, cancellationToken);
+        var local = ((IPEndPoint)socket.LocalEndPoint!).Address;
+        if (tls is not null)
+        {
+            await using var stream = new SslStream(new NetworkStream(socket));
+            await stream.AuthenticateAsClientAsync(tls, cancellationToken);
+        }
+
+        return local.IsIPv4MappedToIPv6 ? local.MapToIPv4() : local;
+    }
+
+    /// <summary>Connects to a Unix socket and closes the connection.</summary>
+    /// <exception cref="SocketException">Nothing listens there.</exception>
+    public virtual async Task ProbeSocketAsync(string path, CancellationToken cancellationToken)
+    {
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        await socket.ConnectAsync(new UnixDomainSocketEndPoint(path), cancellationToken);
+    }
+
+    /// <summary>Sends an empty UDP datagram.</summary>
+    /// <exception cref="SocketException">There is no route.</exception>
+    public virtual async Task AnnounceAsync(IPEndPoint target, CancellationToken cancellationToken)
+    {
+        using var socket = new Socket(target.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+        await socket.SendToAsync(ReadOnlyMemory<byte>.Empty, target, cancellationToken);
+    }
+}
