@@ -35,24 +35,9 @@ public static class EtcdLauncher
             await WaitForIdentityAsync(options, log, time);
 
         // Read membership.json only after the waits above, because the agent may have written it meanwhile.
-        MemberIdentity identity;
-        try
-        {
-            identity = MemberIdentity.Load(options.IdentityFile);
-        }
-        catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException)
-        {
-            return Fail(log, LaunchExitCode.NoIdentity, $"cannot read {options.IdentityFile}: {e.Message}");
-        }
+        if (Prepare(options, log, out var exitCode) is not { } identity)
+            return exitCode;
 
-        if (data.Check(identity) is { } refusal)
-            return Fail(log, refusal.Exit, refusal.Message);
-
-        data.Stamp(identity);
-        log.WriteLine(
-            $"cpctl etcd-launch: starting {identity.Name}, cluster {identity.ClusterId ?? "(new)"}, "
-                + $"member {identity.MemberId ?? "(new)"}, epoch {identity.Epoch}"
-        );
         return await StartAsync(
             options,
             identity,
@@ -60,6 +45,37 @@ public static class EtcdLauncher
             log,
             time
         );
+    }
+
+    /// <summary>Reads membership.json, checks that the data directory is this member's, and stamps it.</summary>
+    /// <returns>Null when etcd must not start; <paramref name="exitCode"/> and the log then say why.</returns>
+    internal static MemberIdentity? Prepare(EtcdLaunchOptions options, TextWriter log, out int exitCode)
+    {
+        MemberIdentity identity;
+        try
+        {
+            identity = MemberIdentity.Load(options.IdentityFile);
+        }
+        catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException)
+        {
+            exitCode = Fail(log, LaunchExitCode.NoIdentity, $"cannot read {options.IdentityFile}: {e.Message}");
+            return null;
+        }
+
+        var data = new DataDirectory(options.DataDirectory);
+        if (data.Check(identity) is { } refusal)
+        {
+            exitCode = Fail(log, refusal.Exit, refusal.Message);
+            return null;
+        }
+
+        data.Stamp(identity);
+        log.WriteLine(
+            $"cpctl etcd-launch: starting {identity.Name}, cluster {identity.ClusterId ?? "(new)"}, "
+                + $"member {identity.MemberId ?? "(new)"}, epoch {identity.Epoch}"
+        );
+        exitCode = 0;
+        return identity;
     }
 
     private static async Task<int> StartAsync(

@@ -17,15 +17,18 @@ internal sealed class KeyStore
     /// <summary>The size of the current keys and of their history.</summary>
     public long Bytes { get; private set; }
 
+    public static bool IsBetween(string key, string first, string end) =>
+        string.CompareOrdinal(key, first) >= 0 && string.CompareOrdinal(key, end) < 0;
+
     public StoredValue? Get(string key) => _values.GetValueOrDefault(key);
 
     /// <summary>Returns a copy in ordinal order, so the caller may write while it enumerates.</summary>
     public IEnumerable<StoredValue> Range(string prefix) => Between(prefix, prefix + char.MaxValue, Revision);
 
-    /// <summary>Returns the keys from <paramref name="first"/> up to, but without, <paramref name="end"/>, as they were at a revision.</summary>
+    /// <summary>Returns the keys of a range, without its end, as they were at a revision.</summary>
     public List<StoredValue> Between(string first, string end, long revision)
     {
-        bool Covers(string key) => string.CompareOrdinal(key, first) >= 0 && string.CompareOrdinal(key, end) < 0;
+        bool Covers(string key) => IsBetween(key, first, end);
         List<StoredValue> now = Covers(first) ? [.. _keys.GetViewBetween(first, end).Where(Covers).Select(key => _values[key])] : [];
         if (revision >= Revision)
             return now;

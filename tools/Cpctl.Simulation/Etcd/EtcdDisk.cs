@@ -1,0 +1,88 @@
+using System.Buffers.Binary;
+using System.Text;
+using Cpctl.Etcd.Database;
+using Cpctl.Etcd.Launch;
+using Cpctl.Etcd.Restoration;
+using Google.Protobuf;
+using Microsoft.Win32.SafeHandles;
+
+namespace Cpctl.Simulation.Etcd;
+
+/// <summary>
+/// A member's files: a log that has only the ids, and a real bbolt database. The database stays open and locked as etcd's does, so it
+/// follows a directory that is moved. It is written when the member list changes and when the process ends, not for each key.
+/// </summary>
+internal sealed class EtcdDisk : IDisposable
+{
+    private readonly SafeFileHandle _database;
+    private readonly KeyStore _store;
+
+    public EtcdDisk(string directory, MemberEntry entry, bool hasLog)
+    {
+        var path = new DataDirectory(directory).Database;
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        IndexAtStart = hasLog ? ReadIndex(path) : 0;
+        _store = entry.Cluster.Store;
+        _database = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+        if (hasLog)
+            return;
+
+        var log = new RaftLogWriter();
+        log.Add(RaftRecordKind.Checksum, null);
+        log.Add(RaftRecordKind.Metadata, new ProtoWriter().Number(1, entry.Id).Number(2, entry.Cluster.Id).ToArray());
+        log.Add(RaftRecordKind.Snapshot, new ProtoWriter().Number(1, 0).Number(2, 0).ToArray());
+        var logs = Directory.CreateDirectory(Path.Combine(directory, "member", "wal"));
+        File.WriteAllBytes(Path.Combine(logs.FullName, RaftStartFiles.LogFile), log.ToArray());
+        Save(RaftState.None);
+    }
+
+    /// <summary>The last raft entry that the directory had when it was opened.</summary>
+    public ulong IndexAtStart { get; }
+
+    public void Save(RaftState state)
+    {
+        using var image = new MemoryStream();
+        var bolt = new BoltWriter(image, 4096);
+        bolt.Bucket("key"u8);
+        var values = state.Index == 0 ? [] : _store.Between("", KeyRequests.EndOfKeys, state.Revision);
+        foreach (var value in values.OrderBy(value => value.ModRevision))
+            bolt.Add(new RevisionKey(value.ModRevision, 0, IsDeletion: false).ToBytes(), KeyRequests.ToPair(value).ToByteArray());
+
+        bolt.Bucket("members"u8);
+        foreach (var member in state.Members.OrderBy(member => $"{member.ID:x}", StringComparer.Ordinal))
+        {
+            var json = $$"""{"id":{{member.ID}},"name":"{{member.Name}}","isLearner":{{(member.IsLearner ? "true" : "false")}},""";
+            json += $"\"peerURLs\":{member.PeerURLs},\"clientURLs\":{member.ClientURLs}}}";
+            bolt.Add(Encoding.UTF8.GetBytes($"{member.ID:x}"), Encoding.UTF8.GetBytes(json));
+        }
+
+        bolt.Bucket("cluster"u8);
+        if (state.Version is { } version)
+            bolt.Add("clusterVersion"u8, Encoding.UTF8.GetBytes($"{version}"));
+
+        var index = new byte[sizeof(ulong)];
+        BinaryPrimitives.WriteUInt64BigEndian(index, state.Index);
+        bolt.Bucket(EtcdMetaBucketKeys.Bucket);
+        bolt.Add(EtcdMetaBucketKeys.ConsistentIndex, index);
+        bolt.Finish();
+        RandomAccess.SetLength(_database, image.Length);
+        RandomAccess.Write(_database, image.GetBuffer().AsSpan(0, (int)image.Length), 0);
+    }
+
+    public void Dispose() => _database.Dispose();
+
+    private static ulong ReadIndex(string path)
+    {
+        try
+        {
+            using var file = new FileByteSource(path);
+            return new BoltFile(file).TryRead("meta", EtcdMetaBucketKeys.ConsistentIndex) is { } index
+                ? BinaryPrimitives.ReadUInt64BigEndian(index)
+                : 0;
+        }
+        catch (Exception e) when (e is IOException or InvalidDataException)
+        {
+            throw new InvalidDataException("panic: failed to open database: invalid database", e);
+        }
+    }
+}
