@@ -1,0 +1,195 @@
+using System.Net.Sockets;
+using System.Threading.Channels;
+using Cpctl.Etcd.Client;
+using Cpctl.KubeClient;
+using Cpctl.Simulation.Kernel;
+using Etcdserverpb;
+using Google.Protobuf;
+using Grpc.Core;
+
+namespace Cpctl.Simulation.Networking;
+
+/// <summary>Hands gRPC messages to a simulated server: by https to etcd, and by http to the container runtime's socket.</summary>
+internal sealed class SimulatedChannel(SimulatedProcess client, Uri address, SocketsHttpHandler settings)
+    : ChannelBase(address.Authority),
+        IDisposable
+{
+    private static readonly string[] Reads = ["Status", "List", "Get", "Hash", "Version", "TimeToLive"];
+
+    private readonly ConnectionPool _pool = new(client, settings, EtcdTimeouts.Default.Lost);
+    private bool _wasSilent;
+    private bool _isDisposed;
+
+    public override CallInvoker CreateCallInvoker() => new Invoker(this);
+
+    public void Dispose() => _isDisposed = true;
+
+    private static bool IsWrite(string method, IMessage request) =>
+        request is not (RangeRequest or AlarmRequest { Action: AlarmRequest.Types.AlarmAction.Get })
+        && !Array.Exists(Reads, part => method.Contains(part, StringComparison.Ordinal));
+
+    private async Task<Connection> ConnectAsync(CancellationToken cancellationToken)
+    {
+        if (address.Scheme != Uri.UriSchemeHttps)
+            return await _pool.GetAsync("localhost", SimulatedNetwork.RuntimePort, name: null, cancellationToken);
+
+        // These are the limits of MemberConnector, which waits only briefly for a machine that did not answer last time.
+        _pool.ConnectTimeout = _wasSilent ? TimeSpan.FromMilliseconds(100) : settings.ConnectTimeout * 0.75;
+        try
+        {
+            var connection = await _pool.GetAsync(address.IdnHost, address.Port, address.IdnHost, cancellationToken);
+            _wasSilent = false;
+            return connection;
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            _wasSilent = true;
+            throw new IOException("Error connecting to the server.", new SocketException((int)SocketError.TimedOut));
+        }
+    }
+
+    /// <summary>Applies a call's deadline, and reports failures as Grpc.Net.Client does.</summary>
+    private async Task<T> RunAsync<T>(CallOptions options, Func<CancellationToken, Task<T>> call)
+    {
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        var left = options.Deadline is { } end
+            ? TimeSpan.FromTicks(Math.Max(0, (end - client.Machine.Now.UtcDateTime).Ticks))
+            : Timeout.InfiniteTimeSpan;
+        using var limit = new TimeoutToken(left, client.Time, options.CancellationToken);
+        try
+        {
+            return await call(limit.Token);
+        }
+        catch (OperationCanceledException e)
+        {
+            throw new RpcException(new Status(limit.TimedOut ? StatusCode.DeadlineExceeded : StatusCode.Cancelled, "", e));
+        }
+        catch (Exception e) when (e is HttpRequestException or IOException)
+        {
+            throw new RpcException(new Status(StatusCode.Unavailable, $"Error starting gRPC call. {e.Message}", e));
+        }
+    }
+
+    private Task<T> CallAsync<T>(string method, IMessage request, CallOptions options) =>
+        RunAsync(
+            options,
+            async token =>
+            {
+                var connection = await ConnectAsync(token);
+                var (process, server) = connection.Route.Listener;
+                Task<IMessage> Handle() => server.CallAsync(request, options.Headers, connection.Caller, process.Gone);
+                return (T)await connection.ExchangeAsync(IsWrite(method, request), Handle, token);
+            }
+        );
+
+    private sealed class Invoker(SimulatedChannel channel) : CallInvoker
+    {
+        private static readonly Task<Metadata> NoHeaders = Task.FromResult(Metadata.Empty);
+
+        public override AsyncUnaryCall<TResponse> AsyncUnaryCall<TRequest, TResponse>(
+            Method<TRequest, TResponse> method,
+            string? host,
+            CallOptions options,
+            TRequest request
+        ) => new(channel.CallAsync<TResponse>(method.Name, (IMessage)request, options), NoHeaders, Success, NoTrailers, () => { });
+
+        public override AsyncServerStreamingCall<TResponse> AsyncServerStreamingCall<TRequest, TResponse>(
+            Method<TRequest, TResponse> method,
+            string? host,
+            CallOptions options,
+            TRequest request
+        )
+        {
+            var call = new StreamCall<TRequest, TResponse>(channel, method.FullName, options);
+            _ = call.WriteAsync(request, CancellationToken.None);
+            _ = call.CompleteAsync();
+            return new(call, NoHeaders, Success, NoTrailers, call.Dispose);
+        }
+
+        public override AsyncDuplexStreamingCall<TRequest, TResponse> AsyncDuplexStreamingCall<TRequest, TResponse>(
+            Method<TRequest, TResponse> method,
+            string? host,
+            CallOptions options
+        )
+        {
+            var call = new StreamCall<TRequest, TResponse>(channel, method.FullName, options);
+            return new(call, call, NoHeaders, Success, NoTrailers, call.Dispose);
+        }
+
+        public override AsyncClientStreamingCall<TRequest, TResponse> AsyncClientStreamingCall<TRequest, TResponse>(
+            Method<TRequest, TResponse> method,
+            string? host,
+            CallOptions options
+        ) => throw new NotSupportedException(method.FullName);
+
+        public override TResponse BlockingUnaryCall<TRequest, TResponse>(
+            Method<TRequest, TResponse> method,
+            string? host,
+            CallOptions options,
+            TRequest request
+        ) => throw new NotSupportedException(method.FullName);
+
+        private static Status Success() => Status.DefaultSuccess;
+
+        private static Metadata NoTrailers() => Metadata.Empty;
+    }
+
+    /// <summary>A call with a stream of responses. It reaches the server when the client first reads.</summary>
+    private sealed class StreamCall<TRequest, TResponse>(SimulatedChannel channel, string method, CallOptions options)
+        : IAsyncStreamReader<TResponse>,
+            IClientStreamWriter<TRequest>,
+            IDisposable
+    {
+        private readonly Channel<IMessage> _requests = Channel.CreateUnbounded<IMessage>();
+        private readonly CancellationTokenSource _ended = new();
+        private Connection? _connection;
+        private IAsyncEnumerator<IMessage>? _answers;
+        private Task _moving = Task.CompletedTask;
+
+        public TResponse Current => (TResponse)_answers!.Current;
+
+        public WriteOptions? WriteOptions { get; set; }
+
+        public Task<bool> MoveNext(CancellationToken cancellationToken) =>
+            channel.RunAsync(cancellationToken.CanBeCanceled ? options.WithCancellationToken(cancellationToken) : options, NextAsync);
+
+        public Task WriteAsync(TRequest message) => WriteAsync(message, CancellationToken.None);
+
+        public Task WriteAsync(TRequest message, CancellationToken cancellationToken) =>
+            _requests.Writer.WriteAsync((IMessage)message!, CancellationToken.None).AsTask();
+
+        public Task CompleteAsync() => Task.FromResult(_requests.Writer.TryComplete());
+
+        public void Dispose() => _ = EndAsync();
+
+        private async Task<bool> NextAsync(CancellationToken cancellationToken)
+        {
+            if (_connection is null)
+            {
+                _connection = await channel.ConnectAsync(cancellationToken);
+                await _connection.TravelAsync(cancellationToken);
+            }
+
+            var next = _connection.Serve(ProduceAsync);
+            _moving = next;
+            return await _connection.ReceiveAsync(next, cancellationToken);
+        }
+
+        private async Task<bool> ProduceAsync()
+        {
+            _answers ??= _connection!
+                .Route.Listener.Server.StreamAsync(method, _requests.Reader.ReadAllAsync(_ended.Token), _connection.Caller, _ended.Token)
+                .GetAsyncEnumerator(_ended.Token);
+            return await _answers.MoveNextAsync();
+        }
+
+        private async Task EndAsync()
+        {
+            await _ended.CancelAsync();
+            await _moving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (_answers is not null)
+                await _answers.DisposeAsync();
+            _ended.Dispose();
+        }
+    }
+}

@@ -1,0 +1,138 @@
+using Cpctl.KubeClient;
+using Cpctl.Simulation.Kernel;
+
+namespace Cpctl.Simulation.Networking;
+
+/// <summary>Sends HTTP requests to simulated servers.</summary>
+/// <param name="timeout">Stands for HttpClient.Timeout, which is a real timer.</param>
+internal sealed class SimulatedHandler(SimulatedProcess client, SocketsHttpHandler settings, TimeSpan timeout) : HttpMessageHandler
+{
+    /// <summary>Linux gives up on unacknowledged data after about this long.</summary>
+    private readonly ConnectionPool _pool = new(client, settings, TimeSpan.FromMinutes(15));
+
+    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        var url = request.RequestUri!;
+        var (host, port) = url.Host == "agent" ? ("localhost", SimulatedNetwork.AgentSocketPort) : (url.IdnHost, url.Port);
+        var name = url.Scheme is "https" or "wss" ? request.Headers.Host ?? host : null;
+        using var limit = new TimeoutToken(timeout, client.Time, cancellationToken);
+        try
+        {
+            return await ExchangeAsync(await _pool.GetAsync(host, port, name, limit.Token), request, limit.Token);
+        }
+        catch (OperationCanceledException) when (limit.Token.IsCancellationRequested)
+        {
+            // HTTP/1.1 can cancel a request only by closing its connection.
+            if (request.Version.Major < 2)
+                _pool.Forget(host, port);
+            cancellationToken.ThrowIfCancellationRequested();
+            throw ConnectionPool.TimedOut(timeout);
+        }
+        catch (IOException e)
+        {
+            throw new HttpRequestException(HttpRequestError.Unknown, "An error occurred while sending the request.", e);
+        }
+    }
+
+    private static async Task<HttpResponseMessage> ExchangeAsync(
+        Connection connection,
+        HttpRequestMessage request,
+        CancellationToken cancellationToken
+    )
+    {
+        var (process, server) = connection.Route.Listener;
+        var body = request.Content is null ? [] : await request.Content.ReadAsByteArrayAsync(cancellationToken);
+        var isWrite = request.Method != HttpMethod.Get;
+        var abandoned = CancellationTokenSource.CreateLinkedTokenSource(process.Gone);
+        var token = isWrite ? process.Gone : abandoned.Token;
+        var isStream = false;
+        try
+        {
+            var response = await connection.ExchangeAsync(
+                isWrite,
+                () => server.HandleAsync(request, body, connection.Caller, token),
+                cancellationToken
+            );
+            response.RequestMessage = request;
+            response.Headers.Date ??= process.Machine.Now;
+            if (response.Content is StreamContent content)
+            {
+                var stream = await content.ReadAsStreamAsync(cancellationToken);
+                response.Content = new StreamContent(new AnswerStream(stream, connection, abandoned));
+                foreach (var header in content.Headers)
+                    response.Content.Headers.TryAddWithoutValidation(header.Key, header.Value);
+                isStream = true;
+            }
+
+            return response;
+        }
+        finally
+        {
+            if (!isStream)
+                End(abandoned);
+        }
+    }
+
+    private static void End(CancellationTokenSource request)
+    {
+        if (!request.IsCancellationRequested)
+            request.Cancel();
+        request.Dispose();
+    }
+
+    /// <summary>The body of an answer that is read as it grows, such as a watch.</summary>
+    private sealed class AnswerStream(Stream source, Connection connection, CancellationTokenSource abandoned) : Stream
+    {
+        private readonly CancellationToken _abandoned = abandoned.Token;
+
+        public override bool CanRead => true;
+
+        public override bool CanSeek => false;
+
+        public override bool CanWrite => false;
+
+        public override long Length => throw new NotSupportedException();
+
+        public override long Position
+        {
+            get => throw new NotSupportedException();
+            set => throw new NotSupportedException();
+        }
+
+        public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            try
+            {
+                // Data that is already there has travelled with the data before it.
+                var read = source.ReadAsync(buffer, _abandoned).AsTask();
+                var isHere = read.IsCompletedSuccessfully && connection.Passes();
+                return await (isHere ? read : connection.ReceiveAsync(read, cancellationToken));
+            }
+            catch
+            {
+                End(abandoned);
+                throw;
+            }
+        }
+
+        public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
+            ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
+
+        public override int Read(byte[] buffer, int offset, int count) => source.Read(buffer, offset, count);
+
+        public override void Flush() { }
+
+        public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
+
+        public override void SetLength(long value) => throw new NotSupportedException();
+
+        public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
+
+        protected override void Dispose(bool disposing)
+        {
+            End(abandoned);
+            source.Dispose();
+            base.Dispose(disposing);
+        }
+    }
+}
