@@ -50,6 +50,5 @@ internal sealed class EtcdSettings(SimulatedProcess process, Container container
 
     private static string PathOf(Container container, string flag) => container.Resolve(container.Flag(flag)!);
 
-    private bool Trusts(EtcdSettings peer) =>
-        File.Exists(peer._peerFile) && Trust.Verifies(Trust.Read(peer._peerFile), _peerAuthorities, Machine.Now);
+    private bool Trusts(EtcdSettings peer) => Trust.Verifies(Trust.Read(peer._peerFile), _peerAuthorities, Machine.Now);
 }

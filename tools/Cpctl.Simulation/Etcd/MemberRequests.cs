@@ -102,10 +102,12 @@ internal static class MemberRequests
         if (cluster.Leader == member.Entry && target != member.Entry && target!.Running is { } running && cluster.CanLead(running))
             cluster.Elect(target);
 
+        if (cluster.Leader == target)
+            return new MoveLeaderResponse();
+
         // etcd waits for the transfer until the client gives up.
-        while (cluster.Leader != target)
-            await cluster.Next.WaitAsync(cancellationToken);
-        return new MoveLeaderResponse();
+        await cluster.World.DelayAsync(30, cancellationToken);
+        throw EtcdMember.Refusal(StatusCode.Unknown, "request timed out, leader transfer took too long");
     }
 
     private static MemberEntry Find(EtcdCluster cluster, ulong id) =>
