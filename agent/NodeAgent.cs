@@ -102,7 +102,7 @@ public static class NodeAgent
 
     private static async Task WatchMountsAsync(AgentOptions options, ILogger logger, CancellationToken cancellationToken)
     {
-        var watch = new DeletedMountWatch(options.Paths, () => File.ReadLines("/proc/self/mountinfo"));
+        var watch = new DeletedMountWatch(options.Paths, HostPlatform.Current.Mounts);
         AgentLog.MountReplaced(logger, await watch.RunAsync(options.Time, cancellationToken));
     }
 

@@ -28,7 +28,7 @@ internal static class AgentProcess
     public static async Task RunAsync(CliServices services, CancellationToken cancellationToken)
     {
         using var loggers = new LineLoggerFactory(services.Console.Error, services.Time);
-        using var trim = new MemoryTrimmer(services.Time);
+        using var trim = services.TrimMemory(services.Time);
         using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
         using var members = new EtcdClientPool(EtcdCredentialFiles.Agent(services.Paths));
         var podName = services.Host.Variable("CPCTL_POD_NAME");

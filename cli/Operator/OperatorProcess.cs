@@ -22,7 +22,7 @@ internal static partial class OperatorProcess
     public static async Task RunAsync(CliServices services, CancellationToken cancellationToken)
     {
         using var loggers = new LineLoggerFactory(services.Console.Error, services.Time);
-        using var trim = new MemoryTrimmer(services.Time);
+        using var trim = services.TrimMemory(services.Time);
         var logger = loggers.CreateLogger("operator");
         var identity = NodeIdentity.TryLoad(services.Paths)
             ?? throw new CpctlException(

@@ -14,6 +14,9 @@ internal sealed record CliServices(CliConsole Console, TimeProvider Time, IHost 
     /// <summary>Whether the command runs on a node after being forwarded from a workstation.</summary>
     public bool IsRemote { get; init; }
 
+    /// <summary>Starts returning the process's unused memory to the system, until the result is disposed.</summary>
+    public Func<TimeProvider, IDisposable?> TrimMemory { get; init; } = time => new MemoryTrimmer(time);
+
     /// <summary>Opens backups for a command that has no --kubeconfig option. It never uses ~/.kube/config.</summary>
     public BackupOpenDependencies Backups => BackupsOf(ClusterChoice.WithoutHome);
 
