@@ -69,6 +69,10 @@ public interface IHost
 
     /// <summary>Runs a program and returns the reason why it failed; null when it succeeds.</summary>
     Task<string?> ErrorAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken);
+
+    /// <summary>Runs a program and returns its exit code and output.</summary>
+    Task<ProgramRunResult> RunAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken) =>
+        ProgramRunResult.RunAsync(program, arguments, cancellationToken);
 }
 
 /// <summary>A process seen in /proc, with its argument vector.</summary>

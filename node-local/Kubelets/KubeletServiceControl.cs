@@ -29,7 +29,7 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
 
     /// <summary>Runs systemctl; replaced by tests.</summary>
     internal Func<IReadOnlyList<string>, CancellationToken, Task<ProgramRunResult>> Systemctl { get; init; } =
-        (arguments, token) => ProgramRunResult.RunAsync("systemctl", arguments, token);
+        (arguments, token) => host.RunAsync("systemctl", arguments, token);
 
     /// <summary>
     /// Stops a kubelet that its OS package has started, and deletes its CPU and memory manager state. Call it before writing cpctl's files:

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Simulation.Kernel;
 
 namespace Cpctl.Simulation.Networking;
@@ -35,7 +36,9 @@ internal sealed record Route(Machine From, IPAddress? Address, int Port, Listene
             return null;
 
         error = SocketError.ConnectionRefused;
-        port = to.Redirects.GetValueOrDefault(port, port);
+
+        // Only the API server's loopback connections to etcd are redirected. The node's address always leads to the member itself.
+        port = port == ComponentPorts.EtcdClients && address is not null ? port : to.Redirects.GetValueOrDefault(port, port);
         if (to.Ports.GetValueOrDefault(port) is not { } listener)
             return null;
         if (listener.Server is not Forwarder forwarder)
