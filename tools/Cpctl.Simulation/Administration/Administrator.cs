@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Simulation.Hosts;
 using Cpctl.Simulation.Kernel;
 using static System.FormattableString;
 
@@ -114,9 +115,13 @@ internal sealed class Administrator(World world)
 
     public Task<string> RebootAsync(Machine node) => CpctlAsync(node, "node", "reboot", node.Name, "--no-wait");
 
-    /// <summary>Lets a pool install all updates of its operating system, and retries those that have failed.</summary>
+    /// <summary>Publishes a new kernel for all members, and lets a pool install it. Updates that have failed are retried.</summary>
     public async Task<string> UpdateSystemsAsync(string pool = Installer.WorkerPool)
     {
+        var newest = Members.Max(member => (int?)member.Part<Packages>().Offered) ?? 0;
+        foreach (var member in Members)
+            member.Part<Packages>().Offered = newest + 1;
+
         var patch = new JsonObject
         {
             ["metadata"] = Nested("annotations", Nested("cpctl.dev/retry", Invariant($"{++_changes}"))),
