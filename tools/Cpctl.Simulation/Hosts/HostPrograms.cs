@@ -3,7 +3,6 @@ using Cpctl.Bootstrap.Repair;
 using Cpctl.Machines.Configuration;
 using Cpctl.Machines.Service;
 using Cpctl.NodeLocal;
-using Cpctl.NodeLocal.Kubelets;
 using Cpctl.Simulation.Kernel;
 using Cpctl.Simulation.Programs;
 
@@ -19,11 +18,7 @@ internal static class HostPrograms
             return 0;
 
         var services = CpctlProgram.Services(process, new ProcessLog(process));
-        var kubelet = new KubeletServiceControl(services.Host, services.Paths)
-        {
-            Systemctl = (arguments, token) => RunAsync(process, ["systemctl", .. arguments], token),
-        };
-        return (await new HostRepair(services, kubelet, process.Log).RunAsync(process.Stopping)).Count;
+        return (await new HostRepair(services, process.Log).RunAsync(process.Stopping)).Count;
     }
 
     public static async Task<int> HandOverAsync(SimulatedProcess process)
