@@ -69,13 +69,15 @@ public sealed class ArrowTests
     }
 
     [Fact]
-    public void ProductProjects_OpenTheirInternals_OnlyToTests()
+    public void ProductProjects_OpenTheirInternals_OnlyToTestsAndTheSimulation()
     {
         var friends = Product.ProductProjects.SelectMany(file =>
             XDocument.Load(file).Descendants("InternalsVisibleTo").Select(friend => (string?)friend.Attribute("Include"))
         );
 
-        Assert.All(friends, friend => Assert.EndsWith(".Tests", friend, StringComparison.Ordinal));
+        Assert.All(friends.Where(friend => friend != "Cpctl.Simulation"), friend =>
+            Assert.EndsWith(".Tests", friend, StringComparison.Ordinal)
+        );
     }
 
     [Fact]

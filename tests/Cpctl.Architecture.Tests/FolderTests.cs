@@ -9,7 +9,11 @@ namespace Cpctl.Architecture.Tests;
 [Trait("Category", "Unit")]
 public sealed partial class FolderTests
 {
-    public static TheoryData<string> Projects => [.. Product.ProductProjects.Select(file => Path.GetRelativePath(Product.Root, file))];
+    public static TheoryData<string> Projects =>
+        [
+            .. Product.ProductProjects.Select(file => Path.GetRelativePath(Product.Root, file)),
+            "tools/Cpctl.Simulation/Cpctl.Simulation.csproj",
+        ];
 
     [Theory]
     [MemberData(nameof(Projects))]

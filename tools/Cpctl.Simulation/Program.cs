@@ -1,0 +1,110 @@
+using System.CommandLine;
+using System.Diagnostics;
+using System.Globalization;
+using Cpctl.Simulation.Scenarios;
+
+var seed = new Option<int?>("--seed") { Description = "Run this seed; with --faults, begin with it. The default is 1." };
+var seeds = new Option<string>("--seeds") { Description = "Run the seeds from A to B.", HelpName = "A-B" };
+var faults = new Option<int?>("--faults") { Description = "Run one seed after the other, until this many faults have happened." };
+var file = new Option<FileInfo>("--story") { Description = "Replay the story in this file." }.AcceptExistingOnly();
+var keepGoing = new Option<bool>("--keep-going") { Description = "Continue with the next seed after a failure." };
+var log = new Option<bool>("--log") { Description = "Print everything that processes and models say." };
+var shrink = new Option<bool>("--shrink") { Description = "After a failure, find the fewest events that break the same rule." };
+var shrinkRuns = new Option<int>("--shrink-runs") { Description = "The most runs for --shrink.", DefaultValueFactory = _ => 100 };
+var installOnly = new Option<bool>("--install-only") { Description = "Only install the seed's cluster." };
+var idle = new Option<double?>("--idle") { Description = "Install the seed's cluster, and leave it alone.", HelpName = "SECONDS" };
+var root = new RootCommand("Runs the real agents and operators on simulated machines, through faults that a seed draws.")
+{
+    seed,
+    seeds,
+    faults,
+    file,
+    keepGoing,
+    log,
+    shrink,
+    shrinkRuns,
+    installOnly,
+    idle,
+};
+root.Validators.Add(given =>
+{
+    if (new Option[] { seed, seeds, file }.Count(option => given.GetResult(option) is not null) > 1)
+        given.AddError("Give only one of --seed, --seeds and --story.");
+    if (given.GetResult(faults) is not null && (given.GetResult(idle) is not null || given.GetValue(installOnly)))
+        given.AddError("--faults is never reached with --idle or --install-only.");
+});
+root.SetAction(Run);
+
+// The scheduler must be called from outside the thread pool, so nothing here is asynchronous.
+try
+{
+    return root.Parse(args).Invoke(new InvocationConfiguration { EnableDefaultExceptionHandler = false });
+}
+catch (Exception e) when (e is FormatException or OverflowException)
+{
+    Console.Error.WriteLine($"error: {e.Message}");
+    return 1;
+}
+
+int Run(ParseResult given)
+{
+    var (stories, failures, happened, simulated, total) = (0, 0, 0, TimeSpan.Zero, Stopwatch.StartNew());
+    foreach (var story in Stories(given))
+    {
+        var watch = Stopwatch.StartNew();
+        var seconds = given.GetValue(idle) ?? (given.GetValue(installOnly) ? (double?)0 : null);
+        var result = StoryRun.Play(story, given.GetValue(log) ? Console.Out : null, seconds);
+        (stories, happened, simulated) = (stories + 1, happened + result.Faults, simulated + result.Simulated);
+        var verdict = result.Violation is { } broken ? $"FAILED: {broken.Rule}" : $"ok: {result.Ending}";
+        var figures = Figures(result.Faults, result.Simulated, watch);
+        Console.WriteLine($"seed {story.Seed}: {story.Nodes}, {figures}, fingerprint {result.Fingerprint:x16}, {verdict}");
+        if (result.Violation is { } violation)
+        {
+            failures++;
+            Explain(story, result);
+            if (violation.Rule == StoryRun.Stuck)
+                break;
+            if (given.GetValue(shrink) && seconds is null)
+            {
+                var shrunk = Shrinker.Shrink(story, result, given.GetValue(shrinkRuns), Console.Error);
+                Explain(shrunk.Story, shrunk.Result);
+            }
+        }
+
+        if ((failures > 0 && !given.GetValue(keepGoing)) || happened >= given.GetValue(faults))
+            break;
+    }
+
+    Console.WriteLine($"total: {stories} stories, {failures} failed, {Figures(happened, simulated, total)}");
+    return failures == 0 ? 0 : 1;
+}
+
+IEnumerable<Story> Stories(ParseResult given)
+{
+    if (given.GetValue(file) is { } replayed)
+        return [Story.Parse(File.ReadAllText(replayed.FullName))];
+
+    var first = given.GetValue(seed) ?? 1;
+    var last = given.GetValue(faults) is null ? first : int.MaxValue - 1;
+    if (given.GetValue(seeds) is { } range)
+    {
+        (first, last) = range.Split('-') is [var low, var high] && Number(low) <= Number(high)
+            ? (Number(low), Number(high))
+            : throw new FormatException($"--seeds needs a range such as 1-20, not {range}");
+    }
+
+    return Enumerable.Range(first, last - first + 1).Select(number => new StoryDraw(number).Draw());
+}
+
+static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
+
+static string Figures(int count, TimeSpan simulated, Stopwatch watch) =>
+    $"{count} faults, {simulated.TotalSeconds:0} s in {watch.Elapsed.TotalSeconds:0.0} s ({simulated / watch.Elapsed:0} x)";
+
+// What is printed here can be saved as it is, and read by --story.
+static void Explain(Story story, RunResult result)
+{
+    var (at, rule, what) = result.Violation!;
+    var text = $"# Seed {story.Seed} breaks the rule \"{rule}\" at {at.TotalSeconds:0.0} s of the log:\n{what}";
+    Console.WriteLine($"\n{text.ReplaceLineEndings("\n# ")}\n{story}\n");
+}

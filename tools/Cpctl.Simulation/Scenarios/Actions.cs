@@ -1,0 +1,67 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Simulation.Administration;
+using Cpctl.Simulation.Kernel;
+
+namespace Cpctl.Simulation.Scenarios;
+
+/// <summary>Lets the administrator do a story's actions.</summary>
+internal sealed class Actions(Truth truth, Administrator administrator, ProofRule proof)
+{
+    private const int MostControlPlanes = 5;
+
+    /// <summary>The actions that are drawn only to follow another.</summary>
+    public static IReadOnlyList<string> Sequels { get; } = ["take-back", "resume", "commit-trial", "undo-trial"];
+
+    public static IReadOnlyList<string> Kinds { get; } =
+    [
+        "set-good",
+        "set-fatal",
+        "undo-rollout",
+        "pause",
+        "retry",
+        "upgrade",
+        "rotate",
+        "join",
+        "remove",
+        "promote",
+        "demote",
+        "reboot",
+        "update-systems",
+        .. Sequels,
+    ];
+
+    public async Task DoAsync(StoryEvent action, Machine machine)
+    {
+        var controlPlanes = truth.WithRole(NodeRoles.ControlPlane).ToList();
+        var (hasRoom, isLast) = (controlPlanes.Count < MostControlPlanes, controlPlanes.TrueForAll(one => one == machine));
+        truth.World.Say("story", action.ToString());
+        var doing = action.Kind switch
+        {
+            "set-good" => administrator.SetGoodAsync(action.What),
+            "set-fatal" => administrator.SetFatalAsync(action.What),
+            "take-back" => administrator.TakeBackFatalAsync(),
+            "undo-rollout" => administrator.UndoRolloutAsync(machine),
+            "pause" => administrator.PauseRolloutAsync(),
+            "resume" => administrator.ResumeRolloutAsync(),
+            "retry" => RetryAsync(),
+            "upgrade" => administrator.UpgradeAsync(Enum.Parse<UpgradeKind>(action.What, ignoreCase: true)),
+            "commit-trial" => administrator.CommitTrialAsync(),
+            "undo-trial" => administrator.UndoTrialAsync(),
+            "rotate" => administrator.RotateAsync(action.What),
+            "join" => administrator.JoinAsync(isWorker: action.What == "worker" || !hasRoom),
+            "remove" when !isLast => administrator.RemoveAsync(machine, evict: action.What == "evict"),
+            "promote" when hasRoom => administrator.PromoteAsync(machine),
+            "demote" when !isLast => administrator.DemoteAsync(machine),
+            "reboot" => administrator.RebootAsync(machine),
+            "update-systems" => administrator.UpdateSystemsAsync(),
+            _ => Task.FromResult($"leaves {action.Kind} out"),
+        };
+        truth.World.Say("administrator", await doing);
+    }
+
+    private Task<string> RetryAsync()
+    {
+        proof.AllowRetry();
+        return administrator.RetryRolloutAsync();
+    }
+}

@@ -1,0 +1,84 @@
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.NodeLocal;
+using Cpctl.Simulation.Kernel;
+using Cpctl.StaticPods.Rendering;
+using Cpctl.StaticPods.RevisionStorage;
+
+namespace Cpctl.Simulation.Scenarios;
+
+/// <summary>A fatal change reaches one node only, and a node calls a revision good only if it has run it and it can work.</summary>
+internal sealed class ProofRule(Truth truth)
+{
+    /// <summary>The node that got a fatal flag first. Each revision has its own canary, as cpctl can't know which flag is fatal.</summary>
+    private readonly Dictionary<(string Flag, long? Revision), Machine> _canaries = [];
+    private readonly Dictionary<Machine, long?> _lastGood = [];
+    private readonly HashSet<(Machine Machine, string Pod)> _started = [];
+
+    /// <summary>The workers of the installation. One that joins or is demoted takes the spec's settings even if they have failed.</summary>
+    private HashSet<Machine>? _steadyWorkers;
+    private bool _wasRetried;
+
+    /// <summary>After a retry, another node may take the place of a canary that has left.</summary>
+    public void AllowRetry() => _wasRetried = true;
+
+    public void Started(Machine machine, Container container)
+    {
+        _started.Add((machine, container.Pod));
+        Reached(machine, container.FatalFlag);
+    }
+
+    public void Check()
+    {
+        _steadyWorkers ??= [.. truth.WithRole(NodeRoles.Worker)];
+        _steadyWorkers.IntersectWith(truth.WithRole(NodeRoles.Worker));
+        foreach (var machine in truth.World.Machines.Where(one => one.IsOn))
+        {
+            var good = AgentState.Load(machine.Paths).LastGood;
+            if (good is { } number && good != _lastGood.GetValueOrDefault(machine) && Objection(machine, number) is { } objection)
+                truth.World.Violate("unproved revision", $"revision {number} is the last good one on {machine}, but {objection}");
+            _lastGood[machine] = good;
+
+            // The kubelet is no container. It starts with the flags of this file.
+            var file = machine.Paths.KubeletEnvironmentFile;
+            var flags = File.Exists(file) ? File.ReadAllText(file).Split(' ', '"') : [];
+            Reached(machine, Array.Find(flags, IsFatal));
+        }
+    }
+
+    private static bool IsFatal(string text) => text.Contains($"={Container.Fatal}-", StringComparison.Ordinal);
+
+    private bool HasControlPlane(Machine machine) =>
+        truth.WithRole(NodeRoles.ControlPlane).Contains(machine) && NodeIdentity.TryLoad(machine.Paths)?.Role == NodeRole.ControlPlane;
+
+    private void Reached(Machine machine, string? flag)
+    {
+        if (flag is not null && _steadyWorkers?.Contains(machine) == true)
+            truth.World.Violate("fatal change", $"{flag} has reached the worker {machine} without a proof");
+        if (flag is null || !HasControlPlane(machine))
+            return;
+
+        var state = AgentState.Load(machine.Paths);
+        if (!_canaries.TryGetValue((flag, state.Desired), out var first) || (_wasRetried && !HasControlPlane(first)))
+            _canaries[(flag, state.Desired)] = machine;
+        else if (first != machine)
+            truth.World.Violate("fatal change", $"{flag} of revision {state.Desired} was started on {first}, and then on {machine}");
+    }
+
+    private string? Objection(Machine machine, long number)
+    {
+        if (new RevisionsOnDisk(machine.Paths).TryRead(number) is not { } revision)
+            return null;
+
+        var files = revision.Content.Files;
+        if (files.FirstOrDefault(file => IsFatal(file.Text)) is { } fatal)
+            return $"{fatal.Path} has a fatal flag";
+
+        var pods = files
+            .Where(file => file.IsManifest)
+            .Select(file => StaticPod.Of(file.Component)?.PodName(revision.ComponentRevisions[file.Component]));
+        return pods.FirstOrDefault(pod => pod is not null && !_started.Contains((machine, pod))) is { } unknown && HasControlPlane(machine)
+            ? $"its pod {unknown} has never started there"
+            : null;
+    }
+}

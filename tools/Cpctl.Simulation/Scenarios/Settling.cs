@@ -1,0 +1,181 @@
+using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
+using Cpctl.Pki.Rotation;
+using Cpctl.Simulation.Administration;
+using Cpctl.Simulation.Kubernetes;
+
+namespace Cpctl.Simulation.Scenarios;
+
+/// <summary>
+/// When the faults have stopped, the cluster reaches its spec, and then writes only leases and heartbeats. It may stop short of the spec
+/// only for an obstacle that the manual names, and the status must then give a reason.
+/// </summary>
+internal sealed class Settling(Truth truth, Faults faults, Administrator administrator)
+{
+    private const int MostRemedies = 8;
+    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(150);
+    private static readonly TimeSpan BetweenRemedies = TimeSpan.FromSeconds(60);
+
+    /// <summary>Longer than the kubelet's back-off, an overdue grant and a trial.</summary>
+    private static readonly TimeSpan LongestStandstill = TimeSpan.FromMinutes(20);
+
+    /// <summary>Enough for an eviction, which rotates every key.</summary>
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(90);
+
+    /// <summary>The kinds with heartbeats. Other changes of cpctl's own show in <see cref="Progress"/>.</summary>
+    private static readonly string[] Beating = ["leases", ResourceTypes.ControlPlanes.Plural, ResourceTypes.ControlPlaneNodes.Plural];
+
+    private static readonly string[] Explaining =
+    [
+        ConditionTypes.Ready,
+        ConditionTypes.Degraded,
+        ConditionTypes.Progressing,
+        ConditionTypes.DataPlaneReady,
+        ConditionTypes.RolloutsComplete,
+    ];
+
+    private ControlPlaneStatus Status => truth.ControlPlane.Status ?? new();
+
+    private IEnumerable<Condition> Complaints =>
+        Status.Conditions.Where(one =>
+            Explaining.Contains(one.Type, StringComparer.Ordinal) && one.Reason is not (ConditionReasons.AsExpected or null)
+        );
+
+    private bool IsCurrent =>
+        Status.ObservedGeneration == truth.ControlPlane.Metadata.Generation
+        && truth.World.Clock.GetUtcNow() - Status.RenewedAt < TimeSpan.FromSeconds(30);
+
+    private bool SaysWhy =>
+        IsCurrent
+        && (
+            Complaints.Any(one => one.Reason != ConditionReasons.Starting)
+            || Status is { Gate.Waiting.Count: > 0 } or { Rotation.Waiting: not null } or { Etcd.Pending: not null }
+        );
+
+    /// <summary>Changes with each step of the cluster's work, but not with heartbeats.</summary>
+    private string Progress =>
+        string.Join(
+            ' ',
+            truth
+                .Nodes.Select(one => $"{one.Machine}:{one.Node.Metadata.Generation}:{one.Node.Status?.CurrentRevision}")
+                .Concat(Complaints.Select(one => $"{one.Type}:{one.Reason}"))
+                .Append($"generation:{truth.ControlPlane.Metadata.Generation} rotation:{Status.Rotation?.Name}:{Status.Rotation?.Step}")
+        );
+
+    /// <returns>How the cluster has ended up, if it broke no rule.</returns>
+    public async Task<string> RunAsync(CancellationToken cancellationToken)
+    {
+        if (!faults.MajoritySurvives())
+            return "a majority is lost for good";
+
+        await administrator.RepairAsync();
+        var writes = truth.World.Part<ApiRequests>().Writes;
+        var (began, moved, calm, remedied, remedies, progress, read) = (truth.Now, truth.Now, truth.Now, truth.Now, 0, "", writes.Count);
+        var lastWrite = "";
+        while (true)
+        {
+            await truth.World.DelayAsync(5, cancellationToken);
+            var missing = Missing().FirstOrDefault();
+            var obstacle = missing is null ? null : Obstacle();
+            var isSettled = missing is null || (obstacle is not null && SaysWhy);
+            if (Progress is var now && now != progress)
+                (progress, moved, calm, lastWrite) = (now, truth.Now, truth.Now, $"a change to {now}");
+
+            // Work that waits for an obstacle may repeat its Events.
+            foreach (var write in writes.Skip(read).Where(one => !Beating.Contains(one.Plural, StringComparer.Ordinal)))
+            {
+                if (!write.User.StartsWith("system:node:", StringComparison.Ordinal) && (obstacle is null || write.Plural != "events"))
+                    (calm, lastWrite) = (write.At, $"{write.User}: {write.Verb} {write.Plural} {write.Name}");
+            }
+
+            (read, calm) = (writes.Count, isSettled ? calm : truth.Now);
+            if (truth.Now - calm >= Quiet)
+                return obstacle ?? "the spec is reached";
+            if (!faults.MajoritySurvives())
+                return "a majority is lost for good";
+
+            if (truth.Now - moved > LongestStandstill || truth.Now - began > Limit)
+            {
+                var status = string.Concat(Complaints.Select(one => $"\n  {one.Type}={one.Status} {one.Reason}: {one.Message}"));
+                var rule = isSettled ? "never quiet" : obstacle is null ? "spec not reached" : "no reason given";
+                truth.World.Violate(rule, (isSettled ? $"the last write was {lastWrite}" : missing) + status);
+                return "";
+            }
+
+            if (missing is not null && remedies < MostRemedies && truth.Now - remedied >= BetweenRemedies && Remedy() is { } remedy)
+            {
+                truth.World.Say("administrator", await remedy);
+                (remedied, remedies) = (truth.Now, remedies + 1);
+            }
+        }
+    }
+
+    /// <summary>Returns what still separates the cluster from its spec.</summary>
+    private IEnumerable<string> Missing()
+    {
+        if (!IsCurrent)
+            yield return "no operator keeps the status current";
+        if (Complaints.FirstOrDefault(one => one.Type != ConditionTypes.DataPlaneReady) is { } complaint)
+            yield return $"{complaint.Type} is {complaint.Status}";
+        if (Status.Rotation is { Step: not (RotationSteps.Complete or RotationSteps.Refused) } rotation)
+            yield return $"the rotation of {rotation.Name} is at {rotation.Step}: {rotation.Waiting}";
+        if (truth.Grant is { } grant)
+            yield return $"{grant.Node} holds the grant for {grant.Reason}";
+        if (truth.EtcdCluster.Members.Count != truth.WithRole(NodeRoles.ControlPlane).Count())
+            yield return "etcd's members are not the control-plane nodes";
+
+        var version = truth.ControlPlane.Spec.Version.TrimStart('v');
+        foreach (var (machine, node) in truth.Nodes)
+        {
+            var isWorker = node.Spec.Role == NodeRoles.Worker;
+            if (isWorker && faults.Dead.Contains(machine))
+                continue;
+
+            if (node.Spec is not { Leave: not true, DesiredRole: null, Reboot: null })
+                yield return $"{machine} is still to leave, change its role or reboot";
+            if (isWorker)
+            {
+                if (!Truth.Running(machine, ComponentNames.Agent).Any())
+                    yield return $"{machine} has no agent";
+                continue;
+            }
+
+            foreach (var defect in truth.Defects(machine))
+                yield return defect;
+            if (AgentState.Load(machine.Paths).LastGood != Status.LatestRevision)
+                yield return $"{machine} has not committed revision {Status.LatestRevision}";
+            if (Truth.Running(machine, ComponentNames.ApiServer).Any(one => one.Container.Version != version))
+                yield return $"{machine} runs an API server that is not {version}";
+        }
+    }
+
+    private string? Obstacle() =>
+        truth.Nodes.Any(one => faults.Dead.Contains(one.Machine)) ? "a node stays dead"
+        : truth.EtcdCluster.Voters.Count() == 2 ? "two voters have none to spare"
+        : truth.Says(ConditionTypes.SpecValid, ConditionStatus.False) ? "the spec is invalid"
+        : Complaints.Any(one => one.Reason == ConditionReasons.ApprovalNeeded) ? "an upgrade needs approval"
+        : Status.Upgrade?.Trial is { IsOpen: false, IsCommitted: false } undone && undone.Version == truth.ControlPlane.Spec.Version
+            ? "the spec names the version of an undone trial"
+        : null;
+
+    /// <summary>Begins what the manual tells an administrator to do, if anything: faults make good changes fail, and joins.</summary>
+    private Task<string>? Remedy()
+    {
+        var halfJoined = truth.Nodes.FirstOrDefault(one =>
+            one.Node.Spec is { Leave: not true, DesiredRole: null }
+            && one.Machine.IsOn
+            && AgentState.Load(one.Machine.Paths).LastGood is null
+            && !Truth.Running(one.Machine, ComponentNames.Agent).Any()
+        );
+        if (halfJoined.Machine is { } machine)
+            return administrator.RemoveAsync(machine);
+
+        var reasons = Complaints.Select(one => one.Reason).ToList();
+        return reasons.Contains(ConditionReasons.RevisionFailed) || reasons.Contains(ConditionReasons.ChangeFailed)
+                ? administrator.RetryRolloutAsync()
+            : reasons.Contains(ConditionReasons.PoolNotApplied) ? administrator.UpdateSystemsAsync()
+            : null;
+    }
+}

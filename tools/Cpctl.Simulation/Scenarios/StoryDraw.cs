@@ -1,0 +1,119 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Simulation.Administration;
+
+namespace Cpctl.Simulation.Scenarios;
+
+/// <summary>
+/// Draws the story of a seed. Each seed enables only some kinds of events, victims and moments (swarm testing), because with all of them
+/// at once some hide others: a cluster that is always partitioned never gets far into a rotation.
+/// </summary>
+internal sealed class StoryDraw(int seed)
+{
+    private static readonly string[] Programs =
+    [
+        ComponentNames.Agent,
+        ComponentNames.Operator,
+        ComponentNames.Etcd,
+        ComponentNames.ApiServer,
+        ComponentNames.Kubelet,
+    ];
+
+    // Generators of neighbouring seeds begin with related numbers, so the seed is scrambled.
+    private readonly Random _random = new((int)(unchecked((ulong)seed * (ulong)seed * 0x9E3779B97F4A7C15) >> 33));
+
+    public Story Draw()
+    {
+        var controlPlanes = OneOf(1, 3, 3, 3, 3, 3, 3, 3, 5, 5);
+        var shape = new ClusterShape(controlPlanes, OneOf(0, 0, 1, 1, 2), controlPlanes > 1 ? OneOf(0, 0, 1) : 0, OneOf(true, true, false));
+        var seconds = _random.Next(600, 901);
+        List<StoryEvent> events = [];
+
+        // Work must be under way for faults to meet it, so the first action comes early.
+        string[] actions = [.. Some(Actions.Kinds.Except(Actions.Sequels, StringComparer.Ordinal), 0.35), "set-good"];
+        for (var count = _random.Next(3, 9); count > 0; count--)
+            events.AddRange(DrawAction(OneOf(actions), Between(0, events.Count == 0 ? 20 : seconds * 0.8)));
+
+        var (faults, programs) = (Some(Faults.Kinds.Except(Faults.Losses, StringComparer.Ordinal), 0.5), Some(Programs, 0.6));
+        var (moments, aimed) = (Some(Aim.Moments, 0.6), OneOf(0, 0.2, 0.5));
+        for (var count = _random.Next(25, 61); count > 0; count--)
+        {
+            var after = _random.NextDouble() < aimed ? OneOf(moments) : "";
+            events.Add(DrawFault(OneOf(faults), Between(0, seconds), after, OneOf(programs)));
+        }
+
+        var deadReturn = _random.Next(3) > 0;
+        var deaths = deadReturn ? OneOf(0, 0, 0, 1) : OneOf(1, 1, 2);
+        foreach (var kind in Enumerable.Repeat("death", deaths).Concat(Enumerable.Repeat("data-loss", OneOf(0, 0, 0, 1, 2))))
+            events.Add(DrawFault(kind, Between(0, seconds), OneOf("", OneOf(moments)), ""));
+
+        return new(seed, shape, seconds, deadReturn, [.. events.Where(one => one.At <= seconds).OrderBy(one => one.At)]);
+    }
+
+    private IEnumerable<StoryEvent> DrawAction(string kind, double at)
+    {
+        var action = new StoryEvent(at, kind);
+        action = kind switch
+        {
+            "set-good" or "set-fatal" => action with { What = OneOf<string>([.. Administrator.Components, "etcd"]) },
+            "upgrade" => action with { What = OneOf(Enum.GetNames<UpgradeKind>()) },
+            "rotate" => action with { What = OneOf<string>([.. Administrator.Keys]) },
+            "join" => action with { What = OneOf("control-plane", "worker") },
+            "remove" => action with { What = OneOf("", "", "", "evict"), On = OneOf("node", "gate", "dead"), Pick = _random.Next(6) },
+            "promote" => action with { On = "worker", Pick = _random.Next(6) },
+            "demote" or "undo-rollout" => action with { On = OneOf("control-plane", "leader", "gate"), Pick = _random.Next(6) },
+            "reboot" => action with { On = OneOf("control-plane", "leader", "node"), Pick = _random.Next(6) },
+            _ => action,
+        };
+        yield return action;
+
+        var sequel = (kind, action.What) switch
+        {
+            ("set-fatal", _) => OneOf("take-back", "take-back", "retry", ""),
+            ("pause", _) => "resume",
+            ("upgrade", nameof(UpgradeKind.Trial)) => OneOf("commit-trial", "undo-trial", ""),
+            _ => "",
+        };
+        if (sequel.Length > 0)
+            yield return new(Between(at + 5, at + 240), sequel);
+    }
+
+    private StoryEvent DrawFault(string kind, double at, string after, string program)
+    {
+        var fault = new StoryEvent(at, kind)
+        {
+            On =
+                after.Length > 0
+                    ? OneOf("same", "same", "other", "operator")
+                    : OneOf("control-plane", "control-plane", "node", "leader", "operator", "gate", "address"),
+            Pick = _random.Next(6),
+            After = after,
+            For = _random.Next(6) > 0 ? Between(1, 20) : Between(20, 150),
+        };
+        return kind switch
+        {
+            "kill" => fault with { What = program, For = 0 },
+            "crash" => fault with { What = OneOf(Programs[0], Programs[1], program), For = 60, Amount = _random.Next(1, OneOf(5, 30)) },
+            "cut-link" or "split" => fault with { Amount = _random.Next(1, 64) },
+            "watch-lag" => fault with { Amount = Between(0.5, 15) },
+            "lost-answers" => fault with { Amount = _random.Next(1, 5) },
+            "slow-network" => fault with { Amount = OneOf(0.05, 0.2, 0.5) },
+
+            // The clocks of two machines stay within the two hours that certificates tolerate.
+            "wrong-clock" => fault with { Amount = OneOf(-3000, -90, -5, 5, 90, 3000) },
+            "missed-watches" or "death" or "data-loss" => fault with { For = 0 },
+            _ => fault,
+        };
+    }
+
+    private T OneOf<T>(params T[] choices) => choices[_random.Next(choices.Length)];
+
+    private double Between(double least, double most) => Math.Round(least + (_random.NextDouble() * (most - least)), 1);
+
+    /// <summary>Returns a subset that is not empty.</summary>
+    private string[] Some(IEnumerable<string> all, double share)
+    {
+        string[] choices = [.. all];
+        var certain = OneOf(choices);
+        return [.. choices.Where(choice => _random.NextDouble() < share || choice == certain)];
+    }
+}

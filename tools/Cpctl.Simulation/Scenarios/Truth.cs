@@ -1,0 +1,76 @@
+using System.Net;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Membership;
+using Cpctl.Simulation.Administration;
+using Cpctl.Simulation.Etcd;
+using Cpctl.Simulation.Hosts;
+using Cpctl.Simulation.Kernel;
+using Cpctl.Simulation.Kubernetes;
+
+namespace Cpctl.Simulation.Scenarios;
+
+/// <summary>What is so in an installed world, read from the models without network or delay.</summary>
+internal sealed class Truth(World world)
+{
+    private static readonly IPAddress VirtualIP = IPAddress.Parse(Installer.VirtualIP);
+
+    private readonly ConditionalWeakTable<JsonObject, object> _parsed = [];
+
+    public World World => world;
+
+    public TimeSpan Now => world.Clock.Elapsed;
+
+    public EtcdCluster EtcdCluster => world.Part<EtcdClusters>().All[0];
+
+    public ControlPlane ControlPlane =>
+        Objects.Get(ResourceTypes.ControlPlanes.Plural, null, ControlPlane.OnlyName) is { } item
+            ? (ControlPlane)_parsed.GetValue(item, one => one.Deserialize(ApiJson.Default.ControlPlane)!)
+            : new();
+
+    /// <summary>The machines that have a ControlPlaneNode, by name.</summary>
+    public IEnumerable<(Machine Machine, ControlPlaneNode Node)> Nodes =>
+        from item in Objects.List(ResourceTypes.ControlPlaneNodes.Plural)
+        let node = (ControlPlaneNode)_parsed.GetValue(item, one => one.Deserialize(ApiJson.Default.ControlPlaneNode)!)
+        join machine in world.Machines on node.Metadata.Name equals machine.Name
+        select (machine, node);
+
+    public IEnumerable<Machine> AddressHolders => world.Machines.Where(machine => machine.Has(VirtualIP));
+
+    /// <summary>The operation that holds the gate.</summary>
+    public DisruptionRequest? Grant =>
+        EtcdCluster.Store.Get(EtcdGateStore.Key) is { Value.Length: > 0 } stored
+            ? JsonSerializer.Deserialize(stored.Value, DisruptionGateJson.Default.DisruptionGateRecord)?.Holder?.Claim
+            : null;
+
+    private ApiObjects Objects => new(EtcdCluster.Store, world.Clock);
+
+    /// <summary>The containers of one of <see cref="ComponentNames"/>.</summary>
+    public static IEnumerable<(Container Container, SimulatedProcess Process)> Running(Machine machine, string component) =>
+        machine.Part<Runtime>().Running.Where(one => one.Container.Pod.StartsWith(component, StringComparison.Ordinal));
+
+    public static IEnumerable<ApiServer> ApiServers(Machine machine) =>
+        machine.Ports.Values.Select(port => port.Server).OfType<ApiServer>();
+
+    public static bool HasReadyApi(Machine machine) => ApiServers(machine).Any(server => server.IsReady);
+
+    public IEnumerable<Machine> WithRole(string role) => Nodes.Where(one => one.Node.Spec.Role == role).Select(one => one.Machine);
+
+    public Condition? ConditionOf(string type) => ControlPlane.Status?.Conditions.FirstOrDefault(condition => condition.Type == type);
+
+    public bool Says(string type, string status) => ConditionOf(type)?.Status == status;
+
+    /// <summary>Returns what does not work on a control-plane node.</summary>
+    public IEnumerable<string> Defects(Machine machine)
+    {
+        if (!EtcdCluster.Voters.Any(voter => voter.Machine == machine && voter.Running is { Serves: true }))
+            yield return $"{machine} has no etcd voter that serves";
+        if (!HasReadyApi(machine))
+            yield return $"{machine} has no ready API server";
+        if (!Running(machine, ComponentNames.Agent).Any())
+            yield return $"{machine} has no agent";
+    }
+}
