@@ -4,10 +4,10 @@ using System.Net.Sockets;
 
 namespace Cpctl.KubeClient;
 
-/// <summary>Opens a process's outgoing connections. This class uses the machine's network; a simulation derives its own.</summary>
-public class Network
+/// <summary>Opens a process's outgoing connections. The default is the machine's network; a simulation derives its own.</summary>
+public abstract class Network
 {
-    private static readonly Network Real = new();
+    private static readonly Network Real = new OfMachine();
     private static readonly AsyncLocal<Network?> Ambient = new();
 
     /// <summary>The network of the calling async flow.</summary>
@@ -19,6 +19,9 @@ public class Network
 
     /// <summary>The clock of connections: of their timeouts, their gRPC deadlines and the validity of certificates.</summary>
     public virtual TimeProvider Time => TimeProvider.System;
+
+    /// <summary>Finds a certificate or key that a kubeconfig names by its absolute path.</summary>
+    public virtual string CredentialFile(string path) => path;
 
     /// <summary>Returns the handler that sends requests with the settings of <paramref name="handler"/>, and owns it.</summary>
     public virtual HttpMessageHandler Handler(HttpMessageHandler handler) => handler;
@@ -68,4 +71,6 @@ public class Network
         using var socket = new Socket(target.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
         await socket.SendToAsync(ReadOnlyMemory<byte>.Empty, target, cancellationToken);
     }
+
+    private sealed class OfMachine : Network;
 }

@@ -6,11 +6,11 @@ using Grpc.Net.Client;
 namespace Cpctl.NodeLocal;
 
 /// <summary>
-/// A process's access to its machine's addresses, durable writes and gRPC. This class uses the real machine; a simulation derives its own.
+/// A process's access to its machine's addresses, durable writes and gRPC. The default is the real machine; a simulation derives its own.
 /// </summary>
-public class HostPlatform
+public abstract class HostPlatform
 {
-    private static readonly HostPlatform Real = new();
+    private static readonly HostPlatform Real = new OfMachine();
     private static readonly AsyncLocal<HostPlatform?> Ambient = new();
 
     /// <summary>The platform of the calling async flow.</summary>
@@ -56,4 +56,6 @@ public class HostPlatform
 
     /// <summary>Creates a gRPC channel, which connects at its first call. It is <see cref="IDisposable"/>.</summary>
     public virtual ChannelBase Channel(Uri address, GrpcChannelOptions options) => GrpcChannel.ForAddress(address, options);
+
+    private sealed class OfMachine : HostPlatform;
 }

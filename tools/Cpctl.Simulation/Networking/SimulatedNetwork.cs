@@ -33,6 +33,9 @@ internal sealed class SimulatedNetwork(SimulatedProcess process) : Network
 
     public static ExecutionContext? ContextOf(SimulatedProcess process) => Contexts.TryGetValue(process, out var context) ? context : null;
 
+    public override string CredentialFile(string path) =>
+        path.StartsWith(process.World.Root, StringComparison.Ordinal) ? path : process.Paths.At(path.TrimStart('/'));
+
     public override HttpMessageHandler Handler(HttpMessageHandler handler) => Replace(handler, Timeout.InfiniteTimeSpan);
 
     public override HttpClient Client(HttpMessageHandler handler, TimeSpan? timeout = null) =>
