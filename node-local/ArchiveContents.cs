@@ -39,7 +39,7 @@ public sealed class ArchiveContents(NodePaths paths)
         var removing = entry.Path + RemovingSuffix;
         if (LibC.Rename(entry.Path, removing) is not 0 and var error)
             throw new IOException($"cannot remove {entry.Path}: {new Win32Exception(error).Message}");
-        LibC.SyncDirectory(directory);
+        HostPlatform.Current.SyncDirectory(directory);
         FileTreeRemoval.Remove(removing);
     }
 

@@ -37,7 +37,7 @@ public sealed class Journal : IDisposable
         var isNew = !File.Exists(path);
         _stream = Open(path, FileMode.OpenOrCreate);
         if (isNew)
-            LibC.SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
+            HostPlatform.Current.SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
 
     /// <summary>The number of unreadable lines found on opening, half-written because of a power loss or a full disk.</summary>
@@ -195,7 +195,7 @@ public sealed class Journal : IDisposable
                 return;
             }
 
-            LibC.SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(_path))!);
+            HostPlatform.Current.SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(_path))!);
             (_stream, next) = (next, _stream);
         }
         catch (IOException)

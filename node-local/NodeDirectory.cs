@@ -30,6 +30,6 @@ public static class NodeDirectory
         File.SetUnixFileMode(path, mode); // the creation mode is subject to the umask
         LibC.GiveToRoot(path);
         if (parent is not null)
-            LibC.SyncDirectory(parent);
+            HostPlatform.Current.SyncDirectory(parent);
     }
 }

@@ -21,7 +21,7 @@ internal static class VerifiedCopy
         foreach (var entry in Directory.EnumerateFileSystemEntries(source))
             Make(entry, Path.Combine(target, Path.GetFileName(entry)));
 
-        LibC.SyncDirectory(target);
+        HostPlatform.Current.SyncDirectory(target);
     }
 
     private static void CopyFile(string source, string target)
