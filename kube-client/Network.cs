@@ -44,6 +44,10 @@ public abstract class Network
         CancellationToken cancellationToken
     )
     {
+        // On a machine without IPv6, .NET would throw NotSupportedException, which no caller takes for an unreachable host.
+        if (!Socket.OSSupportsIPv6 && IPAddress.TryParse(host, out var address) && address.AddressFamily == AddressFamily.InterNetworkV6)
+            throw new SocketException((int)SocketError.AddressFamilyNotSupported);
+
         using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(host, port, cancellationToken);
         var local = ((IPEndPoint)socket.LocalEndPoint!).Address;

@@ -27,7 +27,7 @@ internal sealed class MaintenanceRound(
     private readonly EtcdRoomPoller _rooms = new(pool, time);
     private readonly MemberLatencyMonitor _latency = new(
         (member, token) => pool.At(member.Info.ClientUrl!).MetricsAsync(LatencyMeter.Prefixes, token),
-        // Measure the member's response delays with the system clock, not the injected one, because gRPC's deadlines use it too.
+        // Measure the member's response delays with the clock of connections, because gRPC's deadlines use it too.
         (member, token) => StallProbe.MeasureAsync(pool.At(member.Info.ClientUrl!).StatusAsync, Network.Current.Time, token),
         reporter.MeasuredAsync,
         time
