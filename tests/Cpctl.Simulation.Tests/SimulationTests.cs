@@ -59,7 +59,7 @@ public sealed class SimulationTests
             .Split(", ")
             .Single(part => part.StartsWith("fingerprint ", StringComparison.Ordinal));
 
-    private static async Task<string> PassAsync(params string[] arguments)
+    internal static async Task<string> PassAsync(params string[] arguments)
     {
         var start = new ProcessStartInfo(Path.Combine(AppContext.BaseDirectory, "Cpctl.Simulation"), arguments)
         {

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Globalization;
+using Cpctl.Simulation.Contracts;
 using Cpctl.Simulation.Scenarios;
 
 var seed = new Option<int?>("--seed") { Description = "Run this seed; with --faults, begin with it. The default is 1." };
@@ -13,6 +14,10 @@ var shrink = new Option<bool>("--shrink") { Description = "After a failure, find
 var shrinkRuns = new Option<int>("--shrink-runs") { Description = "The most runs for --shrink.", DefaultValueFactory = _ => 100 };
 var installOnly = new Option<bool>("--install-only") { Description = "Only install the seed's cluster." };
 var idle = new Option<double?>("--idle") { Description = "Install the seed's cluster, and leave it alone.", HelpName = "SECONDS" };
+var contract = new Option<string>("--contract") { Description = "Print how a model answers its contract." }.AcceptOnlyFromAmong(
+    "etcd",
+    "api"
+);
 var root = new RootCommand("Runs the real agents and operators on simulated machines, through faults that a seed draws.")
 {
     seed,
@@ -25,11 +30,12 @@ var root = new RootCommand("Runs the real agents and operators on simulated mach
     shrinkRuns,
     installOnly,
     idle,
+    contract,
 };
 root.Validators.Add(given =>
 {
-    if (new Option[] { seed, seeds, file }.Count(option => given.GetResult(option) is not null) > 1)
-        given.AddError("Give only one of --seed, --seeds and --story.");
+    if (new Option[] { seed, seeds, file, contract }.Count(option => given.GetResult(option) is not null) > 1)
+        given.AddError("Give only one of --seed, --seeds, --story and --contract.");
     if (given.GetResult(faults) is not null && (given.GetResult(idle) is not null || given.GetValue(installOnly)))
         given.AddError("--faults is never reached with --idle or --install-only.");
 });
@@ -48,6 +54,13 @@ catch (Exception e) when (e is FormatException or OverflowException)
 
 int Run(ParseResult given)
 {
+    if (given.GetValue(contract) is { } name)
+        return ModelStage.Play(
+            name == "etcd" ? EtcdContract.RunAsync : ApiContract.RunAsync,
+            Console.Out,
+            given.GetValue(log) ? Console.Error : null
+        );
+
     var (stories, failures, happened, simulated, total) = (0, 0, 0, TimeSpan.Zero, Stopwatch.StartNew());
     foreach (var story in Stories(given))
     {
@@ -88,9 +101,10 @@ IEnumerable<Story> Stories(ParseResult given)
     var last = given.GetValue(faults) is null ? first : int.MaxValue - 1;
     if (given.GetValue(seeds) is { } range)
     {
-        (first, last) = range.Split('-') is [var low, var high] && Number(low) <= Number(high)
-            ? (Number(low), Number(high))
-            : throw new FormatException($"--seeds needs a range such as 1-20, not {range}");
+        (first, last) =
+            range.Split('-') is [var low, var high] && Number(low) <= Number(high)
+                ? (Number(low), Number(high))
+                : throw new FormatException($"--seeds needs a range such as 1-20, not {range}");
     }
 
     return Enumerable.Range(first, last - first + 1).Select(number => new StoryDraw(number).Draw());

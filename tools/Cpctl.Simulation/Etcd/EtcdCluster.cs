@@ -64,6 +64,9 @@ internal sealed class EtcdCluster
     /// <summary>Whether a voter is connected to a majority. Unlike <see cref="Leader"/>, this holds during an election.</summary>
     public bool HasQuorum => Leader is not null || Voters.Any(voter => HasMajority(voter, _ => true));
 
+    /// <summary>Whether a real leader would still accept proposals, because it has not yet noticed that its majority is gone.</summary>
+    public bool HasJustLostLeader => Leader is null && Now < _electionAt;
+
     /// <summary>Whether the alarm NOSPACE is raised, under which keys can be read and deleted, but not written.</summary>
     public bool IsFull => Alarms.Exists(alarm => alarm.Alarm == AlarmType.Nospace);
 
@@ -80,7 +83,14 @@ internal sealed class EtcdCluster
     public MemberEntry Add(string peerUrl, bool isLearner)
     {
         var machine = World.Machines.Find(one => one.Address.ToString() == new Uri(peerUrl).Host);
-        _members.Add(new MemberEntry(this, NewId()) { PeerUrl = peerUrl, IsLearner = isLearner, Machine = machine });
+        _members.Add(
+            new MemberEntry(this, NewId())
+            {
+                PeerUrl = peerUrl,
+                IsLearner = isLearner,
+                Machine = machine,
+            }
+        );
         Commit();
         return _members[^1];
     }
@@ -255,7 +265,15 @@ internal sealed class MemberEntry(EtcdCluster cluster, ulong id)
 
     public TimeSpan? RemovedAt { get; set; }
 
-    public Member ToMessage() => new() { ID = id, Name = Name, IsLearner = IsLearner, PeerURLs = { PeerUrl }, ClientURLs = { ClientUrls } };
+    public Member ToMessage() =>
+        new()
+        {
+            ID = id,
+            Name = Name,
+            IsLearner = IsLearner,
+            PeerURLs = { PeerUrl },
+            ClientURLs = { ClientUrls },
+        };
 }
 
 /// <summary>What a cluster has committed, or a member has applied.</summary>

@@ -58,7 +58,13 @@ internal sealed class EtcdMember(SimulatedProcess process, EtcdSettings settings
     public Task<int> Exited => _exited.Task;
 
     public ResponseHeader Header =>
-        new() { ClusterId = Cluster.Id, MemberId = entry.Id, Revision = Applied.Revision, RaftTerm = Applied.Term };
+        new()
+        {
+            ClusterId = Cluster.Id,
+            MemberId = entry.Id,
+            Revision = Applied.Revision,
+            RaftTerm = Applied.Term,
+        };
 
     public override X509Certificate2Collection Certificates => settings.ServerChain;
 
@@ -169,13 +175,14 @@ internal sealed class EtcdMember(SimulatedProcess process, EtcdSettings settings
             case RangeRequest { Serializable: true } or HashKVRequest:
                 return KeyRequests.Answer(this, request);
             case DefragmentRequest:
-                await World.DelayAsync(0.2, cancellationToken);
+                await World.DelayAsync(0.2, process.Gone);
                 _fileBytes = 0;
                 return new DefragmentResponse();
             case MoveLeaderRequest move:
-                return await MemberRequests.MoveLeaderAsync(this, move.TargetID, cancellationToken);
+                return await MemberRequests.MoveLeaderAsync(this, move.TargetID, process.Gone);
             default:
-                await WaitForLeaderAsync(cancellationToken);
+                // A proposal that reached the log may be committed after its deadline. One that found no leader is dropped.
+                await WaitForLeaderAsync(Cluster.HasJustLostLeader ? process.Gone : cancellationToken);
                 return MemberRequests.Answer(this, request) ?? KeyRequests.Answer(this, request);
         }
     }

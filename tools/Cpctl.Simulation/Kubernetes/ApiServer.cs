@@ -133,7 +133,11 @@ internal sealed class ApiServer : Server
         var resource = $"{call.Plural}/{call.Subresource}".TrimEnd('/');
         var scope = call.Namespace is null ? "at the cluster scope" : $"in the namespace \"{call.Namespace}\"";
         var what = call.Plural is null ? $"path \"{call.Path}\"" : $"resource \"{resource}\" in API group \"{call.Group}\" {scope}";
-        var subject = call.Plural is null ? "" : call.Name is null ? $"{call.Plural} is " : $"{call.Plural} \"{call.Name}\" is ";
+        var kind = $"{call.Plural}.{call.Group}".TrimEnd('.');
+        var subject =
+            call.Plural is null ? ""
+            : call.Name is null ? $"{kind} is "
+            : $"{kind} \"{call.Name}\" is ";
         return ApiCall.Refusal(HttpStatusCode.Forbidden, $"{subject}forbidden: User \"{call.User.Name}\" cannot {call.Verb} {what}");
     }
 
@@ -154,7 +158,14 @@ internal sealed class ApiServer : Server
         if (call.Path == "/version")
         {
             var (version, parts) = (_container.Version, _container.Version.Split('.'));
-            return ApiCall.Answer(new JsonObject { ["major"] = parts[0], ["minor"] = parts[1], ["gitVersion"] = $"v{version}" });
+            return ApiCall.Answer(
+                new JsonObject
+                {
+                    ["major"] = parts[0],
+                    ["minor"] = parts[1],
+                    ["gitVersion"] = $"v{version}",
+                }
+            );
         }
 
         if (call.Path.Split('/') is not ["", "healthz" or "livez" or "readyz", ..])

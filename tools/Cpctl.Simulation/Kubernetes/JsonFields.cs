@@ -1,10 +1,14 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 
 namespace Cpctl.Simulation.Kubernetes;
 
 /// <summary>What patches and schemas do to an object's fields. All methods change their first argument.</summary>
 internal static class JsonFields
 {
+    private static readonly Dictionary<string, Regex> Patterns = new(StringComparer.Ordinal);
+
     /// <summary>Applies a JSON merge patch.</summary>
     public static JsonObject Merge(JsonObject target, JsonObject patch)
     {
@@ -30,7 +34,14 @@ internal static class JsonFields
         var entries = (target["metadata"]?["managedFields"]?.AsArray() ?? []).Select(entry => entry!.DeepClone()).ToList();
         var own = entries.Find(entry => (string?)entry["manager"] == manager);
         if (own is null)
-            entries.Add(own = new JsonObject { ["manager"] = manager, ["operation"] = "Apply", ["fieldsType"] = "FieldsV1" });
+            entries.Add(
+                own = new JsonObject
+                {
+                    ["manager"] = manager,
+                    ["operation"] = "Apply",
+                    ["fieldsType"] = "FieldsV1",
+                }
+            );
 
         var former = own["fieldsV1"];
         (own["apiVersion"], own["fieldsV1"]) = ((string?)manifest["apiVersion"], Owned(manifest));
@@ -40,12 +51,44 @@ internal static class JsonFields
         return target;
     }
 
-    /// <summary>Prunes and defaults by a CRD's schema, and checks required fields, enums and maximum sizes.</summary>
+    /// <summary>Takes the fields that a write changes from every manager but the one that applies it.</summary>
+    public static void Disown(JsonObject item, JsonObject? before, string? applier)
+    {
+        foreach (var entry in (item["metadata"]!["managedFields"]?.AsArray() ?? []).Where(entry => (string?)entry!["manager"] != applier))
+            Drop(entry!["fieldsV1"] as JsonObject ?? [], before, item);
+
+        static void Drop(JsonObject owned, JsonObject? old, JsonObject? now)
+        {
+            foreach (var (entry, below) in owned.ToList())
+            {
+                var name = entry[2..];
+                if (below is JsonObject { Count: > 0 } inner)
+                    Drop(inner, old?[name] as JsonObject, now?[name] as JsonObject);
+                else if (!JsonNode.DeepEquals(old?[name], now?[name]))
+                    owned.Remove(entry);
+            }
+        }
+    }
+
+    /// <summary>Prunes and defaults by a CRD's schema, and checks types, patterns, required fields, enums and maximum sizes.</summary>
     /// <returns>The first invalid field, as ".spec.name: why"; null if there is none.</returns>
     public static string? Conform(JsonNode? node, JsonNode? schema)
     {
         if (node is null || schema is null)
             return null;
+
+        var type = node.GetValueKind() switch
+        {
+            JsonValueKind.Object => "object",
+            JsonValueKind.Array => "array",
+            JsonValueKind.String => "string",
+            JsonValueKind.Number => "integer",
+            _ => "boolean",
+        };
+        if ((string?)schema["type"] is { } wanted and not "number" && wanted != type)
+            return $": Invalid value: \"{type}\": must be of type {wanted}";
+        if ((string?)schema["pattern"] is { } pattern && !Compiled(pattern).IsMatch(node.ToString()))
+            return $": Invalid value: {node.ToJsonString()}: should match '{pattern}'";
         if (node is JsonObject fields)
             return ConformFields(fields, schema);
 
@@ -86,6 +129,9 @@ internal static class JsonFields
         var missing = schema["required"]?.AsArray().FirstOrDefault(name => !fields.ContainsKey((string)name!));
         return missing is null ? null : $".{missing}: Required value";
     }
+
+    private static Regex Compiled(string pattern) =>
+        Patterns.GetValueOrDefault(pattern) ?? (Patterns[pattern] = new(pattern, RegexOptions.ExplicitCapture, Regex.InfiniteMatchTimeout));
 
     private static JsonObject Owned(JsonNode? node) =>
         new((node as JsonObject ?? []).Select(one => KeyValuePair.Create($"f:{one.Key}", (JsonNode?)Owned(one.Value))));

@@ -11,6 +11,8 @@ namespace Cpctl.Simulation.Kubernetes;
 /// <summary>One create, update, patch, delete or eviction. Pods are deleted without a grace period, and no budget protects them.</summary>
 internal sealed class ObjectWriter(KeyStore store, TimeProvider time, EncryptionProviders encryption, ResourceKind kind, ApiCall call)
 {
+    private const string Apply = "application/apply-patch+yaml";
+
     private readonly ApiObjects _objects = new(store, time);
 
     private string Key => kind.Key(call.Namespace, call.Name!);
@@ -35,10 +37,7 @@ internal sealed class ObjectWriter(KeyStore store, TimeProvider time, Encryption
             ("delete", null, _) when kind.Plural is not ("namespaces" or ResourceKind.Definitions) => Delete(Copy(), body),
             ("update", null or "status" or "approval", _) => Store(before ?? throw NotFound, JsonFields.Merge([], body)),
             ("patch", null or "status", "application/merge-patch+json") => Store(before, JsonFields.Merge(Copy(), body)),
-            ("patch", null, "application/apply-patch+yaml") => Store(
-                before,
-                JsonFields.Apply(before is null ? [] : Copy(), body, call.Query["fieldManager"]!)
-            ),
+            ("patch", null, Apply) => Store(before, JsonFields.Apply(before is null ? [] : Copy(), body, call.Query["fieldManager"]!)),
             _ => throw new NotSupportedException(),
         };
     }
@@ -56,7 +55,8 @@ internal sealed class ObjectWriter(KeyStore store, TimeProvider time, Encryption
         string? fault;
         if (call.Subresource is null)
         {
-            fault = Prepare(before, item, schema);
+            fault = Prepare(before, item, schema) ?? Forbidden(before, item);
+            JsonFields.Disown(item, before, call.ContentType == Apply ? call.Query["fieldManager"] : null);
         }
         else
         {
@@ -69,8 +69,10 @@ internal sealed class ObjectWriter(KeyStore store, TimeProvider time, Encryption
         if (fault is not null)
             throw Invalid(fault);
 
-        var saved = _objects.Save(kind, item, encryption.SealOf(kind), call.IsDryRun);
-        if (item["metadata"]!["deletionTimestamp"] is not null && item["metadata"]!["finalizers"] is null && !call.IsDryRun)
+        // The write that removes the last finalizer is not stored: watches see only the deletion.
+        var isGone = item["metadata"]!["deletionTimestamp"] is not null && item["metadata"]!["finalizers"] is null;
+        var saved = _objects.Save(kind, item, encryption.SealOf(kind), call.IsDryRun || isGone);
+        if (isGone && !call.IsDryRun)
             store.Delete(Key);
         var json = saved.Json(kind.ApiVersion(call.Version!), call.IsMetadataOnly);
         return ApiCall.Answer(json, before is null ? HttpStatusCode.Created : HttpStatusCode.OK);
@@ -83,6 +85,7 @@ internal sealed class ObjectWriter(KeyStore store, TimeProvider time, Encryption
         Set(metadata, "name", call.Name);
         Set(metadata, "namespace", kind.IsNamespaced ? call.Namespace : null);
         Set(metadata, "deletionTimestamp", before?["metadata"]!["deletionTimestamp"]);
+        Set(metadata, "deletionGracePeriodSeconds", before?["metadata"]!["deletionGracePeriodSeconds"]);
         if (metadata["managedFields"] is null)
             Set(metadata, "managedFields", before?["metadata"]!["managedFields"]);
         foreach (var (name, _) in metadata.Where(one => one.Value is JsonObject { Count: 0 } or JsonArray { Count: 0 }).ToList())
@@ -96,9 +99,25 @@ internal sealed class ObjectWriter(KeyStore store, TimeProvider time, Encryption
         item["metadata"] = metadata;
         Set(item, "status", status);
         AddDefaults(before, item);
-        return (bool?)before?["immutable"] == true && !JsonNode.DeepEquals(before!["data"], item["data"])
+        if (item["data"] is JsonObject { Count: 0 })
+            item.Remove("data");
+        return fault;
+    }
+
+    /// <summary>Returns the field that must not change as it does, if any.</summary>
+    private static string? Forbidden(JsonObject? before, JsonObject item)
+    {
+        static IEnumerable<string> Finalizers(JsonObject of) => (of["metadata"]!["finalizers"]?.AsArray() ?? []).Select(one => $"{one}");
+        if (
+            before?["metadata"]!["deletionTimestamp"] is not null
+            && Finalizers(item).Except(Finalizers(before), StringComparer.Ordinal).Any()
+        )
+            return ".metadata.finalizers: Forbidden: no new finalizers can be added if the object is being deleted";
+
+        return
+            (bool?)before?["immutable"] == true && ((bool?)item["immutable"] != true || !JsonNode.DeepEquals(before!["data"], item["data"]))
             ? ".data: Forbidden: field is immutable when `immutable` is set"
-            : fault;
+            : null;
     }
 
     private void AddDefaults(JsonObject? before, JsonObject item)
@@ -142,6 +161,7 @@ internal sealed class ObjectWriter(KeyStore store, TimeProvider time, Encryption
         if (item["metadata"]!["finalizers"] is JsonArray { Count: > 0 })
         {
             item["metadata"]!["deletionTimestamp"] ??= Rfc3339.Seconds(time.GetUtcNow());
+            item["metadata"]!["deletionGracePeriodSeconds"] = 0;
             _objects.Save(kind, item, encryption.SealOf(kind), isDryRun);
         }
         else if (!isDryRun)
@@ -157,7 +177,12 @@ internal sealed class ObjectWriter(KeyStore store, TimeProvider time, Encryption
     {
         bool Differs(string name) => (string?)expected?[name] is { Length: > 0 } value && value != (string?)stored["metadata"]![name];
         if (call.Verb == "patch" && Differs("uid") && !Differs("resourceVersion"))
+        {
+            // A patch of a custom resource's status loses its metadata before the validation, so a uid guards nothing there.
+            if (call.Subresource is not null && kind.Storage is not null)
+                return;
             throw Invalid($".metadata.uid: Invalid value: \"{expected!["uid"]}\": field is immutable");
+        }
 
         var why =
             Differs("resourceVersion") ? "the object has been modified; please apply your changes to the latest version and try again"

@@ -18,7 +18,8 @@ internal sealed class StoredObject
         var start = Array.IndexOf(value, (byte)'{');
         Seal = Encoding.ASCII.GetString(value, 0, start);
         Item = StrictJson.ParseObject(value.AsSpan(start));
-        Item["metadata"]!["resourceVersion"] = $"{revision}";
+        if (revision > 0)
+            Item["metadata"]!["resourceVersion"] = $"{revision}";
     }
 
     /// <summary>What precedes the JSON in place of a cipher: see <see cref="EncryptionProviders"/>. Empty for a plain value.</summary>

@@ -70,17 +70,20 @@ internal sealed class SimulatedChannel(SimulatedProcess client, Uri address, Soc
         }
     }
 
-    private Task<T> CallAsync<T>(string method, IMessage request, CallOptions options) =>
-        RunAsync(
-            options,
-            async token =>
+    private Task<T> CallAsync<T>(string method, IMessage request, CallOptions options) => RunAsync(options, async token =>
+        {
+            var connection = await ConnectAsync(token);
+            var (process, server) = connection.Route.Listener;
+            return (T)await connection.ExchangeAsync(IsWrite(method, request), HandleAsync, token);
+
+            // gRPC tells etcd the deadline. The runtime finishes what it has begun.
+            async Task<IMessage> HandleAsync()
             {
-                var connection = await ConnectAsync(token);
-                var (process, server) = connection.Route.Listener;
-                Task<IMessage> Handle() => server.CallAsync(request, options.Headers, connection.Caller, process.Gone);
-                return (T)await connection.ExchangeAsync(IsWrite(method, request), Handle, token);
+                var deadline = address.Scheme == Uri.UriSchemeHttps ? token : CancellationToken.None;
+                using var wanted = CancellationTokenSource.CreateLinkedTokenSource(process.Gone, deadline);
+                return await server.CallAsync(request, options.Headers, connection.Caller, wanted.Token);
             }
-        );
+        });
 
     private sealed class Invoker(SimulatedChannel channel) : CallInvoker
     {

@@ -30,6 +30,14 @@ internal sealed class RealApiServer : IAsyncDisposable
 
     public Uri Url { get; }
 
+    public ClusterConnectionConfig Access =>
+        new()
+        {
+            Endpoints = [Url],
+            AuthorityPem = _authorityPem,
+            BearerToken = Token,
+        };
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <param name="prefix">The first part of the server's keys in etcd, without slashes.</param>
@@ -63,7 +71,7 @@ internal sealed class RealApiServer : IAsyncDisposable
         return new(process, port, await File.ReadAllTextAsync(certificates.Authority, Cancellation));
     }
 
-    public Task ReadyAsync() => Eventually.TrueAsync("the API server is ready", RealCluster.Limit, async () =>
+    public Task ReadyAsync() => Eventually.TrueAsync("the API server is ready", TimeSpan.FromMinutes(3), async () =>
         {
             _process.AssertRuns();
             try
@@ -78,17 +86,7 @@ internal sealed class RealApiServer : IAsyncDisposable
         });
 
     /// <summary>Creates the product's client.</summary>
-    public KubernetesClient Connect() =>
-        new(
-            new ClusterConnectionConfig
-            {
-                Endpoints = [Url],
-                AuthorityPem = _authorityPem,
-                BearerToken = Token,
-            },
-            TimeProvider.System,
-            NullLogger.Instance
-        );
+    public KubernetesClient Connect() => new(Access, TimeProvider.System, NullLogger.Instance);
 
     /// <returns>Null if there is no such object or kind.</returns>
     public Task<JsonNode?> GetAsync(string path) => SendAsync(HttpMethod.Get, path, null, null);
