@@ -49,7 +49,7 @@ internal static class AddOnCheck
             yield break;
 
         var pods = addOn.Current.OrderBy(pod => pod.Spec?.NodeName, StringComparer.Ordinal).ToList();
-        var available = pods.Count(ObservedAddOn.IsReady);
+        var available = addOn.IsPartial ? addOn.Workload.Status.NumberAvailable : pods.Count(ObservedAddOn.IsReady);
         var counts = $"{addOn.Name} has {available} of {addOn.Desired} pods available";
         if (addOn.LacksPods)
         {

@@ -85,25 +85,37 @@ internal sealed class HealthCheckReader(IKubernetesClient client, Action reapply
         foreach (var workload in (await client.ListAsync(type, ObservedAddOn.Namespace, own, cancellationToken)).Items)
         {
             var addOn = new ObservedAddOn(set, workload with { Kind = type.Kind }, null);
-            var isLargeAndWell =
-                addOn is { IsDaemonSet: true, Desired: > ShortList }
-                && workload.Status.NumberAvailable >= addOn.Desired - cluster.KubeNodes.Count(node => !node.IsReady());
-            addOns.Add(isLargeAndWell ? addOn : await WithPodsAsync(addOn, cluster, cancellationToken));
+            var unexplained = addOn.Desired - workload.Status.NumberAvailable - cluster.KubeNodes.Count(node => !node.IsReady());
+            var isLarge = addOn is { IsDaemonSet: true, Desired: > ShortList };
+            addOns.Add(
+                isLarge && unexplained <= 0 ? addOn : await WithPodsAsync(addOn, isLarge ? unexplained : null, cluster, cancellationToken)
+            );
         }
 
         return addOns;
     }
 
-    private async Task<ObservedAddOn> WithPodsAsync(ObservedAddOn addOn, ObservedCluster cluster, CancellationToken cancellationToken)
+    /// <param name="unexplained">How many pods of a large DaemonSet are unavailable on Ready nodes; null for other workloads.</param>
+    private async Task<ObservedAddOn> WithPodsAsync(
+        ObservedAddOn addOn,
+        int? unexplained,
+        ObservedCluster cluster,
+        CancellationToken cancellationToken
+    )
     {
         if (addOn.Workload.Spec.Selector?.MatchLabels is not { Count: > 0 } labels)
             return addOn;
 
         var selection = Cached with { LabelSelector = string.Join(',', labels.Select(label => $"{label.Key}={label.Value}")) };
-        var found = addOn with
-        {
-            Pods = (await client.ListAsync(ResourceTypes.Pods, ObservedAddOn.Namespace, selection, cancellationToken)).Items,
-        };
+
+        // A pod starts after each reboot. If those on the drained nodes are all that is unavailable, the others need not be listed.
+        List<Pod> drained = [];
+        var nodes = cluster.KubeNodes.Where(node => unexplained > 0 && node.IsReady() && ObservedCluster.IsDrained(node));
+        foreach (var node in nodes.Take(ShortList))
+            drained.AddRange(await ListAsync(selection with { FieldSelector = $"spec.nodeName={node.Metadata.Name}" }));
+
+        var isPartial = drained.Count(pod => !ObservedAddOn.IsReady(pod)) >= unexplained;
+        var found = addOn with { Pods = isPartial ? drained : await ListAsync(selection), IsPartial = isPartial };
         if (!found.Workload.IsUnobserved && !AddOnCheck.Of(cluster, found).Any())
             return found;
 
@@ -112,5 +124,8 @@ internal sealed class HealthCheckReader(IKubernetesClient client, Action reapply
         {
             Warnings = await client.ListSelectedAsync(ResourceTypes.Events, ObservedAddOn.Namespace, warnings, cancellationToken),
         };
+
+        async Task<IReadOnlyList<Pod>> ListAsync(ListOptions options) =>
+            (await client.ListAsync(ResourceTypes.Pods, ObservedAddOn.Namespace, options, cancellationToken)).Items;
     }
 }

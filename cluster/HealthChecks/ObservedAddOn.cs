@@ -13,6 +13,9 @@ internal sealed record ObservedAddOn(string Set, Workload Workload, IReadOnlyLis
     /// <summary>The warning Events in the workload's namespace; fetched only while a pod is missing or not ready.</summary>
     public IReadOnlyList<KubeEvent> Warnings { get; init; } = [];
 
+    /// <summary>Whether <see cref="Pods"/> holds only those of drained nodes, because the others look healthy.</summary>
+    public bool IsPartial { get; init; }
+
     public string Name => $"{Workload.Kind} {Namespace}/{Workload.Metadata.Name}";
 
     public bool IsDaemonSet => Workload.Kind == ResourceTypes.DaemonSets.Kind;
@@ -27,7 +30,8 @@ internal sealed record ObservedAddOn(string Set, Workload Workload, IReadOnlyLis
         (Pods ?? []).Where(pod => IsDaemonSet || pod is { Metadata.DeletionTimestamp: null, Status.Phase: not ("Failed" or "Succeeded") });
 
     /// <summary>Whether pods are missing. Older Kubernetes reports no desired count for a new DaemonSet whose pods are rejected.</summary>
-    public bool LacksPods => Pods is not null && Current.Count() < Math.Max(Desired, Workload.IsUnobserved && Refusal is not null ? 1 : 0);
+    public bool LacksPods =>
+        Pods is not null && !IsPartial && Current.Count() < Math.Max(Desired, Workload.IsUnobserved && Refusal is not null ? 1 : 0);
 
     /// <summary>
     /// The newest FailedCreate Event of the workload, which says why a pod could not be created. A Deployment's Events of that kind are on

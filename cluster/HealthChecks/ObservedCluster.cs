@@ -104,8 +104,9 @@ internal sealed class ObservedCluster
     public TimeSpan GraceOf(string? node) => IsChanging(node) ? TimeSpan.FromSeconds(10) : TimeSpan.Zero;
 
     /// <summary>Whether cpctl has cordoned the Node for a reboot or another change, and the Node has not come back from it yet.</summary>
-    public bool HasNotReturned(KubeNode node) =>
-        node.Metadata.Annotations?.ContainsKey(DrainController.CordonedFor) == true && _longSilent.Contains(node.Metadata.Name!);
+    public bool HasNotReturned(KubeNode node) => IsDrained(node) && _longSilent.Contains(node.Metadata.Name!);
+
+    public static bool IsDrained(KubeNode node) => node.Metadata.Annotations?.ContainsKey(DrainController.CordonedFor) == true;
 
     public KubeNode? Find(string? node) => node is null ? null : _byName.GetValueOrDefault(node);
 

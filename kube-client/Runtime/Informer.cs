@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using Cpctl.Api.Contract.Resources;
 using Microsoft.Extensions.Logging;
@@ -18,6 +19,12 @@ public sealed partial class Informer<T>(
 ) : IController
     where T : class, IKubeObject
 {
+    // So few objects are cheap to list, and change too seldom to show soon that the cache is current.
+    private const int Few = 30;
+
+    private static readonly TimeSpan CatchUpLimit = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan CatchUpInterval = TimeSpan.FromMilliseconds(50);
+
     // A watch that lasted this long, or delivered an event, shows that the server is healthy.
     private static readonly TimeSpan Settled = TimeSpan.FromSeconds(5);
 
@@ -34,7 +41,7 @@ public sealed partial class Informer<T>(
     private readonly SortedList<ObjectKey, T> _cache = new(ByName);
     private readonly TaskCompletionSource _synced = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly List<(Action<InformerChange<T>> Handle, bool RoutineToo)> _handlers = [];
-    private string? _resourceVersion;
+    private volatile string? _resourceVersion;
     private int _failures;
 
     public string Name => $"informer/{type.Plural}";
@@ -75,6 +82,35 @@ public sealed partial class Informer<T>(
     {
         lock (_gate)
             return _cache.Values.ToArray();
+    }
+
+    /// <summary>
+    /// Waits until the cache holds every write that was made before this call, by anyone. It reads the server's resource version with a
+    /// list of one object, and waits for the watch to pass it. That takes a later event, so it suits kinds that have heartbeats.
+    /// </summary>
+    /// <returns>False if that was not shown soon, or the objects are few. The caller must then list them itself.</returns>
+    public async Task<bool> TryCatchUpAsync(CancellationToken cancellationToken)
+    {
+        if (List().Count <= Few || Number(_resourceVersion) is not { } before)
+            return false;
+
+        // A server that is behind the cache was restored from a backup, so its versions can't be compared with the cache's.
+        var page = await client.ListAsync(type, options.Namespace, ListOptionsFor(null) with { Limit = 1 }, cancellationToken);
+        if (Number(page.Metadata.ResourceVersion) is not { } current || current < before)
+            return false;
+
+        var started = time.GetTimestamp();
+        while ((Number(_resourceVersion) ?? 0) < current)
+        {
+            if (time.GetElapsedTime(started) >= CatchUpLimit)
+                return false;
+
+            await Task.Delay(CatchUpInterval, time, cancellationToken);
+        }
+
+        return true;
+
+        static long? Number(string? version) => long.TryParse(version, CultureInfo.InvariantCulture, out var number) ? number : null;
     }
 
     public async Task RunAsync(CancellationToken cancellationToken)

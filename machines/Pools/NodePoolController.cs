@@ -115,8 +115,10 @@ public sealed partial class NodePoolController : ControlPlaneController
         var (views, workers, changes) = Decide(controlPlane, nodes, secrets);
         if (changes.Count > 0 || nodes.Any(HasLeftovers) || views.Exists(view => view.Marks?.Step is BatchRolloutStep.Give))
         {
-            // The cache may lag behind this controller's own writes, so decide again from a fresh list before acting.
-            nodes = [.. (await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)).Select(WithOwnClock)];
+            // The cache may lag behind this controller's own writes, so decide again from current objects before acting.
+            nodes = await _nodes.TryCatchUpAsync(cancellationToken)
+                ? _nodes.List()
+                : [.. (await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)).Select(WithOwnClock)];
             (views, workers, changes) = Decide(controlPlane, nodes, secrets);
         }
 

@@ -1,4 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.Drains;
 using static Cpctl.Cluster.Tests.HealthChecks.WatchedCluster;
 
 namespace Cpctl.Cluster.Tests.HealthChecks;
@@ -36,5 +38,23 @@ public sealed class ChangingNodeTests
         await cluster.WatchAsync(seconds, () => Assert.Empty(cluster.Faults));
 
         Assert.StartsWith(expected, cluster.Faults, StringComparison.Ordinal);
+    }
+
+    /// <summary>Most of the pods do not exist here, which shows only if all are listed.</summary>
+    [Theory]
+    [InlineData(199, "has 199 of 200 pods available: its pod on w1 is not ready")]
+    [InlineData(198, "has 3 of 200 pods available: its pods are not created")]
+    public async Task Observe_ProxyFailsOnADrainedNodeOfMany_ListsAllPodsOnlyIfMoreAreUnavailable(int available, string expected)
+    {
+        var cluster = new WatchedCluster();
+        cluster.AddKubeNode("w1").Metadata.Annotations = new Dictionary<string, string> { [DrainController.CordonedFor] = "a reboot" };
+        cluster.PutPod("kube-proxy", "w1", Waiting("CrashLoopBackOff"));
+        var proxy = cluster.Api.Get(ResourceTypes.DaemonSets, "kube-system", "kube-proxy");
+        (proxy.Status.DesiredNumberScheduled, proxy.Status.NumberAvailable) = (200, available);
+        cluster.Api.Put(ResourceTypes.DaemonSets, proxy);
+
+        await cluster.WatchAsync(30);
+
+        Assert.Contains(expected, cluster.Faults, StringComparison.Ordinal);
     }
 }

@@ -63,6 +63,24 @@ public sealed class InformerTests
     }
 
     [Fact]
+    public async Task TryCatchUp_TheWatchLags_SucceedsOnlyOnceItHasPassedTheServersVersion()
+    {
+        await using var informer = new InformerFixture();
+        for (var i = 0; i < 40; i++)
+            informer.Server.Put($"m{i}", "x");
+        await informer.StartAsync();
+        await informer.WatchOpenAsync();
+        Assert.True(await informer.Sut.TryCatchUpAsync(Eventually.Within));
+
+        informer.Server.Delete("m0", silently: true);
+        Assert.False(await informer.Sut.TryCatchUpAsync(Eventually.Within));
+
+        informer.Server.Put("m1", "y");
+        Assert.True(await informer.Sut.TryCatchUpAsync(Eventually.Within));
+        Assert.Equal("y", informer.Sut.Get(FakeApiServer.Namespace, "m1")!.Data!["value"]);
+    }
+
+    [Fact]
     public async Task Watch_Changes_ArriveInOrderWithThePreviousState()
     {
         await using var informer = new InformerFixture();

@@ -18,6 +18,9 @@ internal sealed class GeneratedApi : HttpMessageHandler
 
     public ApiTraffic Traffic { get; set; } = new();
 
+    /// <summary>Is called with the plural and the content of each object that the operator writes, and may change it.</summary>
+    public Action<string, JsonObject>? Admit { get; set; }
+
     /// <summary>The cost of answering requests, which is subtracted from the client's because both share a thread.</summary>
     public Cost Cost { get; private set; }
 
@@ -102,7 +105,9 @@ internal sealed class GeneratedApi : HttpMessageHandler
             return Refuse(HttpStatusCode.Conflict, "AlreadyExists");
 
         Traffic.Writes.Add(plural);
-        var stored = (request.Method == HttpMethod.Patch ? Merge(before?.Make() ?? [], body) : body).ToJsonString();
+        var content = request.Method == HttpMethod.Patch ? Merge(before?.Make() ?? [], body) : body;
+        Admit?.Invoke(plural, content);
+        var stored = content.ToJsonString();
         return Ok(Send(Put(new GeneratedObject(plural, ns, name, () => JsonNode.Parse(stored)!.AsObject()))));
     }
 

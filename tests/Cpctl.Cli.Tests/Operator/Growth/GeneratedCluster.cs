@@ -29,6 +29,9 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
     private readonly DateTimeOffset _installed = time.GetUtcNow();
     private long _ticks;
 
+    /// <summary>Replaces the agents' periodic reports, which otherwise reset their objects.</summary>
+    public Func<int, GeneratedObject>? Heartbeat { get; set; }
+
     private int Nodes => ControlPlaneNodes + workers;
 
     /// <summary>Stands for fields that cpctl does not read, and still has to skip.</summary>
@@ -93,7 +96,7 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
         return
         [
             .. Due(Leases, KubeletRenews).Select(Lease),
-            .. Due(Nodes, AgentReports).Select(node => Report(node)),
+            .. Due(Nodes, AgentReports).Select(node => Heartbeat?.Invoke(node) ?? Report(node)),
             .. Due(Nodes, KubeletReports).Select(node => KubeNode(node)),
         ];
 

@@ -35,6 +35,9 @@ public sealed class GrowthFiguresTests(ITestOutputHelper output)
             output.WriteLine(JoiningWorkers.Describe(workers, JoiningWorkers.Measure(workers)));
     }
 
+    [Fact]
+    public void OsUpdate_AThousandWorkers_CostsFourTimesAsMuchAsAQuarter() => UpdatingWorkers.AssertLinear(250, maxUnavailable: 10);
+
     private static string Measure(int workers)
     {
         using var simulated = new SimulatedOperator(workers);

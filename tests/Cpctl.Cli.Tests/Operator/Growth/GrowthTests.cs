@@ -74,6 +74,10 @@ public sealed class GrowthTests
         Assert.InRange(many.Cost.Allocated, few.Cost.Allocated, 5.5 * few.Cost.Allocated);
     }
 
+    [Fact]
+    [Trait("Category", "Long")]
+    public void OsUpdate_FourTimesTheWorkers_CostsAtMostFourTimesAsMuch() => UpdatingWorkers.AssertLinear(40, maxUnavailable: 4);
+
     private static IEnumerable<int> Pages(ApiTraffic traffic, string plural) =>
         traffic.Pages.Where(page => page.Plural == plural).Select(page => page.Objects);
 
