@@ -36,7 +36,7 @@ public static class EtcdUsageReader
 
         var member = etcd.Pool.At(url);
         var data = node?.EtcdDataDirectory ?? services.Paths.EtcdDataDirectory;
-        var isInPlace = own is not null && status.DbSize >= EtcdMemberClient.SmallestPinnedSnapshot;
+        var isInPlace = own is not null && status.DbSize >= PinnedDatabase.SmallestBytes;
         var usage = isInPlace ? await InPlaceAsync(member, data, cancellationToken) : null;
         if (usage is null)
         {
@@ -87,7 +87,7 @@ public static class EtcdUsageReader
         try
         {
             var file = new DataDirectory(data).Database;
-            return await member.ReadInPlaceAsync(file, database => UsageTally.Read(database, cancellationToken), cancellationToken);
+            return await PinnedDatabase.ReadAsync(member, file, database => UsageTally.Read(database, cancellationToken), cancellationToken);
         }
         catch (Exception e) when (e is IOException or InvalidDataException or EtcdException)
         {

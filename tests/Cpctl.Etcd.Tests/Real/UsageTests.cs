@@ -46,11 +46,12 @@ public sealed class UsageTests
     {
         await using var cluster = await TestCluster.StartAsync(suite, "cp1");
         var member = cluster.Client("cp1");
-        var keys = Enumerable.Range(10, (int)(EtcdMemberClient.SmallestPinnedSnapshot >> 20)).Select(i => $"{Hot}{i}").ToList();
+        var keys = Enumerable.Range(10, (int)(PinnedDatabase.SmallestBytes >> 20)).Select(i => $"{Hot}{i}").ToList();
         await ReplaceAsync(1 << 20);
         var file = new DataDirectory(cluster.Node("cp1").DataDirectory).Database;
 
-        var usage = await member.ReadInPlaceAsync(
+        var usage = await PinnedDatabase.ReadAsync(
+            member,
             file,
             database =>
             {
