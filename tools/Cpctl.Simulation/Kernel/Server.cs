@@ -13,7 +13,7 @@ internal abstract class Server
     /// <summary>Whether the TLS handshake succeeds with this client.</summary>
     public virtual bool Admits(Caller caller) => true;
 
-    /// <summary>Answers HTTP. For a stream such as a watch, the content is a <see cref="StreamContent"/> that is read as it grows.</summary>
+    /// <summary>Answers HTTP. A watch answers with a <see cref="StreamContent"/> that is read as it grows.</summary>
     /// <param name="body">The request's content, already read.</param>
     public virtual Task<HttpResponseMessage> HandleAsync(
         HttpRequestMessage request,

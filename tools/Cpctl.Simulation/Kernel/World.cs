@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Cpctl.Simulation.Kernel;
 
-/// <summary>Everything in one run: the machines, the cuts between them, the state that models share, and the rules that were broken.</summary>
+/// <summary>One run: the machines, the cuts between them, the state that models share, and the rules that were broken.</summary>
 /// <param name="log">Receives every line that a process or a model says; null to keep silent.</param>
 internal sealed class World(int seed, TextWriter? log) : IDisposable
 {
