@@ -222,7 +222,9 @@ internal sealed class OperatorControllers(
             )
         );
         manifests.Applied = addOnWaves.Refresh;
-        var updates = UpdateDependencies.Of(new ReleaseIndexFetcher(client, time).ReadAsync, work => administrate("updates", work), time);
+        var updates = services.Updates(
+            UpdateDependencies.Of(new ReleaseIndexFetcher(client, time).ReadAsync, work => administrate("updates", work), time)
+        );
         return
         [
             new ClusterHealthWatch(outcomes, new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes), time),

@@ -3,6 +3,7 @@ using Cpctl.Cli.Terminal;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
 using Cpctl.Recovery.Destinations;
+using Cpctl.Updates.Automatic;
 
 namespace Cpctl.Cli.Services;
 
@@ -16,6 +17,9 @@ internal sealed record CliServices(CliConsole Console, TimeProvider Time, IHost 
 
     /// <summary>Starts returning the process's unused memory to the system, until the result is disposed.</summary>
     public Func<TimeProvider, IDisposable?> TrimMemory { get; init; } = time => new MemoryTrimmer(time);
+
+    /// <summary>Chooses what updates and trials ask of the outside, such as the checks of <c>cpctl verify</c>.</summary>
+    public Func<UpdateDependencies, UpdateDependencies> Updates { get; init; } = usual => usual;
 
     /// <summary>Opens backups for a command that has no --kubeconfig option. It never uses ~/.kube/config.</summary>
     public BackupOpenDependencies Backups => BackupsOf(ClusterChoice.WithoutHome);

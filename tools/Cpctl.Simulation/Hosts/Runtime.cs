@@ -106,6 +106,12 @@ internal sealed class Runtime
 
     private static Task<int> RunAsync(SimulatedProcess process, Container container)
     {
+        if (process.Machine.Broken.Exists(component => container.Pod.StartsWith(component, StringComparison.Ordinal)))
+        {
+            process.Log("failed to create containerd task: OCI runtime create failed");
+            return Task.FromResult(128);
+        }
+
         switch (container.Arguments.Select(word => Path.GetFileName(word)).ToArray())
         {
             case ["etcd", ..] or ["ld.so", _, _, "cpctl", "etcd-launch", ..]:

@@ -33,6 +33,9 @@ internal sealed class Machine(World world, string name, IPAddress address)
 
     public bool IsDiskFull { get; set; }
 
+    /// <summary>The components that can't start, and the folders (with a first slash) that take no writes, once for each fault.</summary>
+    public List<string> Broken { get; } = [];
+
     /// <summary>The living processes, oldest first.</summary>
     public List<SimulatedProcess> Processes { get; } = [];
 

@@ -32,6 +32,8 @@ internal sealed class SimulatedPlatform(SimulatedProcess process) : HostPlatform
         SyncDirectory(file.Name);
         if (Machine.IsDiskFull && !file.Name.StartsWith(process.Paths.At("run") + "/", StringComparison.Ordinal))
             throw new IOException($"No space left on device : '{file.Name}'", NoSpace);
+        if (Machine.Broken.Exists(what => what[0] == '/' && file.Name.StartsWith(process.Paths.At(what) + "/", StringComparison.Ordinal)))
+            throw new IOException($"Input/output error : '{file.Name}'");
 
         // Simulated time stands still between two writes, but the product tells a file's versions apart by their times.
         var (disk, now) = (Machine.Part<Disk>(), Machine.Now.UtcDateTime);

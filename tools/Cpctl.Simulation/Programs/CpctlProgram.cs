@@ -6,6 +6,7 @@ using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.Simulation.Kernel;
 using Cpctl.Simulation.Networking;
+using Cpctl.Updates.Verification;
 
 namespace Cpctl.Simulation.Programs;
 
@@ -18,6 +19,9 @@ internal static class CpctlProgram
         var services = Services(process, new ProcessLog(process)) with
         {
             Host = new SimulatedHost(process) { Variables = container.Environment },
+
+            // The models run no test pods, so a verification finds no problem.
+            Updates = usual => usual with { Verify = _ => Task.FromResult<IReadOnlyList<CheckResult>>([]) },
         };
         switch (container.Arguments)
         {

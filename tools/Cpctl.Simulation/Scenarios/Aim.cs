@@ -54,6 +54,7 @@ internal sealed class Aim(Truth truth)
             "leader" => nodes.Where(node => node == truth.EtcdCluster.Leader?.Machine),
             "operator" => nodes.Where(node => node.Name == truth.ControlPlane.Status?.RenewedBy),
             "gate" => nodes.Where(node => node.Name == truth.Grant?.Node),
+            "canary" => truth.Nodes.Where(node => IsCanary(node.Node)).Select(node => node.Machine),
             "address" => truth.AddressHolders,
             "same" => nodes.Where(node => node == scene),
             "other" => controlPlanes.Where(node => node != scene),
@@ -63,4 +64,8 @@ internal sealed class Aim(Truth truth)
         choices = choices.Count > 0 || one.On == "worker" ? choices : controlPlanes;
         return choices.Count == 0 ? null : choices[one.Pick % choices.Count];
     }
+
+    /// <summary>Whether the node tries its target revision, or has failed with it.</summary>
+    public static bool IsCanary(ControlPlaneNode node) =>
+        node is { Spec.Role: NodeRoles.ControlPlane, Status.LastGoodRevision: { } good } && good != node.Spec.TargetRevision;
 }

@@ -12,12 +12,16 @@ internal sealed class Faults(Truth truth)
     private readonly World _world = truth.World;
     private readonly HashSet<SimulatedProcess> _struck = [];
     private readonly HashSet<MemberEntry> _wiped = [];
+    private int _passing;
 
     /// <summary>The machines without power, once for each fault.</summary>
     private readonly List<Machine> _unplugged = [];
 
     /// <summary>The faults that time does not heal. They spare a majority of etcd, because only a restore would help otherwise.</summary>
-    public static IReadOnlyList<string> Losses { get; } = ["death", "data-loss"];
+    public static IReadOnlyList<string> Losses { get; } = ["death", "data-loss", "no-start", "no-writes"];
+
+    /// <summary>The faults that take minutes to overcome, so that a story has few of them.</summary>
+    public static IReadOnlyList<string> Rare { get; } = ["no-operators", "delete"];
 
     public static IReadOnlyList<string> Kinds { get; } =
     [
@@ -33,6 +37,7 @@ internal sealed class Faults(Truth truth)
         "slow-network",
         "wrong-clock",
         "full-disk",
+        .. Rare,
         .. Losses,
     ];
 
@@ -41,13 +46,24 @@ internal sealed class Faults(Truth truth)
 
     public List<Machine> Dead { get; } = [];
 
+    /// <summary>Whether no fault is under way, apart from <see cref="Losses"/>.</summary>
+    public bool IsCalm => _passing == 0;
+
+    /// <summary>Whether a deletion has taken a status, in which cpctl records its canaries.</summary>
+    public bool HasErasedStatus { get; private set; }
+
+    public bool HasWiped(MemberEntry member) => _wiped.Contains(member);
+
     /// <summary>Whether a fault has ended this process, or may be about to.</summary>
     public bool HasStruck(SimulatedProcess process) => _struck.Contains(process);
 
     /// <summary>Whether a majority of etcd's voters still has its machines and data, even without one more machine.</summary>
     public bool MajoritySurvives(Machine? without = null) =>
         truth.EtcdCluster.Voters.Count(voter =>
-            voter.Machine != without && !Dead.Contains(voter.Machine!) && (!_wiped.Contains(voter) || voter.Running is { Serves: true })
+            voter.Machine != without
+            && !Dead.Contains(voter.Machine!)
+            && voter.Machine is not { Broken.Count: > 0 }
+            && (!_wiped.Contains(voter) || voter.Running is { Serves: true })
         ) > truth.EtcdCluster.Voters.Count() / 2;
 
     /// <summary>Returns when the fault has healed.</summary>
@@ -63,7 +79,10 @@ internal sealed class Faults(Truth truth)
         Count++;
         if (fault.For > 0)
         {
+            var passing = Losses.Contains(fault.Kind, StringComparer.Ordinal) ? 0 : 1;
+            _passing += passing;
             await _world.DelayAsync(fault.For, cancellationToken);
+            _passing -= passing;
             _world.Say("story", $"{fault.Kind} ends on {machine}");
         }
 
@@ -131,11 +150,23 @@ internal sealed class Faults(Truth truth)
                 Dead.Add(machine);
                 Unplug(machine);
                 return Nothing;
-            case "data-loss" when MajoritySurvives(machine) && Directory.Exists(DataOf(machine)):
+            case "data-loss" when MajoritySurvives(machine) && Directory.Exists(Truth.DataOf(machine)):
                 _wiped.UnionWith(truth.EtcdCluster.Members.Where(member => member.Machine == machine));
                 Truth.Running(machine, ComponentNames.Etcd).ToList().ForEach(one => Kill(one.Process));
-                Directory.Delete(DataOf(machine), recursive: true);
+                Directory.Delete(Truth.DataOf(machine), recursive: true);
                 return Nothing;
+            case "no-start" or "no-writes" when fault.What.Length > 0 && MajoritySurvives(machine):
+                // Without a duration the fault stays to the end of the run.
+                machine.Broken.Add(fault.What);
+                return fault.For > 0 ? () => machine.Broken.Remove(fault.What) : Nothing;
+            case "no-operators":
+                var all = _world.Machines.ToList();
+                all.ForEach(one => one.Broken.Add(ComponentNames.Operator));
+                all.SelectMany(one => Truth.Running(one, ComponentNames.Operator)).ToList().ForEach(one => Kill(one.Process));
+                return () => all.ForEach(one => one.Broken.Remove(ComponentNames.Operator));
+            case "delete" when new Deletions(truth).Begin(fault.What) is { } applyAgain:
+                HasErasedStatus |= fault.What != Deletions.Signers;
+                return applyAgain;
             case "isolate":
                 return Cut([machine], [.. _world.Machines.Where(other => other != machine)]);
             case "cut-link" when others.Count > 0:
@@ -160,8 +191,6 @@ internal sealed class Faults(Truth truth)
             default:
                 return null;
         }
-
-        static string DataOf(Machine one) => Path.Combine(one.Paths.EtcdDataDirectory, "member");
     }
 
     private void Kill(SimulatedProcess process)

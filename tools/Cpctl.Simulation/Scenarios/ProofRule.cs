@@ -1,6 +1,8 @@
+using System.Text.Json.Nodes;
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal;
+using Cpctl.Simulation.Administration;
 using Cpctl.Simulation.Kernel;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.RevisionStorage;
@@ -8,10 +10,13 @@ using Cpctl.StaticPods.RevisionStorage;
 namespace Cpctl.Simulation.Scenarios;
 
 /// <summary>A fatal change reaches one node only, and a node calls a revision good only if it has run it and it can work.</summary>
-internal sealed class ProofRule(Truth truth)
+internal sealed class ProofRule(Truth truth, Faults faults)
 {
     /// <summary>The node that got a fatal flag first. Each revision has its own canary, as cpctl can't know which flag is fatal.</summary>
     private readonly Dictionary<(string Flag, long? Revision), Machine> _canaries = [];
+
+    /// <summary>The settings after each edit. A flag may have one canary for each that has it, however many revisions there are.</summary>
+    private readonly List<string> _edits = [];
     private readonly Dictionary<Machine, long?> _lastGood = [];
     private readonly HashSet<(Machine Machine, string Pod)> _started = [];
 
@@ -30,6 +35,8 @@ internal sealed class ProofRule(Truth truth)
 
     public void Check()
     {
+        if (_steadyWorkers is null)
+            truth.Watch(ResourceTypes.ControlPlanes.Plural, SeeEdit);
         _steadyWorkers ??= [.. truth.WithRole(NodeRoles.Worker)];
         _steadyWorkers.IntersectWith(truth.WithRole(NodeRoles.Worker));
         foreach (var machine in truth.World.Machines.Where(one => one.IsOn))
@@ -55,7 +62,7 @@ internal sealed class ProofRule(Truth truth)
     {
         if (flag is not null && _steadyWorkers?.Contains(machine) == true)
             truth.World.Violate("fatal change", $"{flag} has reached the worker {machine} without a proof");
-        if (flag is null || !HasControlPlane(machine))
+        if (flag is null || faults.HasErasedStatus || !HasControlPlane(machine))
             return;
 
         var state = AgentState.Load(machine.Paths);
@@ -63,6 +70,21 @@ internal sealed class ProofRule(Truth truth)
             _canaries[(flag, state.Desired)] = machine;
         else if (first != machine)
             truth.World.Violate("fatal change", $"{flag} of revision {state.Desired} was started on {first}, and then on {machine}");
+
+        var tried = _canaries.Where(one => one.Key.Flag == flag).Select(one => one.Value).Distinct().ToList();
+        var edits = _edits.Count(settings => settings.Contains($"\"{flag.Split('=')[^1]}\"", StringComparison.Ordinal));
+        if (tried.Count(one => !_wasRetried || HasControlPlane(one)) > edits)
+            truth.World.Violate("fatal change", $"{flag} was started on {string.Join(" and ", tried)}, after only {edits} edits");
+    }
+
+    /// <summary>The beginning and the end of an upgrade's trial count as edits. A rotation does not.</summary>
+    private void SeeEdit(JsonObject cluster)
+    {
+        var fields = Administrator.Components.Append("version").Select(field => cluster["spec"]![field]?.ToJsonString());
+        var trial = truth.ControlPlane.Status?.Upgrade?.Trial;
+        var settings = $"{string.Join(' ', fields)} {trial?.IsOpen} {trial?.IsCommitted}";
+        if (_edits.LastOrDefault() != settings)
+            _edits.Add(settings);
     }
 
     private string? Objection(Machine machine, long number)

@@ -13,6 +13,7 @@ internal sealed class Rules(Truth truth, Faults faults, Aim aim)
     private readonly World _world = truth.World;
     private readonly HealthRule _health = new(truth);
     private readonly KeyRule _keys = new(truth);
+    private readonly VoterRule _voters = new(truth, faults);
     private readonly long _realTimers = Timer.ActiveCount;
     private int _watched;
     private int _seconds;
@@ -20,7 +21,9 @@ internal sealed class Rules(Truth truth, Faults faults, Aim aim)
 
     public QuorumRule Quorum { get; } = new(truth, faults, aim);
 
-    public ProofRule Proof { get; } = new(truth);
+    public ProofRule Proof { get; } = new(truth, faults);
+
+    public TrialRule Trial { get; } = new(truth, faults);
 
     /// <summary>Call this once a second, from the start.</summary>
     public void Check(bool isInstalled)
@@ -38,6 +41,8 @@ internal sealed class Rules(Truth truth, Faults faults, Aim aim)
 
         Quorum.Check();
         Proof.Check();
+        Trial.Check();
+        _voters.Check();
         _health.Check();
         if (++_seconds % SecondsBetweenKeyChecks == 0)
             _keys.Check();
@@ -61,10 +66,10 @@ internal sealed class Rules(Truth truth, Faults faults, Aim aim)
         };
     }
 
-    /// <summary>The real program explains a <see cref="CpctlException"/> and exits. So may it with a full disk.</summary>
+    /// <summary>The real program explains a <see cref="CpctlException"/> and exits. So may it if it can't write.</summary>
     private async Task WatchExitAsync(SimulatedProcess process)
     {
-        if (await process.Ended != 1 || process.Machine.IsDiskFull)
+        if (await process.Ended != 1 || process.Machine.IsDiskFull || process.Machine.Broken.Exists(what => what[0] == '/'))
             return;
 
         var error = process.LastLines.LastOrDefault() ?? "";

@@ -12,7 +12,7 @@ namespace Cpctl.Simulation.Scenarios;
 /// When the faults have stopped, the cluster reaches its spec, and then writes only leases and heartbeats. It may stop short of the spec
 /// only for an obstacle that the manual names, and the status must then give a reason.
 /// </summary>
-internal sealed class Settling(Truth truth, Faults faults, Administrator administrator)
+internal sealed class Settling(Truth truth, Faults faults, Administrator administrator, TrialRule trial)
 {
     private const int MostRemedies = 8;
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(150);
@@ -79,7 +79,7 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
             await truth.World.DelayAsync(5, cancellationToken);
             var missing = Missing().FirstOrDefault();
             var obstacle = missing is null ? null : Obstacle();
-            var isSettled = missing is null || (obstacle is not null && SaysWhy);
+            var isSettled = missing is null || (obstacle is not null && SaysWhy && !trial.IsCounting);
             if (Progress is var now && now != progress)
                 (progress, moved, calm, lastWrite) = (now, truth.Now, truth.Now, $"a change to {now}");
 
@@ -153,12 +153,22 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
 
     private string? Obstacle() =>
         truth.Nodes.Any(one => faults.Dead.Contains(one.Machine)) ? "a node stays dead"
+        : truth.Nodes.Any(one => one.Machine.Broken.Exists(what => Hinders(what, one.Node))) ? "a node stays broken"
         : truth.EtcdCluster.Voters.Count() == 2 ? "two voters have none to spare"
         : truth.Says(ConditionTypes.SpecValid, ConditionStatus.False) ? "the spec is invalid"
         : Complaints.Any(one => one.Reason == ConditionReasons.ApprovalNeeded) ? "an upgrade needs approval"
         : Status.Upgrade?.Trial is { IsOpen: false, IsCommitted: false } undone && undone.Version == truth.ControlPlane.Spec.Version
             ? "the spec names the version of an undone trial"
         : null;
+
+    /// <summary>A promotion that can't end must be given up. A worker runs no control plane, but may be missed as a spare.</summary>
+    private bool Hinders(string broken, ControlPlaneNode node) =>
+        node.Spec.DesiredRole != NodeRoles.ControlPlane
+        && (
+            node.Spec.Role == NodeRoles.ControlPlane
+            || broken[0] == '/'
+            || truth.WithRole(NodeRoles.ControlPlane).Count() < truth.ControlPlane.Spec.ControlPlane?.Replicas
+        );
 
     /// <summary>Begins what the manual tells an administrator to do, if anything: faults make good changes fail, and joins.</summary>
     private Task<string>? Remedy()

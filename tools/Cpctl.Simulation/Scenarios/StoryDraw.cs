@@ -18,6 +18,9 @@ internal sealed class StoryDraw(int seed)
         ComponentNames.Kubelet,
     ];
 
+    /// <summary>The agent's own folder is missing here, because without it the manual promises no fallback.</summary>
+    private static readonly string[] Folders = ["/etc/kubernetes/manifests", "/etc/kubernetes/pki", "/var/lib/kubelet"];
+
     // Generators of neighbouring seeds begin with related numbers, so the seed is scrambled.
     private readonly Random _random = new((int)(unchecked((ulong)seed * (ulong)seed * 0x9E3779B97F4A7C15) >> 33));
 
@@ -30,11 +33,15 @@ internal sealed class StoryDraw(int seed)
 
         // Work must be under way for faults to meet it, so the first action comes early.
         string[] actions = [.. Some(Actions.Kinds.Except(Actions.Sequels, StringComparer.Ordinal), 0.35), "set-good"];
-        for (var count = _random.Next(3, 9); count > 0; count--)
-            events.AddRange(DrawAction(OneOf(actions), Between(0, events.Count == 0 ? 20 : seconds * 0.8)));
-
-        var (faults, programs) = (Some(Faults.Kinds.Except(Faults.Losses, StringComparer.Ordinal), 0.5), Some(Programs, 0.6));
         var (moments, aimed) = (Some(Aim.Moments, 0.6), OneOf(0, 0.2, 0.5));
+        for (var count = _random.Next(3, 9); count > 0; count--)
+        {
+            var after = events.Count > 0 && _random.NextDouble() < aimed ? OneOf(moments) : "";
+            events.AddRange(DrawAction(OneOf(actions), Between(0, events.Count == 0 ? 20 : seconds * 0.8), after));
+        }
+
+        var faults = Some(Faults.Kinds.Except([.. Faults.Losses, .. Faults.Rare], StringComparer.Ordinal), 0.5);
+        var programs = Some(Programs, 0.6);
         for (var count = _random.Next(25, 61); count > 0; count--)
         {
             var after = _random.NextDouble() < aimed ? OneOf(moments) : "";
@@ -46,22 +53,26 @@ internal sealed class StoryDraw(int seed)
         foreach (var kind in Enumerable.Repeat("death", deaths).Concat(Enumerable.Repeat("data-loss", OneOf(0, 0, 0, 1, 2))))
             events.Add(DrawFault(kind, Between(0, seconds), OneOf("", OneOf(moments)), ""));
 
+        // Each of these is in about one story of six.
+        foreach (var kind in Faults.Rare.Concat(["no-start", "no-writes"]).Where(_ => _random.Next(6) == 0))
+            events.Add(DrawFault(kind, Between(0, seconds * 0.6), OneOf("", OneOf(moments)), ""));
+
         return new(seed, shape, seconds, deadReturn, [.. events.Where(one => one.At <= seconds).OrderBy(one => one.At)]);
     }
 
-    private IEnumerable<StoryEvent> DrawAction(string kind, double at)
+    private IEnumerable<StoryEvent> DrawAction(string kind, double at, string after)
     {
-        var action = new StoryEvent(at, kind);
+        var action = new StoryEvent(at, kind) { After = after };
         action = kind switch
         {
             "set-good" or "set-fatal" => action with { What = OneOf<string>([.. Administrator.Components, "etcd"]) },
             "upgrade" => action with { What = OneOf(Enum.GetNames<UpgradeKind>()) },
             "rotate" => action with { What = OneOf<string>([.. Administrator.Keys]) },
             "join" => action with { What = OneOf("control-plane", "worker") },
-            "remove" => action with { What = OneOf("", "", "", "evict"), On = OneOf("node", "gate", "dead"), Pick = _random.Next(6) },
+            "remove" => On("node", "gate", "dead", "canary") with { What = OneOf("", "", "", "evict") },
             "promote" => action with { On = "worker", Pick = _random.Next(6) },
-            "demote" or "undo-rollout" => action with { On = OneOf("control-plane", "leader", "gate"), Pick = _random.Next(6) },
-            "reboot" => action with { On = OneOf("control-plane", "leader", "node"), Pick = _random.Next(6) },
+            "demote" or "undo-rollout" => On("control-plane", "leader", "gate", "canary"),
+            "reboot" => On("control-plane", "leader", "node", "canary"),
             _ => action,
         };
         yield return action;
@@ -75,6 +86,9 @@ internal sealed class StoryDraw(int seed)
         };
         if (sequel.Length > 0)
             yield return new(Between(at + 5, at + 240), sequel);
+
+        StoryEvent On(params string[] targets) =>
+            action with { On = after.Length > 0 ? OneOf("same", "other", "other") : OneOf(targets), Pick = _random.Next(6) };
     }
 
     private StoryEvent DrawFault(string kind, double at, string after, string program)
@@ -84,7 +98,7 @@ internal sealed class StoryDraw(int seed)
             On =
                 after.Length > 0
                     ? OneOf("same", "same", "other", "operator")
-                    : OneOf("control-plane", "control-plane", "node", "leader", "operator", "gate", "address"),
+                    : OneOf("control-plane", "control-plane", "node", "leader", "operator", "gate", "address", "canary"),
             Pick = _random.Next(6),
             After = after,
             For = _random.Next(6) > 0 ? Between(1, 20) : Between(20, 150),
@@ -93,6 +107,10 @@ internal sealed class StoryDraw(int seed)
         {
             "kill" => fault with { What = program, For = 0 },
             "crash" => fault with { What = OneOf(Programs[0], Programs[1], program), For = 60, Amount = _random.Next(1, OneOf(5, 30)) },
+            "no-start" => Lasting(OneOf(Programs[1], Programs[2], Programs[3], ComponentNames.ControllerManager, ComponentNames.Scheduler)),
+            "no-writes" => Lasting(OneOf(Folders)),
+            "no-operators" => fault with { For = Between(90, 420) },
+            "delete" => fault with { What = OneOf<string>([.. Deletions.Targets]) },
             "cut-link" or "split" => fault with { Amount = _random.Next(1, 64) },
             "watch-lag" => fault with { Amount = Between(0.5, 15) },
             "lost-answers" => fault with { Amount = _random.Next(1, 5) },
@@ -103,6 +121,8 @@ internal sealed class StoryDraw(int seed)
             "missed-watches" or "death" or "data-loss" => fault with { For = 0 },
             _ => fault,
         };
+
+        StoryEvent Lasting(string what) => fault with { What = what, On = OneOf(fault.On, fault.On, "worker"), For = OneOf(0, 0, 300) };
     }
 
     private T OneOf<T>(params T[] choices) => choices[_random.Next(choices.Length)];

@@ -84,7 +84,7 @@ internal sealed class StoryRun
         _world.Say("story", "the faults have stopped");
         if (story.DeadReturn)
             _faults.ReviveDead();
-        return await new Settling(_truth, _faults, _administrator).RunAsync(cancellationToken);
+        return await new Settling(_truth, _faults, _administrator, _rules.Trial).RunAsync(cancellationToken);
     }
 
     private async Task HappenAsync(StoryEvent one, Actions actions, CancellationToken cancellationToken)

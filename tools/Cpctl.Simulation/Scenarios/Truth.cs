@@ -46,7 +46,7 @@ internal sealed class Truth(World world)
             ? JsonSerializer.Deserialize(stored.Value, DisruptionGateJson.Default.DisruptionGateRecord)?.Holder?.Claim
             : null;
 
-    private ApiObjects Objects => new(EtcdCluster.Store, world.Clock);
+    public ApiObjects Objects => new(EtcdCluster.Store, world.Clock);
 
     /// <summary>The containers of one of <see cref="ComponentNames"/>.</summary>
     public static IEnumerable<(Container Container, SimulatedProcess Process)> Running(Machine machine, string component) =>
@@ -56,6 +56,19 @@ internal sealed class Truth(World world)
         machine.Ports.Values.Select(port => port.Server).OfType<ApiServer>();
 
     public static bool HasReadyApi(Machine machine) => ApiServers(machine).Any(server => server.IsReady);
+
+    public static string DataOf(Machine machine) => Path.Combine(machine.Paths.EtcdDataDirectory, "member");
+
+    /// <summary>Tells of each later write to one of cpctl's resources, however soon another follows.</summary>
+    public void Watch(string plural, Action<JsonObject> written)
+    {
+        var folder = $"/registry/{CpctlApiGroup.Group}/{plural}/";
+        EtcdCluster.Store.Changed += change =>
+        {
+            if (change.Now is { } value && change.Key.StartsWith(folder, StringComparison.Ordinal))
+                written(StoredObject.Of(value).Item);
+        };
+    }
 
     public IEnumerable<Machine> WithRole(string role) => Nodes.Where(one => one.Node.Spec.Role == role).Select(one => one.Machine);
 

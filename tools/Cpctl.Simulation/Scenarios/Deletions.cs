@@ -1,0 +1,54 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Pki.Signers;
+using Cpctl.Simulation.Kubernetes;
+
+namespace Cpctl.Simulation.Scenarios;
+
+/// <summary>Deletes those of cpctl's objects that the manual says come back. A single ControlPlaneNode is not among them.</summary>
+internal sealed class Deletions(Truth truth)
+{
+    public const string Signers = "signers";
+    private const string Cluster = "control-plane";
+
+    private static readonly string Clusters = ResourceTypes.ControlPlanes.Plural;
+
+    /// <summary>The plurals stand for their CRDs.</summary>
+    public static IReadOnlyList<string> Targets { get; } = [Signers, Cluster, Clusters, ResourceTypes.ControlPlaneNodes.Plural];
+
+    /// <returns>What the administrator does afterwards; null if nothing was deleted.</returns>
+    public Action? Begin(string what)
+    {
+        var api = truth.Objects;
+        if (!truth.EtcdCluster.HasQuorum || api.Get(Clusters, null, ControlPlane.OnlyName)?.DeepClone().AsObject() is not { } cluster)
+            return null;
+
+        if (what == Cluster)
+        {
+            api.Delete(Clusters, null, ControlPlane.OnlyName);
+            cluster.Remove("status");
+            return () => api.Put(Clusters, cluster);
+        }
+
+        if (what == Signers && AllHaveTheKeys())
+        {
+            api.Delete("secrets", WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret);
+        }
+        else if (api.Find(CpctlApiGroup.Group, what) is { } kind)
+        {
+            api.List(what).ToList().ForEach(item => api.Delete(what, null, $"{item["metadata"]!["name"]}"));
+            api.Delete(ResourceKind.Definitions, null, kind.FullName);
+        }
+        else
+        {
+            return null;
+        }
+
+        return () => { };
+    }
+
+    /// <summary>A node that has missed the published keys would have to be reset.</summary>
+    private bool AllHaveTheKeys() =>
+        truth.Objects.Get("secrets", WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret) is { } secret
+        && (string?)secret["metadata"]!["annotations"]?[WellKnownNames.GenerationAnnotation] is var published
+        && truth.WithRole(NodeRoles.ControlPlane).All(one => $"{new LocalSignerSetCache(one.Paths).Current()?.Generation}" == published);
+}
