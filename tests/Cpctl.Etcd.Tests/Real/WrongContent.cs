@@ -62,11 +62,12 @@ internal static class WrongContent
     internal static GrpcChannel Connect(TestCluster cluster, string name)
     {
         var files = cluster.Certificates.Client;
-        return (GrpcChannel)EtcdChannel.Create(
-            new Uri(cluster.Node(name).ClientUrl),
-            EtcdCredentials.Load(files.Authority, files.Certificate, files.Key),
-            EtcdTimeouts.Default,
-            forLongCall: false
-        );
+        return (GrpcChannel)
+            EtcdChannel.Create(
+                new Uri(cluster.Node(name).ClientUrl),
+                EtcdCredentials.Load(files.Authority, files.Certificate, files.Key),
+                EtcdTimeouts.Default,
+                forLongCall: false
+            );
     }
 }

@@ -57,22 +57,18 @@ internal sealed class Administrator(World world)
     public Task<string> RetryRolloutAsync() => CpctlAsync(null, "rollout", "retry");
 
     /// <summary>Asks for the release after the one that runs. The spec demands neither a rehearsal nor a backup.</summary>
-    public Task<string> UpgradeAsync(UpgradeKind kind) =>
-        EditAsync(
-            $"upgrades ({kind})",
-            cluster =>
-            {
-                var running = ReleaseVersion.Parse(cluster.Status?.Version ?? cluster.Spec.Version);
-                if (kind == UpgradeKind.Patch || running.Minor >= SupportedReleases.NewestKubernetesMinor)
-                    return Nested("version", Invariant($"v1.{running.Minor}.{running.Patch + 1}"));
+    public Task<string> UpgradeAsync(UpgradeKind kind) => EditAsync($"upgrades ({kind})", cluster =>
+        {
+            var running = ReleaseVersion.Parse(cluster.Status?.Version ?? cluster.Spec.Version);
+            if (kind == UpgradeKind.Patch || running.Minor >= SupportedReleases.NewestKubernetesMinor)
+                return Nested("version", Invariant($"v1.{running.Minor}.{running.Patch + 1}"));
 
-                return new JsonObject
-                {
-                    ["version"] = Invariant($"v1.{running.Minor + 1}.3"),
-                    ["upgrade"] = kind == UpgradeKind.Trial ? Nested("trial", Nested("duration", "10m")) : null,
-                };
-            }
-        );
+            return new JsonObject
+            {
+                ["version"] = Invariant($"v1.{running.Minor + 1}.3"),
+                ["upgrade"] = kind == UpgradeKind.Trial ? Nested("trial", Nested("duration", "10m")) : null,
+            };
+        });
 
     public Task<string> CommitTrialAsync() => CpctlAsync(null, "upgrade", "commit", "--no-wait");
 
@@ -82,9 +78,8 @@ internal sealed class Administrator(World world)
         var undo = await Shell.CpctlAsync(_installer.Login(), "upgrade", "undo", "--no-wait");
         return !undo.IsDone
             ? undo.Describe("cpctl upgrade undo")
-            : await EditAsync(
-                "cpctl upgrade undo, and writes the old version",
-                cluster => cluster.Status?.Upgrade?.Trial is { IsCommitted: false } trial ? Nested("version", trial.From) : []
+            : await EditAsync("cpctl upgrade undo, and writes the old version", cluster =>
+                cluster.Status?.Upgrade?.Trial is { IsCommitted: false } trial ? Nested("version", trial.From) : []
             );
     }
 
@@ -127,9 +122,8 @@ internal sealed class Administrator(World world)
             ["metadata"] = Nested("annotations", Nested("cpctl.dev/retry", Invariant($"{++_changes}"))),
             ["spec"] = Nested("machine", Nested("updates", Nested("automatic", MachineUpdatesSpec.All))),
         };
-        var outcome = await Shell.KubectlAsync(
-            _installer.Login(),
-            (api, token) => api.MergePatchAsync(ResourceTypes.NodePools, null, pool, patch, token)
+        var outcome = await Shell.KubectlAsync(_installer.Login(), (api, token) =>
+            api.MergePatchAsync(ResourceTypes.NodePools, null, pool, patch, token)
         );
         return outcome.Describe($"updates the operating systems of the pool {pool}");
     }

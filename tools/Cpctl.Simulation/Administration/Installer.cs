@@ -104,16 +104,12 @@ internal sealed class Installer(World world)
             .MinBy(machine => (!Shell.FindsApi(machine, machine), machine == target));
 
     /// <summary>Reads the ControlPlane, and merges the returned fields into its spec, if there are any.</summary>
-    public Task<Outcome> EditAsync(Func<ControlPlane, JsonObject> change) =>
-        Shell.KubectlAsync(
-            Login(),
-            async (api, token) =>
-            {
-                var type = ResourceTypes.ControlPlanes;
-                if (change(await api.GetAsync(type, null, ControlPlane.OnlyName, token)) is { Count: > 0 } spec)
-                    await api.MergePatchAsync(type, null, ControlPlane.OnlyName, new JsonObject { ["spec"] = spec }, token);
-            }
-        );
+    public Task<Outcome> EditAsync(Func<ControlPlane, JsonObject> change) => Shell.KubectlAsync(Login(), async (api, token) =>
+        {
+            var type = ResourceTypes.ControlPlanes;
+            if (change(await api.GetAsync(type, null, ControlPlane.OnlyName, token)) is { Count: > 0 } spec)
+                await api.MergePatchAsync(type, null, ControlPlane.OnlyName, new JsonObject { ["spec"] = spec }, token);
+        });
 
     private static string[] NodeOptions(Machine machine) =>
         ["--node-name", machine.Name, "--node-ip", machine.Address.ToString(), .. Ignored];

@@ -23,34 +23,26 @@ internal static class Shell
 
     /// <summary>Runs a real cpctl command.</summary>
     public static Task<Outcome> CpctlAsync(Machine? machine, params string[] arguments) =>
-        RunAsync(
-            machine,
-            $"cpctl-{arguments[0]}",
-            arguments[0] is "bootstrap" or "join" ? InstallLimit : CommandLimit,
-            (services, token) => CommandLine.RunAsync(arguments, services, token)
+        RunAsync(machine, $"cpctl-{arguments[0]}", arguments[0] is "bootstrap" or "join" ? InstallLimit : CommandLimit, (services, token) =>
+            CommandLine.RunAsync(arguments, services, token)
         );
 
     /// <summary>Uses the API with the machine's admin.conf, as kubectl does.</summary>
     public static Task<Outcome> KubectlAsync(Machine? machine, Func<IKubernetesClient, CancellationToken, Task> use) =>
-        RunAsync(
-            machine,
-            "kubectl",
-            CommandLimit,
-            async (services, token) =>
+        RunAsync(machine, "kubectl", CommandLimit, async (services, token) =>
+        {
+            try
             {
-                try
-                {
-                    using var api = ClusterConnection.Open(services, ClusterChoice.WithoutHome);
-                    await use(api, token);
-                    return 0;
-                }
-                catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException or CpctlException)
-                {
-                    await services.Console.Error.WriteLineAsync($"error: {e.Message}");
-                    return 1;
-                }
+                using var api = ClusterConnection.Open(services, ClusterChoice.WithoutHome);
+                await use(api, token);
+                return 0;
             }
-        );
+            catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException or CpctlException)
+            {
+                await services.Console.Error.WriteLineAsync($"error: {e.Message}");
+                return 1;
+            }
+        });
 
     private static async Task<Outcome> RunAsync(
         Machine? machine,
@@ -63,14 +55,11 @@ internal static class Shell
             return new Outcome(1, ["error: no suitable machine is on"]);
 
         List<string> lines = [];
-        var started = machine.Start(
-            name,
-            async process =>
-            {
-                await using var output = new Lines(process, lines);
-                return await run(CpctlProgram.Services(process, output), process.Stopping);
-            }
-        );
+        var started = machine.Start(name, async process =>
+        {
+            await using var output = new Lines(process, lines);
+            return await run(CpctlProgram.Services(process, output), process.Stopping);
+        });
         await using var deadline = machine.World.Clock.CreateTimer(_ => started.Kill(), null, limit, Timeout.InfiniteTimeSpan);
         var exitCode = await started.Ended;
         return new Outcome(exitCode, lines.Count > 0 ? [.. lines] : [.. started.LastLines]);

@@ -75,7 +75,9 @@ internal static class EtcdProgram
 
         var owner = WalMetadata.TryRead(settings.DataDirectory);
         var (entry, problem) =
-            owner is not null ? Remember(world, owner) : settings.IsNew ? Create(world, settings) : Join(world, settings);
+            owner is not null ? Remember(world, owner)
+            : settings.IsNew ? Create(world, settings)
+            : Join(world, settings);
         if (entry is null)
             return Fail(process, problem);
 

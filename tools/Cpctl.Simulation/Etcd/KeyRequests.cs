@@ -24,7 +24,13 @@ internal static class KeyRequests
                 var found = store.Between(first, end, Readable(member, range.Revision));
                 var limit = range.Limit > 0 ? (int)range.Limit : found.Count;
                 var page = found.Take(range.CountOnly ? 0 : limit).Select(ToPair);
-                return new RangeResponse { Header = member.Header, Count = found.Count, More = found.Count > limit, Kvs = { page } };
+                return new RangeResponse
+                {
+                    Header = member.Header,
+                    Count = found.Count,
+                    More = found.Count > limit,
+                    Kvs = { page },
+                };
             case PutRequest put:
                 if (put.Lease != 0 && !cluster.Leases.ContainsKey(put.Lease))
                     throw EtcdMember.Refusal(StatusCode.NotFound, "requested lease not found");
@@ -42,11 +48,21 @@ internal static class KeyRequests
             case LeaseGrantRequest grant:
                 var (id, life) = ((long)(cluster.NewId() >> 1), TimeSpan.FromSeconds(Math.Max(grant.TTL, 2)));
                 cluster.Leases[id] = (life, now + life);
-                return new LeaseGrantResponse { Header = member.Header, ID = id, TTL = (long)life.TotalSeconds };
+                return new LeaseGrantResponse
+                {
+                    Header = member.Header,
+                    ID = id,
+                    TTL = (long)life.TotalSeconds,
+                };
             case LeaseKeepAliveRequest renewal:
                 if (cluster.Leases.TryGetValue(renewal.ID, out var lease))
                     cluster.Leases[renewal.ID] = (lease.Life, now + lease.Life);
-                return new LeaseKeepAliveResponse { Header = member.Header, ID = renewal.ID, TTL = (long)lease.Life.TotalSeconds };
+                return new LeaseKeepAliveResponse
+                {
+                    Header = member.Header,
+                    ID = renewal.ID,
+                    TTL = (long)lease.Life.TotalSeconds,
+                };
             case CompactionRequest compaction:
                 if (compaction.Revision <= store.Compacted)
                     throw Compacted();
@@ -56,7 +72,12 @@ internal static class KeyRequests
                 // Members never diverge, so the hash needs only to depend on the revisions that it covers.
                 var sum = unchecked((uint)((Readable(member, hash.Revision) * 1_000_003) + store.Compacted));
                 var since = store.Compacted > 0 ? store.Compacted : -1;
-                return new HashKVResponse { Header = member.Header, Hash = sum, CompactRevision = since };
+                return new HashKVResponse
+                {
+                    Header = member.Header,
+                    Hash = sum,
+                    CompactRevision = since,
+                };
             default:
                 throw member.NotModelled(request.Descriptor.Name);
         }
@@ -89,7 +110,12 @@ internal static class KeyRequests
             await next.WaitAsync(cancellationToken);
         }
 
-        yield return new WatchResponse { Header = member.Header, Canceled = true, CompactRevision = store.Compacted };
+        yield return new WatchResponse
+        {
+            Header = member.Header,
+            Canceled = true,
+            CompactRevision = store.Compacted,
+        };
     }
 
     public static KeyValue ToPair(StoredValue value) =>
@@ -112,7 +138,15 @@ internal static class KeyRequests
 
     /// <summary>An empty end means one key, and a zero byte means no end.</summary>
     private static (string First, string End) Bounds(ByteString key, ByteString end) =>
-        (key.ToStringUtf8(), end.ToStringUtf8() switch { "" => key.ToStringUtf8() + '\0', "\0" => EndOfKeys, var text => text });
+        (
+            key.ToStringUtf8(),
+            end.ToStringUtf8() switch
+            {
+                "" => key.ToStringUtf8() + '\0',
+                "\0" => EndOfKeys,
+                var text => text,
+            }
+        );
 
     /// <summary>Returns the revision to read: the wanted one, or the member's newest for zero.</summary>
     private static long Readable(EtcdMember member, long wanted) =>

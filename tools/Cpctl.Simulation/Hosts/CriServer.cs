@@ -47,7 +47,13 @@ internal sealed class CriServer(Machine machine) : Server
 
     private static RpcException NotFound(string what) => new(new Status(StatusCode.NotFound, $"{what}: not found"));
 
-    private static Image ImageOf(string name) => new() { Id = name, RepoTags = { name }, Size = 1 << 25 };
+    private static Image ImageOf(string name) =>
+        new()
+        {
+            Id = name,
+            RepoTags = { name },
+            Size = 1 << 25,
+        };
 
     private static bool Matches(MapField<string, string> selector, MapField<string, string> labels) =>
         selector.All(wanted => labels.TryGetValue(wanted.Key, out var value) && value == wanted.Value);
@@ -68,7 +74,12 @@ internal sealed class CriServer(Machine machine) : Server
     private IMessage Read(IMessage request) =>
         request switch
         {
-            VersionRequest => new VersionResponse { RuntimeName = "containerd", RuntimeVersion = $"v{Version}", RuntimeApiVersion = "v1" },
+            VersionRequest => new VersionResponse
+            {
+                RuntimeName = "containerd",
+                RuntimeVersion = $"v{Version}",
+                RuntimeApiVersion = "v1",
+            },
             StatusRequest => new StatusResponse { Info = { { "config", Config } } },
             ListPodSandboxRequest list => new ListPodSandboxResponse
             {

@@ -106,7 +106,12 @@ internal sealed class NodeReporter(SimulatedProcess kubelet, string name, Contai
     private JsonObject WithStatus(JsonObject node)
     {
         var (status, machine) = (node.At("status"), kubelet.Machine);
-        var size = new JsonObject { ["cpu"] = "4", ["memory"] = "8Gi", ["pods"] = $"{config["maxPods"].Number(110)}" };
+        var size = new JsonObject
+        {
+            ["cpu"] = "4",
+            ["memory"] = "8Gi",
+            ["pods"] = $"{config["maxPods"].Number(110)}",
+        };
         (status["capacity"], status["allocatable"]) = (size, size.Copy());
         status["addresses"] = new JsonArray(
             new JsonObject { ["type"] = "InternalIP", ["address"] = machine.Address.ToString() },

@@ -135,7 +135,12 @@ internal sealed class Runtime
         var status = new PodSandbox
         {
             Id = $"{++_created:x12}",
-            Metadata = new PodSandboxMetadata { Name = pod.Name, Namespace = pod.Namespace, Uid = pod.Uid },
+            Metadata = new PodSandboxMetadata
+            {
+                Name = pod.Name,
+                Namespace = pod.Namespace,
+                Uid = pod.Uid,
+            },
             CreatedAt = Nanoseconds(machine),
             Labels = { Map("labels"), PodLabels(pod) },
             Annotations = { Map("annotations"), { "kubernetes.io/config.hash", pod.Uid }, { "kubernetes.io/config.source", "file" } },

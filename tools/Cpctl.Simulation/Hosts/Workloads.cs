@@ -48,9 +48,9 @@ internal static class Workloads
         static bool Takes(JsonObject node, JsonObject pod) =>
             node.IsReady()
             && node["spec"]?["unschedulable"]?.ToString() != "true"
-            && (node["spec"]?["taints"]).Items().All(taint =>
-                pod["spec"]!["tolerations"].Items().Any(one => one["key"] is null || $"{one["key"]}" == $"{taint["key"]}")
-            );
+            && (node["spec"]?["taints"])
+                .Items()
+                .All(taint => pod["spec"]!["tolerations"].Items().Any(one => one["key"] is null || $"{one["key"]}" == $"{taint["key"]}"));
     }
 
     /// <summary>Takes one step of a rolling update, and sets the workload's status.</summary>

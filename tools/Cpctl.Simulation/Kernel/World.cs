@@ -45,7 +45,8 @@ internal sealed class World(int seed, TextWriter? log) : IDisposable
     public Task DelayAsync(double seconds, CancellationToken cancellationToken = default) =>
         Task.Delay(TimeSpan.FromSeconds(seconds), Clock, cancellationToken);
 
-    public void Say(string source, string text) => log?.WriteLine(FormattableString.Invariant($"{Clock.Elapsed.TotalSeconds,9:0.000} {source}: {text}"));
+    public void Say(string source, string text) =>
+        log?.WriteLine(FormattableString.Invariant($"{Clock.Elapsed.TotalSeconds, 9:0.000} {source}: {text}"));
 
     /// <param name="rule">A short, fixed name. Shrinking keeps a story only if it breaks the same rule.</param>
     public void Violate(string rule, string what)

@@ -15,7 +15,8 @@ internal sealed class ApiCall
     {
         (Path, Query, Body) = (request.RequestUri!.AbsolutePath, HttpUtility.ParseQueryString(request.RequestUri.Query), body);
         ContentType = request.Content?.Headers.ContentType?.MediaType;
-        IsMetadataOnly = request.Headers.NonValidated.TryGetValues("Accept", out var accept)
+        IsMetadataOnly =
+            request.Headers.NonValidated.TryGetValues("Accept", out var accept)
             && accept.ToString().Contains("as=PartialObjectMetadata", StringComparison.Ordinal);
         string[] parts = [.. Path.Split('/', StringSplitOptions.RemoveEmptyEntries).Select(Uri.UnescapeDataString)];
         parts = parts is ["api", ..] ? ["apis", "", .. parts[1..]] : parts;

@@ -54,7 +54,8 @@ internal sealed class ApiObjects(KeyStore store, TimeProvider? time = null)
         metadata["creationTimestamp"] = (string?)old?["creationTimestamp"] ?? Rfc3339.Seconds(now);
         if (kind.Storage is not null || kind.Group is "apps" or "policy" or "apiextensions.k8s.io")
         {
-            var isSame = JsonNode.DeepEquals(before?.Item["spec"], item["spec"])
+            var isSame =
+                JsonNode.DeepEquals(before?.Item["spec"], item["spec"])
                 && JsonNode.DeepEquals(old?["deletionTimestamp"], metadata["deletionTimestamp"]);
             metadata["generation"] = Math.Max(1, ((long?)old?["generation"] ?? 0) + (isSame ? 0 : 1));
         }

@@ -61,8 +61,8 @@ internal sealed class Authenticator(Container container, TimeProvider time)
             return null;
 
         string Field(string name) => Encoding.UTF8.GetString(Convert.FromBase64String((string?)item["data"]?[name] ?? ""));
-        var isExpired = DateTimeOffset.TryParse(Field("expiration"), CultureInfo.InvariantCulture, out var expiry)
-            && expiry < time.GetUtcNow();
+        var isExpired =
+            DateTimeOffset.TryParse(Field("expiration"), CultureInfo.InvariantCulture, out var expiry) && expiry < time.GetUtcNow();
         var groups = Field("auth-extra-groups").Split(',', StringSplitOptions.RemoveEmptyEntries);
         return Field("token-secret") == secret && Field("usage-bootstrap-authentication") == "true" && !isExpired
             ? new($"system:bootstrap:{id}", ["system:bootstrappers", .. groups, ApiUser.Authenticated])

@@ -41,24 +41,29 @@ internal sealed class Authorizer(ObjectApi api)
             return true;
 
         var bindings = Bindings();
-        return user.Groups.SelectMany(group => bindings[$"Group {group}"]).Concat(bindings[$"User {user.Name}"]).Any(binding =>
-        {
-            var (scope, name) = ((string?)binding["metadata"]!["namespace"], (string)binding["roleRef"]!["name"]!);
-            var role = api.Objects.Get((string?)binding["roleRef"]!["kind"] == "Role" ? "roles" : "clusterroles", scope, name);
-            var isBuiltIn = name == "cluster-admin" || name.StartsWith("system:", StringComparison.Ordinal);
-            return (scope is null || scope == ns) && (role?["rules"]?.AsArray().Any(rule => covers(rule!)) ?? isBuiltIn);
-        });
+        return user
+            .Groups.SelectMany(group => bindings[$"Group {group}"])
+            .Concat(bindings[$"User {user.Name}"])
+            .Any(binding =>
+            {
+                var (scope, name) = ((string?)binding["metadata"]!["namespace"], (string)binding["roleRef"]!["name"]!);
+                var role = api.Objects.Get((string?)binding["roleRef"]!["kind"] == "Role" ? "roles" : "clusterroles", scope, name);
+                var isBuiltIn = name == "cluster-admin" || name.StartsWith("system:", StringComparison.Ordinal);
+                return (scope is null || scope == ns) && (role?["rules"]?.AsArray().Any(rule => covers(rule!)) ?? isBuiltIn);
+            });
     }
 
     /// <summary>Returns the bindings by subject, and indexes them again only after one has changed.</summary>
     private ILookup<string, JsonObject> Bindings()
     {
-        var isStale = api.Store.Compacted > _revision
+        var isStale =
+            api.Store.Compacted > _revision
             || api.Store.Since(_revision).Any(change => change.Key.Contains("rolebindings/", StringComparison.Ordinal));
         _revision = api.Store.Revision;
         return _bindings is not null && !isStale
             ? _bindings
-            : _bindings = api.Objects.List("clusterrolebindings")
+            : _bindings = api
+                .Objects.List("clusterrolebindings")
                 .Concat(api.Objects.List("rolebindings"))
                 .SelectMany(binding => (binding["subjects"]?.AsArray() ?? []).Select(one => (Subject: Subject(one), Binding: binding)))
                 .ToLookup(pair => pair.Subject, pair => pair.Binding, StringComparer.Ordinal);

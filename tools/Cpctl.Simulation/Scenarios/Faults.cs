@@ -64,7 +64,8 @@ internal sealed class Faults(Truth truth)
             && !Dead.Contains(voter.Machine!)
             && voter.Machine is not { Broken.Count: > 0 }
             && (!_wiped.Contains(voter) || voter.Running is { Serves: true })
-        ) > truth.EtcdCluster.Voters.Count() / 2;
+        )
+        > truth.EtcdCluster.Voters.Count() / 2;
 
     /// <summary>Returns when the fault has healed.</summary>
     public async Task InjectAsync(StoryEvent fault, Machine machine, CancellationToken cancellationToken)

@@ -99,7 +99,10 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
             if (truth.Now - moved > LongestStandstill || truth.Now - began > Limit)
             {
                 var status = string.Concat(Complaints.Select(one => $"\n  {one.Type}={one.Status} {one.Reason}: {one.Message}"));
-                var rule = isSettled ? "never quiet" : obstacle is null ? "spec not reached" : "no reason given";
+                var rule =
+                    isSettled ? "never quiet"
+                    : obstacle is null ? "spec not reached"
+                    : "no reason given";
                 truth.World.Violate(rule, (isSettled ? $"the last write was {lastWrite}" : missing) + status);
                 return "";
             }

@@ -42,7 +42,7 @@ internal sealed class StoryDraw(int seed)
 
         var faults = Some(Faults.Kinds.Except([.. Faults.Losses, .. Faults.Rare], StringComparer.Ordinal), 0.5);
         var programs = Some(Programs, 0.6);
-        for (var count = _random.Next(25, 61); count > 0; count--)
+        for (var count = _random.Next(20, OneOf(60, 150, 250)); count > 0; count--)
         {
             var after = _random.NextDouble() < aimed ? OneOf(moments) : "";
             events.Add(DrawFault(OneOf(faults), Between(0, seconds), after, OneOf(programs)));
@@ -88,7 +88,11 @@ internal sealed class StoryDraw(int seed)
             yield return new(Between(at + 5, at + 240), sequel);
 
         StoryEvent On(params string[] targets) =>
-            action with { On = after.Length > 0 ? OneOf("same", "other", "other") : OneOf(targets), Pick = _random.Next(6) };
+            action with
+            {
+                On = after.Length > 0 ? OneOf("same", "other", "other") : OneOf(targets),
+                Pick = _random.Next(6),
+            };
     }
 
     private StoryEvent DrawFault(string kind, double at, string after, string program)
