@@ -14,7 +14,8 @@ public sealed class FileMetadataSnapshot(IEnumerable<string> paths)
         {
             // Read the metadata of a symbolic link's final target, because the link stays unchanged when its target is replaced.
             var named = new FileInfo(path);
-            var file = named.LinkTarget is null ? named : named.ResolveLinkTarget(returnFinalTarget: true) as FileInfo ?? named;
+            var isLink = named.Exists && named.Attributes.HasFlag(FileAttributes.ReparsePoint);
+            var file = isLink ? named.ResolveLinkTarget(returnFinalTarget: true) as FileInfo ?? named : named;
             return file.Exists ? new(path, file.Length, file.LastWriteTimeUtc, file.UnixFileMode) : new(path, -1, default, default);
         }
     }
