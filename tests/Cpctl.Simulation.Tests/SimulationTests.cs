@@ -63,6 +63,7 @@ public sealed class SimulationTests
     {
         var start = new ProcessStartInfo(Path.Combine(AppContext.BaseDirectory, "Cpctl.Simulation"), arguments)
         {
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };

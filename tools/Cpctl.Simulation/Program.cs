@@ -55,11 +55,13 @@ catch (Exception e) when (e is FormatException or OverflowException)
 int Run(ParseResult given)
 {
     if (given.GetValue(contract) is { } name)
+    {
         return ModelStage.Play(
             name == "etcd" ? EtcdContract.RunAsync : ApiContract.RunAsync,
             Console.Out,
             given.GetValue(log) ? Console.Error : null
         );
+    }
 
     var (stories, failures, happened, simulated, total) = (0, 0, 0, TimeSpan.Zero, Stopwatch.StartNew());
     foreach (var story in Stories(given))

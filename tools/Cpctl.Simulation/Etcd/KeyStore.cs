@@ -7,7 +7,7 @@ internal sealed class KeyStore
     private readonly SortedSet<string> _keys = new(StringComparer.Ordinal);
     private readonly List<StoreChange> _history = [];
 
-    public event Action<StoreChange>? Changed;
+    public Action<StoreChange>? Changed { get; set; }
 
     public long Revision { get; private set; } = 1;
 

@@ -16,7 +16,7 @@ internal sealed class Runtime
 
     private int _created;
 
-    public event Action<Container>? Started;
+    public Action<Container>? Started { get; set; }
 
     public IEnumerable<(Container Container, SimulatedProcess Process)> Running =>
         Runs.Where(run => run.Process.IsAlive).Select(run => (run.Container, run.Process));

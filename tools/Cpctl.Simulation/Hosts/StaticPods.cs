@@ -13,7 +13,7 @@ internal sealed class StaticPods(SimulatedProcess kubelet, string node)
     private static readonly TimeSpan CollectionInterval = TimeSpan.FromMinutes(1);
 
     private readonly Runtime _runtime = kubelet.Machine.Part<Runtime>();
-    private readonly Dictionary<string, PodFile?> _parsed = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string File, DateTime Written), PodFile?> _parsed = [];
     private readonly Dictionary<string, (TimeSpan Wait, TimeSpan Since)> _backOffs = new(StringComparer.Ordinal);
     private readonly HashSet<SimulatedProcess> _probed = [];
     private readonly HashSet<SimulatedProcess> _stopping = [];
@@ -51,18 +51,19 @@ internal sealed class StaticPods(SimulatedProcess kubelet, string node)
 
     private PodFile? Read(string file)
     {
-        var text = File.ReadAllText(file);
-        if (_parsed.TryGetValue(text, out var known))
+        var version = (file, File.GetLastWriteTimeUtc(file));
+        if (_parsed.TryGetValue(version, out var known))
             return known;
 
         try
         {
-            return _parsed[text] = Yaml.Read(text) is JsonObject pod && pod["spec"] is JsonObject ? new PodFile(pod, node) : null;
+            var read = Yaml.Read(File.ReadAllText(file));
+            return _parsed[version] = read is JsonObject pod && pod["spec"] is JsonObject ? new PodFile(pod, node) : null;
         }
         catch (YamlFormatException e)
         {
             kubelet.Log($"Could not process manifest file {Path.GetFileName(file)}: {e.Message}");
-            return _parsed[text] = null;
+            return _parsed[version] = null;
         }
     }
 

@@ -10,7 +10,7 @@ internal sealed class Machine(World world, string name, IPAddress address)
     private int _started;
 
     /// <summary>Raised when the machine has been switched on. Its handlers start what systemd would.</summary>
-    public event Action<Machine>? Booted;
+    public Action<Machine>? Booted { get; set; }
 
     public World World => world;
 

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Cpctl.NodeLocal;
 
 namespace Cpctl.Simulation.Kernel;
@@ -6,6 +7,7 @@ namespace Cpctl.Simulation.Kernel;
 /// A program on a machine. Managed code can't be stopped in the middle, so a killed process is cut off instead: its link to the disk is
 /// removed, and every seam ignores it. It is then cancelled, only so that it releases its locks and memory.
 /// </summary>
+[SuppressMessage("Design", "CA1001", Justification = "The token sources have no timers, and are used after the process has ended.")]
 internal sealed class SimulatedProcess
 {
     public const int KilledExitCode = 137;
@@ -25,7 +27,7 @@ internal sealed class SimulatedProcess
     }
 
     /// <summary>Raised at the very moment of the end, before any more code of the process runs.</summary>
-    public event Action? Ending;
+    public Action? Ending { get; set; }
 
     /// <summary>The process whose code is running; null in the scenario and its checks.</summary>
     public static SimulatedProcess? Current => Running.Value;

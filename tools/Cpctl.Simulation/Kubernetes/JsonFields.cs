@@ -34,6 +34,7 @@ internal static class JsonFields
         var entries = (target["metadata"]?["managedFields"]?.AsArray() ?? []).Select(entry => entry!.DeepClone()).ToList();
         var own = entries.Find(entry => (string?)entry["manager"] == manager);
         if (own is null)
+        {
             entries.Add(
                 own = new JsonObject
                 {
@@ -42,6 +43,7 @@ internal static class JsonFields
                     ["fieldsType"] = "FieldsV1",
                 }
             );
+        }
 
         var former = own["fieldsV1"];
         (own["apiVersion"], own["fieldsV1"]) = ((string?)manifest["apiVersion"], Owned(manifest));

@@ -112,7 +112,9 @@ internal sealed class ObjectWriter(KeyStore store, TimeProvider time, Encryption
             before?["metadata"]!["deletionTimestamp"] is not null
             && Finalizers(item).Except(Finalizers(before), StringComparer.Ordinal).Any()
         )
+        {
             return ".metadata.finalizers: Forbidden: no new finalizers can be added if the object is being deleted";
+        }
 
         return
             (bool?)before?["immutable"] == true && ((bool?)item["immutable"] != true || !JsonNode.DeepEquals(before!["data"], item["data"]))

@@ -3,7 +3,7 @@ namespace Cpctl.Simulation.Kubernetes;
 /// <summary>What goes wrong with the watches of one machine's clients.</summary>
 internal sealed class WatchFaults
 {
-    public event Action? Expiring;
+    public Action? Expiring { get; set; }
 
     /// <summary>How late each event arrives.</summary>
     public TimeSpan Lag { get; set; }

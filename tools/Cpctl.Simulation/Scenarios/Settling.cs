@@ -109,7 +109,7 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
 
             if (missing is not null && remedies < MostRemedies && truth.Now - remedied >= BetweenRemedies && Remedy() is { } remedy)
             {
-                truth.World.Say("administrator", await remedy);
+                truth.World.Say("administrator", await remedy());
                 (remedied, remedies) = (truth.Now, remedies + 1);
             }
         }
@@ -173,8 +173,8 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
             || truth.WithRole(NodeRoles.ControlPlane).Count() < truth.ControlPlane.Spec.ControlPlane?.Replicas
         );
 
-    /// <summary>Begins what the manual tells an administrator to do, if anything: faults make good changes fail, and joins.</summary>
-    private Task<string>? Remedy()
+    /// <summary>Finds what the manual tells an administrator to do, if anything: faults make good changes fail, and joins.</summary>
+    private Func<Task<string>>? Remedy()
     {
         var halfJoined = truth.Nodes.FirstOrDefault(one =>
             one.Node.Spec is { Leave: not true, DesiredRole: null }
@@ -183,12 +183,12 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
             && !Truth.Running(one.Machine, ComponentNames.Agent).Any()
         );
         if (halfJoined.Machine is { } machine)
-            return administrator.RemoveAsync(machine);
+            return () => administrator.RemoveAsync(machine);
 
         var reasons = Complaints.Select(one => one.Reason).ToList();
         return reasons.Contains(ConditionReasons.RevisionFailed) || reasons.Contains(ConditionReasons.ChangeFailed)
-                ? administrator.RetryRolloutAsync()
-            : reasons.Contains(ConditionReasons.PoolNotApplied) ? administrator.UpdateSystemsAsync()
+                ? administrator.RetryRolloutAsync
+            : reasons.Contains(ConditionReasons.PoolNotApplied) ? () => administrator.UpdateSystemsAsync()
             : null;
     }
 }
