@@ -5,13 +5,14 @@ using Cpctl.Simulation.Contracts;
 using Cpctl.Simulation.Scenarios;
 
 var seed = new Option<int?>("--seed") { Description = "Run this seed; with --faults, begin with it. The default is 1." };
-var seeds = new Option<string>("--seeds") { Description = "Run the seeds from A to B.", HelpName = "A-B" };
+var seeds = new Option<string>("--seeds") { Description = "Run these seeds and ranges.", HelpName = "A-B,C" };
 var faults = new Option<int?>("--faults") { Description = "Run one seed after the other, until this many faults have happened." };
 var file = new Option<FileInfo>("--story") { Description = "Replay the story in this file." }.AcceptExistingOnly();
 var keepGoing = new Option<bool>("--keep-going") { Description = "Continue with the next seed after a failure." };
 var log = new Option<bool>("--log") { Description = "Print everything that processes and models say." };
 var shrink = new Option<bool>("--shrink") { Description = "After a failure, find the fewest events that break the same rule." };
 var shrinkRuns = new Option<int>("--shrink-runs") { Description = "The most runs for --shrink.", DefaultValueFactory = _ => 100 };
+var print = new Option<bool>("--print") { Description = "Print the stories, and run none." };
 var installOnly = new Option<bool>("--install-only") { Description = "Only install the seed's cluster." };
 var idle = new Option<double?>("--idle") { Description = "Install the seed's cluster, and leave it alone.", HelpName = "SECONDS" };
 var contract = new Option<string>("--contract") { Description = "Print how a model answers its contract." }.AcceptOnlyFromAmong(
@@ -28,6 +29,7 @@ var root = new RootCommand("Runs the real agents and operators on simulated mach
     log,
     shrink,
     shrinkRuns,
+    print,
     installOnly,
     idle,
     contract,
@@ -61,6 +63,12 @@ int Run(ParseResult given)
             Console.Out,
             given.GetValue(log) ? Console.Error : null
         );
+    }
+
+    if (given.GetValue(print))
+    {
+        Console.WriteLine(string.Join("\n\n", Stories(given)));
+        return 0;
     }
 
     var (stories, failures, happened, simulated, total) = (0, 0, 0, TimeSpan.Zero, Stopwatch.StartNew());
@@ -100,17 +108,19 @@ IEnumerable<Story> Stories(ParseResult given)
         return [Story.Parse(File.ReadAllText(replayed.FullName))];
 
     var first = given.GetValue(seed) ?? 1;
-    var last = given.GetValue(faults) is null ? first : int.MaxValue - 1;
-    if (given.GetValue(seeds) is { } range)
-    {
-        (first, last) =
-            range.Split('-') is [var low, var high] && Number(low) <= Number(high)
-                ? (Number(low), Number(high))
-                : throw new FormatException($"--seeds needs a range such as 1-20, not {range}");
-    }
-
-    return Enumerable.Range(first, last - first + 1).Select(number => new StoryDraw(number).Draw());
+    var numbers =
+        given.GetValue(seeds)?.Split(',').SelectMany(Range)
+        ?? Enumerable.Range(first, given.GetValue(faults) is null || given.GetValue(print) ? 1 : int.MaxValue - first);
+    return numbers.Select(number => new StoryDraw(number).Draw());
 }
+
+static IEnumerable<int> Range(string text) =>
+    text.Split('-') switch
+    {
+        [var only] => [Number(only)],
+        [var from, var to] when Number(from) <= Number(to) => Enumerable.Range(Number(from), Number(to) - Number(from) + 1),
+        _ => throw new FormatException($"--seeds needs a range such as 1-20, not {text}"),
+    };
 
 static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
 
