@@ -44,8 +44,8 @@ public sealed record RolloutNode
     public bool IsHeldUp { get; init; }
 
     /// <summary>
-    /// Whether the node's agent has sent a heartbeat after its target revision was set. If the agent then went silent, that revision may be
-    /// the cause.
+    /// Whether the node's agent last reported that it applies a revision, or has sent a heartbeat after its target revision was set. If the
+    /// agent then went silent, that revision may be the cause.
     /// </summary>
     public bool SawTarget { get; init; }
 
@@ -181,7 +181,9 @@ public static class RolloutNodeList
         if (node.Status?.LastHeartbeat is not { } heartbeat)
             return false;
 
-        return node.Metadata.Annotations?.TryGetValue(TargetSetAt, out var text) != true
+        // The phase holds also when the operator's clock has stepped, which makes the times below incomparable.
+        return node.Status.Phase is AgentPhases.Applying or AgentPhases.Verifying
+            || node.Metadata.Annotations?.TryGetValue(TargetSetAt, out var text) != true
             || !DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var set)
             || heartbeat > set;
     }

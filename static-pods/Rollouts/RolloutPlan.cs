@@ -20,8 +20,26 @@ internal static class RolloutPlan
         if (state.Latest == 0)
             return new RolloutStep.Wait("there is no revision yet");
 
-        return Joining(state) ?? Wave(state);
+        if (Joining(state) is { } joining)
+            return joining;
+
+        var step = Wave(state);
+        return step is RolloutStep.SetTarget ? Withdrawal(state) ?? step : step;
     }
+
+    /// <summary>
+    /// Takes an unproved revision back from a node that went silent before it saw it, so that another node can be the only canary.
+    /// Otherwise the silent node would start it on its return, even if it has failed meanwhile.
+    /// </summary>
+    private static RolloutStep.SetTarget? Withdrawal(RolloutPlanInputs state) =>
+        state.Nodes.FirstOrDefault(node =>
+            node is { IsNew: false, IsBusy: true, Reachable: false, SawTarget: false }
+            && node.Target > node.LastGood
+            && !state.Nodes.Any(other => other.LastGood >= node.Target)
+        )
+            is { LastGood: { } good } silent
+            ? new(silent.Name, good, $"{silent.Name} stays at revision {good}: it cannot be reached, and has not begun {silent.Target}")
+            : null;
 
     /// <summary>
     /// Assigns the latest known-good revision to a new node, which must not be the canary. Nothing restarts, so no permission to disrupt

@@ -108,8 +108,7 @@ IEnumerable<Story> Stories(ParseResult given)
         return [Story.Parse(File.ReadAllText(replayed.FullName))];
 
     var first = given.GetValue(seed) ?? 1;
-    var numbers =
-        given.GetValue(seeds)?.Split(',').SelectMany(Range)
+    var numbers = given.GetValue(seeds)?.Split(',').SelectMany(Range)
         ?? Enumerable.Range(first, given.GetValue(faults) is null || given.GetValue(print) ? 1 : int.MaxValue - first);
     return numbers.Select(number => new StoryDraw(number).Draw());
 }

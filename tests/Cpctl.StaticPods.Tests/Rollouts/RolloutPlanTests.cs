@@ -106,8 +106,11 @@ public class RolloutPlanTests
         AssertWaits("not reported", State(3, Node(1, 3, runs: 2, reachable: false), Node(2, 2), Node(3, 2)));
 
     [Fact]
-    public void Next_NodeWentSilentBeforeItSawItsTarget_DelaysOnlyItself() =>
-        AssertSets("cp2", 3, State(3, Node(1, 3, runs: 2, reachable: false) with { SawTarget = false }, Node(2, 2), Node(3, 2)));
+    public void Next_NodeWentSilentBeforeItSawItsTarget_LosesItAndDelaysOnlyItself()
+    {
+        AssertSets("cp1", 2, State(3, Node(1, 3, runs: 2, reachable: false) with { SawTarget = false }, Node(2, 2), Node(3, 2)));
+        AssertSets("cp2", 3, State(3, Node(1, 2, reachable: false), Node(2, 2), Node(3, 2)));
+    }
 
     [Fact]
     public void Next_NodeWentSilentButTheRevisionIsProved_DelaysOnlyItself() =>
