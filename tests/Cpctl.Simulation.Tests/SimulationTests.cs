@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using Cpctl.Simulation.Scenarios;
 
 namespace Cpctl.Simulation.Tests;
@@ -7,11 +8,6 @@ namespace Cpctl.Simulation.Tests;
 [Trait("Category", "Unit")]
 public sealed class SimulationTests
 {
-    private static readonly string StoriesFolder = Path.Combine(AppContext.BaseDirectory, "Stories");
-
-    public static TheoryData<string> Stories =>
-        [.. Directory.GetFiles(StoriesFolder).Select(file => Path.GetFileName(file)).Order(StringComparer.Ordinal)];
-
     [Fact]
     public void Story_PrintedAndParsed_IsTheSame()
     {
@@ -32,32 +28,34 @@ public sealed class SimulationTests
     [InlineData("story seed=1\nsoon kill")]
     public void Story_WithAWrongLine_IsRefused(string text) => Assert.Throws<FormatException>(() => Story.Parse(text));
 
+    /// <summary>Seed 5 runs first in one process and last in the other, and must take the same course.</summary>
     [Fact]
     [Trait("Category", "Long")]
-    public async Task Seed_InAnotherProcessAndAfterAnotherSeed_HasTheSameFingerprint()
+    public async Task FixedSeeds_ThroughAThousandFaults_BreakNoRuleAndRepeat()
     {
-        var outputs = await Task.WhenAll(PassAsync("--seed", "2"), PassAsync("--seeds", "1-2"));
+        var outputs = await Task.WhenAll(PassAsync("--seeds", "5,9,12,4,1019"), PassAsync("--seeds", "13,2,187,5"));
 
-        Assert.Equal(FingerprintOf(2, outputs[0]), FingerprintOf(2, outputs[1]));
-        Assert.NotEqual(FingerprintOf(1, outputs[1]), FingerprintOf(2, outputs[1]));
+        var runs = outputs
+            .SelectMany(output => output.Split('\n'))
+            .Where(line => line.StartsWith("seed ", StringComparison.Ordinal))
+            .Select(line => line.Split(", "))
+            .Select(parts => (Faults: int.Parse(parts[1].Split(' ')[0], CultureInfo.InvariantCulture), Fingerprint: parts[3]))
+            .ToList();
+        Assert.Equal(runs[0], runs[^1]);
+        Assert.Equal(runs.Count - 1, runs.Distinct().Count());
+        Assert.InRange(runs.Skip(1).Sum(run => run.Faults), 1000, int.MaxValue);
     }
 
     [Fact]
     [Trait("Category", "Long")]
-    public Task FixedSeeds_ThroughAThousandFaults_BreakNoRule() =>
-        Task.WhenAll(PassAsync("--seed", "1000", "--faults", "500"), PassAsync("--seed", "2000", "--faults", "500"));
+    public async Task KeptStories_BreakNoRule()
+    {
+        var files = Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "Stories")).Order(StringComparer.Ordinal).ToList();
 
-    [Theory]
-    [MemberData(nameof(Stories))]
-    [Trait("Category", "Long")]
-    public Task KeptStory_BreaksNoRule(string name) => PassAsync("--story", Path.Combine(StoriesFolder, name));
+        var output = await PassAsync([.. files.SelectMany(file => new[] { "--story", file })]);
 
-    private static string FingerprintOf(int seed, string output) =>
-        output
-            .Split('\n')
-            .Single(line => line.StartsWith($"seed {seed}:", StringComparison.Ordinal))
-            .Split(", ")
-            .Single(part => part.StartsWith("fingerprint ", StringComparison.Ordinal));
+        Assert.Contains($"total: {files.Count} stories, 0 failed", output, StringComparison.Ordinal);
+    }
 
     internal static async Task<string> PassAsync(params string[] arguments)
     {

@@ -7,7 +7,7 @@ using Cpctl.Simulation.Scenarios;
 var seed = new Option<int?>("--seed") { Description = "Run this seed; with --faults, begin with it. The default is 1." };
 var seeds = new Option<string>("--seeds") { Description = "Run these seeds and ranges.", HelpName = "A-B,C" };
 var faults = new Option<int?>("--faults") { Description = "Run one seed after the other, until this many faults have happened." };
-var file = new Option<FileInfo>("--story") { Description = "Replay the story in this file." }.AcceptExistingOnly();
+var file = new Option<FileInfo[]>("--story") { Description = "Replay the story in this file. Repeat it for several." }.AcceptExistingOnly();
 var keepGoing = new Option<bool>("--keep-going") { Description = "Continue with the next seed after a failure." };
 var log = new Option<bool>("--log") { Description = "Print everything that processes and models say." };
 var shrink = new Option<bool>("--shrink") { Description = "After a failure, find the fewest events that break the same rule." };
@@ -104,8 +104,8 @@ int Run(ParseResult given)
 
 IEnumerable<Story> Stories(ParseResult given)
 {
-    if (given.GetValue(file) is { } replayed)
-        return [Story.Parse(File.ReadAllText(replayed.FullName))];
+    if (given.GetValue(file) is { Length: > 0 } replayed)
+        return [.. replayed.Select(one => Story.Parse(File.ReadAllText(one.FullName)))];
 
     var first = given.GetValue(seed) ?? 1;
     var numbers = given.GetValue(seeds)?.Split(',').SelectMany(Range)

@@ -25,6 +25,29 @@ public class RolloutControllerTests
         Assert.Contains("cp1", Assert.IsType<RolloutStep.Wait>(_cluster.Progress.Step).Reason, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(AgentPhases.Applying, true)]
+    [InlineData(AgentPhases.Verifying, true)]
+    [InlineData(AgentPhases.Ready, false)]
+    public void Read_HeartbeatLooksOlderThanTheTarget_ThePhaseTellsWhetherTheNodeBegan(string phase, bool hasBegun)
+    {
+        var node = new ControlPlaneNode
+        {
+            Metadata = new ObjectMeta
+            {
+                Name = "cp1",
+                Annotations = new Dictionary<string, string>(StringComparer.Ordinal)
+                {
+                    [RolloutNodeList.TargetSetAt] = "2026-01-01T12:00:00Z",
+                },
+            },
+            Spec = new ControlPlaneNodeSpec { Role = NodeRoles.ControlPlane, TargetRevision = 2 },
+            Status = new ControlPlaneNodeStatus { Phase = phase, LastHeartbeat = DateTimeOffset.UnixEpoch },
+        };
+
+        Assert.Equal(hasBegun, RolloutNodeList.Read([node], new ControlPlane(), DateTimeOffset.UnixEpoch.AddYears(56))[0].SawTarget);
+    }
+
     [Fact]
     public async Task Reconcile_NodeCommitted_TellsTheNext()
     {
