@@ -33,7 +33,7 @@ public sealed class SimulationTests
     [Trait("Category", "Long")]
     public async Task FixedSeeds_ThroughAThousandFaults_BreakNoRuleAndRepeat()
     {
-        var outputs = await Task.WhenAll(PassAsync("--seeds", "5,9,12,4,1019"), PassAsync("--seeds", "13,2,187,5"));
+        var outputs = await Task.WhenAll(PassAsync("--seeds", "5,9,12,4,11"), PassAsync("--seeds", "13,2,187,5"));
 
         var runs = outputs
             .SelectMany(output => output.Split('\n'))
