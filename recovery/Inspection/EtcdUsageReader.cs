@@ -87,7 +87,12 @@ public static class EtcdUsageReader
         try
         {
             var file = new DataDirectory(data).Database;
-            return await PinnedDatabase.ReadAsync(member, file, database => UsageTally.Read(database, cancellationToken), cancellationToken);
+            return await PinnedDatabase.ReadAsync(
+                member,
+                file,
+                database => UsageTally.Read(database, cancellationToken),
+                cancellationToken
+            );
         }
         catch (Exception e) when (e is IOException or InvalidDataException or EtcdException)
         {
