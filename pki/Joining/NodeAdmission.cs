@@ -59,13 +59,19 @@ internal sealed class NodeAdmission(IKubernetesClient client, NodeAddressIndex a
     )
     {
         var controlPlane = await client.TryGetAsync(ResourceTypes.ControlPlanes, ns: null, ControlPlane.OnlyName, cancellationToken);
-        if (controlPlane?.Status?.LatestRevision is not { } revision)
+        if (controlPlane?.Status?.LatestRevision is not { } latest)
             return false;
 
         if (!await new SignersSecretStore(client).PutAsync(signers, terms.Node, terms.Sealing!, cancellationToken))
             return false;
 
-        await EnsureNodeAsync(terms, token, revision, mayCreate: true, cancellationToken);
+        // A new node must not try a change. Lost nodes are left out: after a restore, their revisions are those of the old cluster.
+        var ready = controlPlane.Status.Nodes.Where(node => node.Ready).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
+        var proved = (await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken))
+            .Where(node => node.Spec.Role == NodeRoles.ControlPlane)
+            .Where(node => ready.Contains(node.Metadata.Name!) || node.Status?.FailedRevision == latest)
+            .Max(node => node.Status?.LastGoodRevision);
+        await EnsureNodeAsync(terms, token, Math.Min(proved ?? latest, latest), mayCreate: true, cancellationToken);
         return true;
     }
 
