@@ -65,13 +65,15 @@ internal sealed class NodeAdmission(IKubernetesClient client, NodeAddressIndex a
         if (!await new SignersSecretStore(client).PutAsync(signers, terms.Node, terms.Sealing!, cancellationToken))
             return false;
 
-        // A new node must not try a change. Lost nodes are left out: after a restore, their revisions are those of the old cluster.
-        var ready = controlPlane.Status.Nodes.Where(node => node.Ready).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
-        var proved = (await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken))
+        // Only a failure is a reason for an older revision. A second voter could not restart etcd to catch up with the latest one.
+        var reports = (await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken))
             .Where(node => node.Spec.Role == NodeRoles.ControlPlane)
-            .Where(node => ready.Contains(node.Metadata.Name!) || node.Status?.FailedRevision == latest)
-            .Max(node => node.Status?.LastGoodRevision);
-        await EnsureNodeAsync(terms, token, Math.Min(proved ?? latest, latest), mayCreate: true, cancellationToken);
+            .Select(node => node.Status)
+            .ToList();
+        var revision = reports.Exists(status => status?.LastGoodRevision == latest)
+            ? latest
+            : reports.Find(status => status?.FailedRevision == latest)?.LastGoodRevision ?? latest;
+        await EnsureNodeAsync(terms, token, revision, mayCreate: true, cancellationToken);
         return true;
     }
 

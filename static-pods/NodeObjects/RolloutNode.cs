@@ -44,7 +44,7 @@ public sealed record RolloutNode
     public bool IsHeldUp { get; init; }
 
     /// <summary>
-    /// Whether the node's agent last reported that it applies a revision, or has sent a heartbeat after its target revision was set. If the
+    /// Whether the node's agent last reported that it applies its target revision, or has sent a heartbeat after that was set. If the
     /// agent then went silent, that revision may be the cause.
     /// </summary>
     public bool SawTarget { get; init; }
@@ -181,8 +181,9 @@ public static class RolloutNodeList
         if (node.Status?.LastHeartbeat is not { } heartbeat)
             return false;
 
-        // The phase holds also when the operator's clock has stepped, which makes the times below incomparable.
-        return node.Status.Phase is AgentPhases.Applying or AgentPhases.Verifying
+        // The agent's report holds also when the operator's clock has stepped, which makes the times below incomparable.
+        var isApplying = node.Status.Phase is AgentPhases.Applying or AgentPhases.Verifying;
+        return (isApplying && node.Status.HighestRevision >= node.Spec.TargetRevision)
             || node.Metadata.Annotations?.TryGetValue(TargetSetAt, out var text) != true
             || !DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var set)
             || heartbeat > set;

@@ -27,10 +27,11 @@ public class RolloutControllerTests
     }
 
     [Theory]
-    [InlineData(AgentPhases.Applying, true)]
-    [InlineData(AgentPhases.Verifying, true)]
-    [InlineData(AgentPhases.Ready, false)]
-    public void Read_HeartbeatLooksOlderThanTheTarget_ThePhaseTellsWhetherTheNodeBegan(string phase, bool hasBegun)
+    [InlineData(AgentPhases.Applying, 2, true)]
+    [InlineData(AgentPhases.Applying, 1, false)]
+    [InlineData(AgentPhases.Verifying, 2, true)]
+    [InlineData(AgentPhases.Ready, 2, false)]
+    public void Read_HeartbeatLooksOlderThanTheTarget_ThePhaseTellsWhetherTheNodeBegan(string phase, long highest, bool hasBegun)
     {
         var node = new ControlPlaneNode
         {
@@ -43,7 +44,12 @@ public class RolloutControllerTests
                 },
             },
             Spec = new ControlPlaneNodeSpec { Role = NodeRoles.ControlPlane, TargetRevision = 2 },
-            Status = new ControlPlaneNodeStatus { Phase = phase, LastHeartbeat = DateTimeOffset.UnixEpoch },
+            Status = new ControlPlaneNodeStatus
+            {
+                Phase = phase,
+                HighestRevision = highest,
+                LastHeartbeat = DateTimeOffset.UnixEpoch,
+            },
         };
 
         Assert.Equal(hasBegun, RolloutNodeList.Read([node], new ControlPlane(), DateTimeOffset.UnixEpoch.AddYears(56))[0].SawTarget);
