@@ -65,7 +65,8 @@ internal sealed class NodeAdmission(IKubernetesClient client, NodeAddressIndex a
         if (!await new SignersSecretStore(client).PutAsync(signers, terms.Node, terms.Sealing!, cancellationToken))
             return false;
 
-        // Only a failure is a reason for an older revision. A second voter could not restart etcd to catch up with the latest one.
+        // The node gets the latest revision, unless that has failed on a node and passed on none. An older revision is no safe default:
+        // catching up may restart etcd, which a cluster of two voters refuses.
         var reports = (await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken))
             .Where(node => node.Spec.Role == NodeRoles.ControlPlane)
             .Select(node => node.Status)
