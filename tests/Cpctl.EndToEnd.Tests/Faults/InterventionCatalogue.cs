@@ -71,7 +71,7 @@ internal static class InterventionCatalogue
             {{script}}
             END OF SCRIPT
             while [ $SECONDS -lt 60 ]; do
-              cpctl certs break-glass --server https://127.0.0.1:6443 --valid-for 1h > $KUBECONFIG && bash -e -o pipefail /run/intervention && exit 0
+              cpctl certs break-glass --server https://127.0.0.1:6443 --ttl 1h > $KUBECONFIG && bash -e -o pipefail /run/intervention && exit 0
               sleep 2
             done
             exit 1

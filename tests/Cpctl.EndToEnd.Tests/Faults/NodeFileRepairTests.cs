@@ -124,7 +124,8 @@ public sealed class NodeFileRepairTests(SharedCluster cluster)
     {
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
 
-        await Victim.BashAsync($"rm -rf {directory}");
+        // A mount point can only be emptied.
+        await Victim.BashAsync($"rm -rf {directory} || mountpoint -q {directory}");
 
         await HoldsAsync($"{directory} is back", $"ls {directory}/{file}");
         await IsHealthyAsync();

@@ -5,8 +5,9 @@ namespace Cpctl.EndToEnd.Tests.Members;
 [Trait("Category", "Soak")]
 public sealed class DamagedDataMatrixTests(SharedCluster cluster)
 {
+    /// <summary>An empty directory leaves nothing to archive but the member's identity.</summary>
     [Fact]
-    public Task Directory_Emptied() => DataDamage.RejoinsAsync(cluster.Nodes, "rm -rf member cpctl-member.json");
+    public Task Directory_Emptied() => DataDamage.RejoinsAsync(cluster.Nodes, "rm -rf member cpctl-member.json", "membership.json");
 
     [Fact]
     public Task Log_Truncated() =>

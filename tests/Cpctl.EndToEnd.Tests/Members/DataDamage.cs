@@ -12,7 +12,8 @@ internal static class DataDamage
         """;
 
     /// <param name="nodes">The control-plane nodes. The second one is damaged.</param>
-    public static async Task RejoinsAsync(IReadOnlyList<Node> nodes, string damage)
+    /// <param name="archive">The name of what the node must archive.</param>
+    public static async Task RejoinsAsync(IReadOnlyList<Node> nodes, string damage, string archive = "etcd")
     {
         var node = nodes[1];
         await ControlPlaneHealth.IsWholeAsync(nodes);
@@ -28,6 +29,6 @@ internal static class DataDamage
         );
         await ControlPlaneHealth.IsWholeAsync(nodes);
         var added = (await MemberFaults.ArchivedAsync(node)).Except(archived, StringComparer.Ordinal);
-        Assert.Contains(added, name => name.EndsWith("-etcd", StringComparison.Ordinal));
+        Assert.Contains(added, name => name.EndsWith($"-{archive}", StringComparison.Ordinal));
     }
 }

@@ -21,9 +21,15 @@ public sealed class FullDatabaseSoakTests(FreshNodes nodes)
 
             await FullNode.StaysFullAsync(node);
             await node.BashAsync("cpctl etcd make-room --keep 1s");
-            await node.KubectlAsync(
-                $"patch controlplane cluster --type merge -p '{{\"spec\":{{\"etcd\":{{\"quotaBackendBytes\":{RaisedQuota}}}}}}}'"
-            );
+
+            // The API server may not have reconnected to the restarted etcd yet.
+            await Eventually.HoldsAsync("the larger quota to be accepted", TimeSpan.FromMinutes(1), async () =>
+            {
+                await node.KubectlAsync(
+                    $"patch controlplane cluster --type merge -p 'spec: {{etcd: {{quotaBackendBytes: {RaisedQuota}}}}}'"
+                );
+                return null;
+            });
             await Eventually.HoldsAsync("etcd to run with the larger quota", TimeSpan.FromMinutes(3), async () =>
                 (await node.BashAsync("cat /etc/kubernetes/manifests/etcd-r*.yaml")) is var manifests
                 && manifests.Contains($"--quota-backend-bytes={RaisedQuota}", StringComparison.Ordinal)

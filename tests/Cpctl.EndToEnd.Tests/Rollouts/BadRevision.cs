@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Cpctl.DevCluster.Installation;
 
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
@@ -42,7 +43,7 @@ internal sealed record BadRevision(JsonObject Spec, JsonObject Correction, param
             // This kubelet is healthy but starts no pods. The correction includes a valid change of the kubelet.
             "kubelet" => new(
                 Parse("""{"kubelet":{"resolvConf":"/no/such/resolv.conf"}}"""),
-                Parse("""{"kubelet":{"resolvConf":null,"maxPods":109}}"""),
+                Parse($$"""{"kubelet":{"resolvConf":"{{KubeletSettings.ResolvConf}}","maxPods":109} }"""),
                 "kubelet",
                 "does not start a pod"
             ),
