@@ -2,20 +2,11 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Faults;
 
-/// <summary>Whatever is killed or restarted comes back by itself.</summary>
+/// <summary>A killed agent and restarted nodes come back by themselves. The soak kills the other components.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class RestartTests(SharedCluster cluster)
 {
-    [Theory]
-    [InlineData("kube-apiserver", Traits = ["Category", "Full"])]
-    [InlineData("etcd", Traits = ["Category", "Soak"])]
-    [InlineData("kube-controller", Traits = ["Category", "Soak"])]
-    [InlineData("kube-scheduler", Traits = ["Category", "Soak"])]
-    public async Task Component_Killed_Converges(string process) =>
-        // The kernel keeps 15 characters of a program's name.
-        await KillAndWaitAsync(cluster.Nodes[1], $"pkill -9 -x '{process}'");
-
     [Fact]
     public async Task Agent_Killed_Converges() => await KillAndWaitAsync(cluster.Nodes[2], "pkill -9 -f '^/usr/bin/cpctl agent'");
 

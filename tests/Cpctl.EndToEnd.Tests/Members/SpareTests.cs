@@ -38,10 +38,12 @@ public sealed class SpareTests(FreshNodes fresh)
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
+    /// <summary>The worker also keeps its pods, and loses the cluster's keys with each demotion.</summary>
     [Fact]
     [Trait("Category", "Full")]
-    public Task Worker_PromotedAndDemoted_KeepsItsPodsAndLosesTheKeys() => fresh.WithNodesAsync(["cp1", "w1"], async nodes =>
+    public Task Worker_ChangesItsRoleDuringRolloutsAndRotations_AllOfThemEnd() => fresh.WithNodesAsync(["cp1", "w1"], async nodes =>
         {
+            const string bundle = "/etc/kubernetes/pki/etcd/ca.crt";
             var (first, worker) = (nodes[0], nodes[1]);
             await fresh.Installer.BootstrapAsync(first, WithTaints, Cancellation);
             await fresh.Installer.JoinAsync(first, [worker], worker: true, Cancellation);
@@ -55,30 +57,6 @@ public sealed class SpareTests(FreshNodes fresh)
             );
             Assert.Equal(3, (await SayAsync(first, "node", "demote", first.Name)).ExitCode);
 
-            (await SayAsync(first, "node", "promote", worker.Name)).EnsureSuccess();
-            await Roles.HasAsync(first, worker, "control-plane");
-            await ControlPlaneHealth.IsWholeAsync(nodes);
-
-            (await SayAsync(first, "node", "demote", worker.Name)).EnsureSuccess();
-            await Roles.IsCleanAsync(first, worker);
-            await Members.AreAsync(first, [first], Roles.Limit);
-            Assert.Equal(proxy, await worker.BashAsync("pgrep -x kube-proxy"));
-            Assert.NotEmpty(await worker.BashAsync(Archived));
-            await Eventually.HoldsAsync("a healthy cluster", Roles.Limit, async () =>
-                await first.CpctlAsync("status") is { ExitCode: not 0 } status ? status.Output : null
-            );
-        });
-
-    [Fact]
-    [Trait("Category", "Full")]
-    public Task Worker_ChangesItsRoleDuringRolloutsAndRotations_AllOfThemEnd() => fresh.WithNodesAsync(["cp1", "w1"], async nodes =>
-        {
-            const string bundle = "/etc/kubernetes/pki/etcd/ca.crt";
-            var (first, worker) = (nodes[0], nodes[1]);
-            await fresh.Installer.BootstrapAsync(first, WithTaints, Cancellation);
-            await fresh.Installer.JoinAsync(first, [worker], worker: true, Cancellation);
-            await Roles.HasAsync(first, worker, "worker");
-
             // A rotation restarts etcd, which costs two voters their quorum.
             await first.KubectlAsync("patch controlplane cluster --type merge -p 'spec: {rollout: {allowOutage: true}}'");
             await ChangeApiServerAsync("2h");
@@ -89,6 +67,9 @@ public sealed class SpareTests(FreshNodes fresh)
             await ChangeRoleAsync("demote", "worker");
             await RotationSteps.IsCompleteAsync(first, Roles.Limit);
             await Roles.IsCleanAsync(first, worker);
+            await Members.AreAsync(first, [first], Roles.Limit);
+            Assert.Equal(proxy, await worker.BashAsync("pgrep -x kube-proxy"));
+            Assert.NotEmpty(await worker.BashAsync(Archived));
 
             var old = await first.FingerprintsAsync(bundle);
             await RotateAsync("etcd");
@@ -101,6 +82,9 @@ public sealed class SpareTests(FreshNodes fresh)
             await ChangeRoleAsync("demote", "worker");
             await RolledOutAsync("3h", [first]);
             await Roles.IsCleanAsync(first, worker);
+            await Eventually.HoldsAsync("a healthy cluster", Roles.Limit, async () =>
+                await first.CpctlAsync("status") is { ExitCode: not 0 } status ? status.Output : null
+            );
 
             Task ChangeApiServerAsync(string ttl) =>
                 first.KubectlAsync($"patch controlplane cluster --type merge -p 'spec: {{apiServer: {{eventTTL: {ttl}}}}}'");
