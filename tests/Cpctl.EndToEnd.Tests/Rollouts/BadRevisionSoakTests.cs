@@ -1,7 +1,10 @@
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
-/// <summary>Rolls out bad revisions of the components and kinds that <see cref="BadRevisionTests"/> does not cover.</summary>
-[Collection(SharedCluster.Collection)]
+/// <summary>
+/// A node falls back from other kinds of bad revisions. One node is enough, because the operator stops a rollout alike for all kinds, as
+/// <see cref="BadRevisionTests"/> shows on three.
+/// </summary>
+[Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class BadRevisionSoakTests(SharedCluster cluster)
 {
@@ -10,5 +13,5 @@ public sealed class BadRevisionSoakTests(SharedCluster cluster)
     [InlineData("admission")]
     [InlineData("scheduler")]
     [InlineData("kubelet")]
-    public Task BadRevision_OnTheFirstNode_GoesNoFurther(string name) => new BadRevisionScenario(cluster).RunAsync(name);
+    public Task BadRevision_OfEachKind_IsGivenUpAndCorrected(string name) => new BadRevisionScenario(cluster).RunAsync(name);
 }

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
 /// <summary>With a real kubelet and authorizer, an API server rollout waits at a node that has no CPU left, and evicts no pod.</summary>
-[Collection(SharedCluster.Collection)]
+[Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class FullNodeTests(SharedCluster cluster)
 {
@@ -12,11 +12,15 @@ public sealed class FullNodeTests(SharedCluster cluster)
     [Fact]
     public async Task ApiServerSetting_ANodeIsFull_WaitsThereAndEvictsNothing()
     {
-        var (node, edit) = (cluster.Nodes[1], cluster.Edit());
+        var (node, edit) = (cluster.Nodes[0], cluster.Edit());
         var before = await edit.SettledAsync();
+
+        // The sum of requests needs every mirror pod, and the pods of DNS.
+        await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
+        (await node.CpctlAsync("rollout", "status", "--watch", "--timeout", "5m")).EnsureSuccess();
         var allocatable = Milli((await node.GetAsync("nodes", node.Name))["status"]!["allocatable"]!["cpu"]);
         var requests = await node.KubectlAsync(
-            $"get pods -A --field-selector spec.nodeName={node.Name},status.phase=Running "
+            $"get pods -A --field-selector spec.nodeName={node.Name},status.phase!=Failed,status.phase!=Succeeded "
                 + "-o jsonpath='{.items[*].spec.containers[*].resources.requests.cpu}'"
         );
         var free = allocatable - requests.Split(' ', StringSplitOptions.RemoveEmptyEntries).Sum(text => Milli(text));
