@@ -1,6 +1,8 @@
+using Cpctl.DevCluster.Installation;
+
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
-/// <summary>A changed setting reaches every node although agents and operators are killed meanwhile, and no request fails.</summary>
+/// <summary>A changed setting reaches every node although agents and operators are killed meanwhile, or a node loses its power.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class RolloutSoakTests(SharedCluster cluster)
@@ -17,6 +19,7 @@ public sealed class RolloutSoakTests(SharedCluster cluster)
     {
         var edit = cluster.Edit();
         var before = await edit.SettledAsync();
+        await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
         await using var load = await cluster.LoadAsync();
         using var done = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         await edit.SetAsync("apiServer", "eventTTL", "3h", Cancellation);
@@ -30,6 +33,31 @@ public sealed class RolloutSoakTests(SharedCluster cluster)
             Assert.Contains("--event-ttl=3h", await node.ApiServerManifestsAsync(), StringComparison.Ordinal);
         var report = await load.StopAsync(TimeSpan.Zero, Cancellation);
         EtcdInstants.AreAllThatFailed(report, restarts: 0, cutsPerWay: cluster.Nodes.Count);
+        await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
+    }
+
+    [Fact]
+    public async Task Node_PowerCutInItsOwnApply_FinishesIt()
+    {
+        var edit = cluster.Edit();
+        var before = await edit.SettledAsync();
+        await edit.SetAsync("apiServer", "eventTTL", "4h", Cancellation);
+        var revisions = await edit.WaitAsync(
+            "a node applies",
+            RolloutSteps.WaitLimit,
+            all => all.Any(one => one.Target > before && one.Phase == "Applying"),
+            Cancellation
+        );
+        var node = cluster.Nodes.Single(one => one.Name == revisions.First(revision => revision.Target > before).Name);
+
+        await node.KillAsync(Cancellation);
+        await node.StartAsync(Cancellation);
+
+        await new ControlPlaneEdit(cluster.Nodes.First(other => other != node)).WaitForRolloutAsync(
+            before,
+            RolloutSteps.WaitLimit,
+            Cancellation
+        );
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
     }
 
