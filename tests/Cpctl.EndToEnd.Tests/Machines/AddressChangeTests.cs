@@ -16,20 +16,19 @@ public sealed class AddressChangeTests(SharedCluster cluster)
     public async Task Address_ChangesAndChangesBackAtAReboot_TheNodeIsAVoterAtEachAndNoWriteIsLost()
     {
         var fourth = await cluster.AddAsync("cp4");
-        IReadOnlyList<Node> four = [.. cluster.Nodes, fourth];
         try
         {
             await cluster.Installer.JoinAsync(cluster.Nodes[0], [fourth], cancellationToken: Cancellation);
-            await ControlPlaneHealth.IsWholeAsync(four);
+            await ControlPlaneHealth.IsWholeAsync([.. cluster.Nodes, fourth]);
             var writes = new AcknowledgedWrites(cluster.Nodes[0], "moved");
             await writes.StartAsync(cluster.Nodes[1]);
 
             await fourth.BashAsync(Readdress(fourth.Address, cluster.UnusedAddress));
-            await IsAtAsync(fourth, cluster.UnusedAddress, four);
+            await IsAtAsync(fourth, cluster.UnusedAddress);
 
             // After a reboot, the container has its original address again.
             await fourth.RestartAsync(Cancellation);
-            await IsAtAsync(fourth, fourth.Address, four);
+            await IsAtAsync(fourth, fourth.Address);
 
             await writes.StopAsync();
             Assert.Empty(await writes.LostAsync());
@@ -44,14 +43,16 @@ public sealed class AddressChangeTests(SharedCluster cluster)
         }
     }
 
-    private async Task IsAtAsync(Node node, string address, IReadOnlyList<Node> all)
+    private async Task IsAtAsync(Node node, string address)
     {
         var watch = Stopwatch.StartNew();
         await Eventually.HoldsAsync($"{node.Name} at {address}", TimeSpan.FromMinutes(4), async () =>
             await MemberProblemAsync(node, address) ?? await ServiceProblemAsync(address) ?? await NodeProblemAsync(node, address)
         );
         Log.Progress.Say($"{node.Name} votes and serves at {address} after {watch.Elapsed.TotalSeconds:0.0} s");
-        await ControlPlaneHealth.IsWholeAsync(all);
+
+        // The health check asks each API server at its Node.Address.
+        await ControlPlaneHealth.IsWholeAsync([.. cluster.Nodes, new Node(node.Name, node.Container, address, node.Disks)]);
         Log.Progress.Say($"everything is well after {watch.Elapsed.TotalSeconds:0.0} s");
         foreach (var port in new[] { 6443, 2379, 2380, 10250 })
         {
