@@ -1,7 +1,7 @@
 namespace Cpctl.EndToEnd.Tests.Manifests;
 
 /// <summary>The operator restores kube-proxy's DaemonSet after manual changes, also when the spec omits kubeProxy.enabled.</summary>
-[Collection(SharedCluster.Collection)]
+[Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class KubeProxyTests(SharedCluster cluster) : IAsyncLifetime
 {
@@ -23,7 +23,7 @@ public sealed class KubeProxyTests(SharedCluster cluster) : IAsyncLifetime
         var image = await node.KubectlAsync(Image);
         Assert.Contains("/kube-proxy:v", image, StringComparison.Ordinal);
 
-        await node.KubectlAsync("-n kube-system set image daemonset/kube-proxy kube-proxy=registry.example.org/kube-proxy:v1.99.0");
+        await node.KubectlAsync("-n kube-system set image daemonset/kube-proxy kube-proxy=cpctl.local/kube-proxy:v1.99.0");
         await IsAsync(image);
 
         await node.KubectlAsync("""patch controlplane cluster --type json -p '[{"op":"remove","path":"/spec/kubeProxy/enabled"}]'""");
