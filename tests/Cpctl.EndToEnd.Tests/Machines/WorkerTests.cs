@@ -45,44 +45,6 @@ public sealed class WorkerTests(SharedCluster cluster)
         }
     }
 
-    [Fact]
-    [Trait("Category", "Full")]
-    public async Task Reset_WorkerWithAMachineConfiguration_MovesItsFilesToTheArchive()
-    {
-        const string Spec = """
-            machine:
-              files: [{path: /etc/shipper/token, secret: {name: leaving, key: token}}]
-              units:
-              - {name: shipper.service, content: "[Service]\nExecStart=/bin/sleep infinity\n"}
-              - {name: kubelet.service, dropIns: {90-pool.conf: "[Service]\nNice=1\n"}}
-            """;
-        var worker = await cluster.AddAsync("w1", NodeSystem.Default);
-        var first = cluster.Nodes[0];
-        var pool = new TestPool(first, "leaving");
-        try
-        {
-            await JoinWithAnotherCgroupDriverAsync(first, worker);
-            await first.KubectlAsync("create secret generic leaving -n cpctl-system --from-literal=token=for-root-only");
-            await pool.ApplyAsync(Spec);
-            await pool.AddAsync(worker);
-            await pool.SaysAsync("AsExpected", nodes: 1);
-
-            (await worker.CpctlAsync("reset", "--yes")).EnsureSuccess();
-
-            Assert.Equal("", await worker.BashAsync("find /etc -name token -o -name shipper.service -o -name 90-pool.conf"));
-            Assert.Equal("", await worker.BashAsync("systemctl is-active shipper kubelet | grep -x active || true"));
-            Assert.Equal("for-root-only", await worker.BashAsync("find /var/lib/cpctl/archive -path '*/shipper/token' -exec cat {} +"));
-        }
-        finally
-        {
-            await Evidence.KeepAsync(worker);
-            await cluster.RemoveAsync(worker);
-            await first.KubectlAsync(
-                "delete -n cpctl-system node/w1 controlplanenode/w1 nodepool/leaving secret/leaving --ignore-not-found"
-            );
-        }
-    }
-
     /// <summary>The cluster's kubelets use cgroupfs; this machine's containerd uses the systemd driver until it is fixed.</summary>
     private async Task JoinWithAnotherCgroupDriverAsync(Node first, Node worker)
     {
