@@ -31,17 +31,15 @@ public sealed class KubeletPackageTests(FreshNodes nodes)
             Assert.Contains("unknown flag: --no-such-flag", result.Error, StringComparison.Ordinal);
         });
 
-    [Theory]
+    /// <summary>Other tests install on nodes that also have the drop-in of kubeadm's package.</summary>
+    [Fact]
     [Trait("Category", "Full")]
-    [InlineData(true)]
-    [InlineData(false)]
-    public Task Bootstrap_PackagedKubeletIsEnabled_TakesItOver_AndResetLeavesThePackagesFile(bool hasKubeadm) =>
+    public Task Bootstrap_PackagedKubeletWithoutKubeadm_TakesItOver_AndResetLeavesThePackagesFile() =>
         nodes.WithNodesAsync(["package1"], async added =>
         {
             var node = added[0];
             await nodes.WriteConfigurationAsync(node);
-            if (!hasKubeadm)
-                await node.BashAsync("rm -f {/etc,/lib,/usr/lib}/systemd/system/kubelet.service.d/10-kubeadm.conf");
+            await node.BashAsync("rm -f {/etc,/lib,/usr/lib}/systemd/system/kubelet.service.d/10-kubeadm.conf");
             await node.BashAsync(Enable);
 
             await node.BashAsync($"cpctl bootstrap --config {ControlPlaneFile.Path}");
