@@ -1,5 +1,6 @@
 using Cpctl.DevCluster.Nodes;
 using Cpctl.EndToEnd.Tests.Certificates;
+using Cpctl.EndToEnd.Tests.Upgrades;
 
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
@@ -11,7 +12,8 @@ namespace Cpctl.EndToEnd.Tests.FirstInstall;
 public sealed class OwnAuthoritiesTests(FreshNodes nodes)
 {
     private const string Folder = "/root/authorities";
-    private const string Bootstrap = "cpctl bootstrap --config /etc/cpctl/cluster.yaml --authorities " + Folder;
+    private const string Bootstrap = "cpctl bootstrap --config /etc/cpctl/cluster.yaml --pki " + Folder;
+    private const int WatchTerminationSince = 27;
 
     [Fact]
     public async Task Bootstrap_OwnAuthorities_SignEverything()
@@ -21,7 +23,12 @@ public sealed class OwnAuthoritiesTests(FreshNodes nodes)
         try
         {
             // An earlier test may have left a load balancer, which joining nodes then use.
-            await nodes.WriteConfigurationAsync(first, await nodes.Installer.EndpointAsync(first, TestContext.Current.CancellationToken));
+            var endpoint = await nodes.Installer.EndpointAsync(first, TestContext.Current.CancellationToken);
+            await nodes.WriteConfigurationAsync(first, endpoint, file =>
+            {
+                if (nodes.Toolchain.Kubernetes.Minor >= WatchTerminationSince)
+                    file["spec"]!["apiServer"] = UpgradeSteps.ShortDrains()["apiServer"]!.DeepClone();
+            });
             await MakeAsync(first);
             var refused = await first.BashAsync(
                 $"cd {Folder} && cp ca.crt whole && openssl x509 -in whole -out ca.crt && chmod 644 etcd/ca.key; {Bootstrap} 2>&1; echo exit $?; ls /var/lib/cpctl/signers 2>&1; mv whole ca.crt && chmod 600 etcd/ca.key"
@@ -59,18 +66,18 @@ public sealed class OwnAuthoritiesTests(FreshNodes nodes)
     private static async Task FrontProxyIsRotatedAsync(Node first, Node second)
     {
         await OwnPki.IntermediateAsync(first, "/root/next/front-proxy-ca", "front proxy");
-        var other = await first.CpctlAsync("certs", "rotate", "front-proxy", "--authorities", "/root/next/etcd");
+        var other = await first.CpctlAsync("certs", "rotate", "front-proxy", "--pki", "/root/next/etcd");
         Assert.Equal(2, other.ExitCode);
         Assert.Contains("/root/next/etcd: front-proxy-ca.crt does not exist", other.Error, StringComparison.Ordinal);
 
-        var told = (await first.CpctlAsync("certs", "rotate", "front-proxy", "--authorities", "/root/next")).EnsureSuccess();
+        var told = (await first.CpctlAsync("certs", "rotate", "front-proxy", "--pki", "/root/next")).EnsureSuccess();
 
         Log.Progress.Say($"front-proxy: {told.Error.Trim()}");
         var next = (await first.FingerprintsAsync("/root/next/front-proxy-ca.crt"))[0];
         foreach (var node in new[] { first, second })
             Assert.Equal([next], await node.FingerprintsAsync("/etc/kubernetes/pki/front-proxy-ca.crt"));
         Assert.DoesNotContain("brought-authority", await first.KubectlAsync("get secrets -n cpctl-system"), StringComparison.Ordinal);
-        var again = await first.CpctlAsync("certs", "rotate", "front-proxy", "--authorities", "/root/next");
+        var again = await first.CpctlAsync("certs", "rotate", "front-proxy", "--pki", "/root/next");
         Assert.Equal(3, again.ExitCode);
         Assert.Contains(" already", again.Error, StringComparison.Ordinal);
     }
