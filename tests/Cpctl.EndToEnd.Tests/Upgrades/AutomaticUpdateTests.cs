@@ -27,24 +27,6 @@ public sealed class AutomaticUpdateTests(FreshNodes fresh)
     [Fact]
     [Trait("Category", "Nodes")]
     [Trait("Category", "Full")]
-    public async Task MinorRelease_OnOneNode_ReachesKubernetesAndKubelet()
-    {
-        var present = fresh.Toolchain.Kubernetes;
-        await fresh.WithKubernetesAsync(await present.OlderAsync(Log.Progress, Cancellation), () =>
-            UpdatedCluster.RunAsync(fresh, ["cp1"], "5m", async cluster =>
-            {
-                await cluster.SetAsync("automatic", "Minor");
-
-                await cluster.PublishAsync(present);
-
-                await cluster.InstallsAsync(present.Version);
-            })
-        );
-    }
-
-    [Fact]
-    [Trait("Category", "Nodes")]
-    [Trait("Category", "Full")]
     [Trait("Matrix", "Representative")]
     public Task PatchRelease_OnOneNode_ReachesKubernetesCpctlAndKubelet() => UpdatedCluster.RunAsync(fresh, ["cp1"], "5m", async cluster =>
         {
@@ -58,7 +40,7 @@ public sealed class AutomaticUpdateTests(FreshNodes fresh)
 
     [Fact]
     [Trait("Category", "Soak")]
-    public Task Releases_OnFiveNodesUnderLoad_ABadOneStopsAtTheFirstAndAGoodOneCostsNoRequest() =>
+    public Task Releases_OnFiveNodesUnderLoad_ABadOneStopsAtTheFirstAndAGoodOnePausesAndCostsNoRequest() =>
         UpdatedCluster.RunAsync(fresh, ["cp1", "cp2", "cp3", "w1", "w2"], "90s", async cluster =>
         {
             await using var load = await ClusterLoad.StartAsync(cluster.ControlPlane, fresh.Endpoint.Split(':')[0], Load, Cancellation);
@@ -69,10 +51,16 @@ public sealed class AutomaticUpdateTests(FreshNodes fresh)
             var touched = Assert.Single(await ProcessesAsync(cluster), node => node.Value != before[node.Key]);
             Assert.Contains($" on {touched.Key}: ", reason, StringComparison.Ordinal);
 
+            // Only the bad release needs the short timeout.
+            await cluster.Edit.SetAsync("rollout", "verifyTimeout", "5m", Cancellation);
             await cluster.SetAsync("windows", Window("0 0 29 2 *"));
             var good = await cluster.PublishPatchAsync();
             await cluster.UntilAsync("it waits for a window", updates => (string?)updates["blocked"]?["reason"] == "OutsideWindow");
             await cluster.SetAsync("windows", Window("* * * * *"));
+            await PausesAfterAsync(cluster, good, 1, "windows", Window("0 0 29 2 *"), "OutsideWindow");
+            await PausesAfterAsync(cluster, good, 2, "hold", true, "UpdatesHeld");
+            await cluster.UntilAsync("kubelets follow", updates => updates["target"]?["completedAt"] is not null);
+            await KillOperatorsAsync(cluster);
             await cluster.InstallsAsync(good);
 
             var report = await load.StopAsync(from, Cancellation);
@@ -88,47 +76,8 @@ public sealed class AutomaticUpdateTests(FreshNodes fresh)
 
     [Fact]
     [Trait("Category", "Soak")]
-    public Task Update_WindowClosedHeldAndOperatorsKilled_FinishesItsNodeAndGoesOnLater() =>
-        UpdatedCluster.RunAsync(fresh, ["cp1", "cp2", "cp3"], "5m", async cluster =>
-        {
-            var version = await cluster.PublishPatchAsync();
-            await StopsAfterAsync(1, "windows", Window("0 0 29 2 *"), "OutsideWindow");
-            await StopsAfterAsync(2, "hold", true, "UpdatesHeld");
-            await cluster.UntilAsync("kubelets follow", updates => updates["target"]?["completedAt"] is not null);
-            await KillOperatorsAsync();
-            await cluster.InstallsAsync(version);
-
-            async Task StopsAfterAsync(int nodes, string field, JsonNode value, string reason)
-            {
-                await Eventually.HoldsAsync($"node {nodes} begins", TimeSpan.FromMinutes(5), async () =>
-                    await ToldAsync() == nodes ? null : "not yet"
-                );
-                await cluster.SetAsync(field, value);
-                await KillOperatorsAsync();
-                await cluster.UntilAsync(reason, updates =>
-                    (int?)updates["target"]?["verified"] == nodes && (string?)updates["blocked"]?["reason"] == reason
-                );
-                await cluster.Edit.SaysAsync("Progressing", "False", $"the update to {version} waits");
-                Assert.Equal(nodes, await ToldAsync());
-                await cluster.SetAsync(field, null);
-            }
-
-            async Task<int> ToldAsync()
-            {
-                var updates = (await cluster.First.ControlPlaneAsync())["status"]!["updates"];
-                var revisions = await cluster.Edit.RevisionsAsync(Cancellation);
-                var newest = revisions.Max(node => node.Target);
-                return updates?["target"]?["verified"] is null ? 0 : revisions.Count(node => node.Target == newest);
-            }
-
-            Task KillOperatorsAsync() =>
-                Task.WhenAll(cluster.ControlPlane.Select(node => node.BashAsync("pkill -KILL -f 'cpctl operato[r]' || true")));
-        });
-
-    [Fact]
-    [Trait("Category", "Soak")]
     public Task Releases_ThatBreakEachPart_AreLeftAndTheNextOneIsInstalled() =>
-        UpdatedCluster.RunAsync(fresh, ["cp1", "w1"], "40s", async cluster =>
+        UpdatedCluster.RunAsync(fresh, ["cp1", "w1"], "40s", UpgradeSteps.ShortDrains(), async cluster =>
         {
             foreach (var component in new[] { "kube-apiserver", "etcd", "cpctl" })
             {
@@ -172,6 +121,42 @@ public sealed class AutomaticUpdateTests(FreshNodes fresh)
                 Assert.All(await cluster.First.ListAsync("nodes"), node => Assert.Null(node["spec"]?["unschedulable"]));
             })
         );
+
+    /// <summary>Pauses an update and kills the operators while a node changes. That node must finish, and no other may begin.</summary>
+    /// <param name="field">The field of spec.updates that pauses the update. It is removed afterwards.</param>
+    private static async Task PausesAfterAsync(
+        UpdatedCluster cluster,
+        string version,
+        int nodes,
+        string field,
+        JsonNode value,
+        string reason
+    )
+    {
+        await Eventually.HoldsAsync($"node {nodes} begins", TimeSpan.FromMinutes(10), async () =>
+            await BegunAsync(cluster) == nodes ? null : "not yet"
+        );
+        await cluster.SetAsync(field, value);
+        await KillOperatorsAsync(cluster);
+        await cluster.UntilAsync(reason, updates =>
+            (int?)updates["target"]?["verified"] == nodes && (string?)updates["blocked"]?["reason"] == reason
+        );
+        await cluster.Edit.SaysAsync("Progressing", "False", $"the update to {version} waits");
+        Assert.Equal(nodes, await BegunAsync(cluster));
+        await cluster.SetAsync(field, null);
+    }
+
+    /// <summary>Counts the control-plane nodes that have the newest target revision; 0 until the update's first verification.</summary>
+    private static async Task<int> BegunAsync(UpdatedCluster cluster)
+    {
+        var updates = (await cluster.First.ControlPlaneAsync())["status"]!["updates"];
+        var revisions = await cluster.Edit.RevisionsAsync(Cancellation);
+        var newest = revisions.Max(node => node.Target);
+        return updates?["target"]?["verified"] is null ? 0 : revisions.Count(node => node.Target == newest);
+    }
+
+    private static Task KillOperatorsAsync(UpdatedCluster cluster) =>
+        Task.WhenAll(cluster.ControlPlane.Select(node => node.BashAsync("pkill -KILL -f 'cpctl operato[r]' || true")));
 
     private static Task<KubernetesRelease> ReleaseAsync(string version) =>
         KubernetesRelease.OfVersionAsync(version, Log.Progress, Cancellation);

@@ -85,6 +85,7 @@ internal sealed class UpdatedCluster(FreshNodes fresh, Node[] nodes, ReleaseServ
         await UntilAsync($"{version} is installed", updates =>
         {
             Assert.DoesNotContain(updates["failed"]?.AsArray() ?? [], failed => (string?)failed!["name"] == version);
+            Assert.False((string?)updates["blocked"]?["reason"] == "ApprovalNeeded", $"{updates["blocked"]?["message"]}");
             return (string?)updates["target"]?["name"] == version && updates["target"]!["finishedAt"] is not null;
         });
         await RunsAsync(version, version);
