@@ -23,24 +23,6 @@ public sealed class RegistryFaultTests(FreshNodes nodes)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Restore_OnAMachineWithoutImagesOrCredentials_PullsWithThoseOfTheBundle()
-    {
-        using var cluster = new RegistryCluster(nodes.Toolchain);
-        await cluster.RunAsync(async () =>
-        {
-            var (lost, fresh) = (await cluster.AddNodeAsync("cp1"), await cluster.AddNodeAsync("cp2"));
-            await cluster.Installer.BootstrapAsync(lost, cancellationToken: Cancellation);
-            await CarriedFiles.CarryBundleAsync(lost, fresh);
-            await lost.KillAsync(Cancellation);
-
-            var restore = await fresh.CpctlAsync("restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--yes");
-
-            Log.Progress.Say(restore.EnsureSuccess().Error);
-            await ControlPlaneHealth.IsWholeAsync([fresh]);
-        });
-    }
-
-    [Fact]
     public async Task Pull_RegistryWithAFault_SaysWhichAndWorksAfterwards()
     {
         using var cluster = new RegistryCluster(nodes.Toolchain);
@@ -101,13 +83,14 @@ public sealed class RegistryFaultTests(FreshNodes nodes)
     }
 
     [Fact]
-    public async Task Rollout_ImageIsMissingOrRefused_StopsNothingAndGoesOnWhenItIsThere()
+    public async Task Rollout_ImageIsMissingOrRefused_StopsNothing_AndARestorePullsWithTheNewCredentials()
     {
         using var cluster = new RegistryCluster(nodes.Toolchain);
         await cluster.RunAsync(async () =>
         {
             var node = await cluster.AddNodeAsync("cp1");
             await cluster.Installer.BootstrapAsync(node, cancellationToken: Cancellation);
+            await AllPodsRunAsync(node);
             var edit = new ControlPlaneEdit(node);
             var before = (await edit.RevisionsAsync(Cancellation)).Single().Current!.Value;
             var running = await ContainersAsync(node);
@@ -126,7 +109,37 @@ public sealed class RegistryFaultTests(FreshNodes nodes)
             await SaysAsync(node, "the registry does not have it");
             await cluster.Registry.PushAsync([later], "changed", Cancellation);
             await edit.WaitForRolloutAsync(before, Soon, Cancellation);
+
+            await RestoresAsync(node, await cluster.AddNodeAsync("cp2"));
         });
+    }
+
+    /// <summary>Restores a node's bundle on a machine that has neither images nor credentials.</summary>
+    private static async Task RestoresAsync(Node lost, Node fresh)
+    {
+        await CarriedFiles.CarryBundleAsync(lost, fresh);
+        await lost.KillAsync(Cancellation);
+
+        var restore = await fresh.CpctlAsync("restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--yes");
+
+        Log.Progress.Say(restore.EnsureSuccess().Error);
+        await ControlPlaneHealth.IsWholeAsync([fresh]);
+    }
+
+    /// <summary>Waits for the add-ons too, which start after bootstrap has ended.</summary>
+    private static async Task AllPodsRunAsync(Node node)
+    {
+        await ControlPlaneHealth.IsWholeAsync([node]);
+        foreach (var app in new[] { "kube-proxy", "kube-dns" })
+        {
+            await Eventually.HoldsAsync($"{app} runs", Soon, async () =>
+            {
+                var pods = await node.ListAsync("pods", "kube-system", $"k8s-app={app}");
+                var phases = pods.Where(pod => pod["spec"]!["nodeName"] is not null).Select(pod => $"{pod["status"]?["phase"]}");
+                var found = string.Join(", ", phases.Distinct(StringComparer.Ordinal));
+                return found == "Running" ? null : $"its pods are: {found}";
+            });
+        }
     }
 
     private static async Task<string> PullAsync(Node node, string? credentials, bool fails)
