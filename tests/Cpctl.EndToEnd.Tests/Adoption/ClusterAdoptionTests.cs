@@ -70,10 +70,11 @@ public sealed class ClusterAdoptionTests(FreshNodes nodes)
     private static async Task ChangeAsync(Node first)
     {
         var edit = new ControlPlaneEdit(first);
+        var before = await edit.SettledAsync();
         var change =
             $$"""{"etcd": {"quotaBackendBytes": 3221225472}, "kubeProxy": {"enabled": true, "config": {"conntrack": {"maxPerCore": 0} } }, "dns": {}, "images": {"coreDNS": "{{ImageNames.CoreDns}}"} }""";
         await edit.PatchAsync(JsonNode.Parse(change)!.AsObject(), Cancellation);
-        await edit.WaitForRolloutAsync(1, RolloutSteps.WaitLimit, Cancellation);
+        await edit.WaitForRolloutAsync(before, RolloutSteps.WaitLimit, Cancellation);
         var old = await first.FingerprintsAsync($"{RotationSteps.PkiFolder}/ca.crt");
         await RunAsync(first, "certs", "rotate", "cluster", "--no-wait");
         await RotationSteps.IsCompleteAsync(first, TimeSpan.FromMinutes(25));
