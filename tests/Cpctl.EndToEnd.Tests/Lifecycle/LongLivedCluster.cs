@@ -51,11 +51,16 @@ internal sealed class LongLivedCluster(FreshNodes fresh, SshWorkstation workstat
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    /// <summary>Lets an old API server end its watches at once. By default, the next restart waits a minute for them.</summary>
+    /// <summary>
+    /// Lets an old API server exit at once. By default, the next restart waits a minute for its watches. It waits as long for a server that
+    /// is still in its shutdown delay when etcd drops its old CA.
+    /// </summary>
     public void ShortenDrains()
     {
+        var server = new JsonObject { ["shutdownDelayDuration"] = "0s" };
         if (fresh.Toolchain.Kubernetes.Minor >= WatchTerminationSince)
-            Settings["apiServer"] = JsonNode.Parse("""{"extraArgs": {"shutdown-watch-termination-grace-period": "2s"}}""");
+            server["extraArgs"] = new JsonObject { ["shutdown-watch-termination-grace-period"] = "2s" };
+        Settings["apiServer"] = server;
     }
 
     /// <summary>Installs control-plane nodes and a worker with the workstation's cpctl, and starts the clients.</summary>
