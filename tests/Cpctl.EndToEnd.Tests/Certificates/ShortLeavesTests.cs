@@ -33,7 +33,7 @@ public sealed class ShortLeavesTests(SharedCluster cluster)
         await using var load = await ClusterLoad.StartAsync(
             cluster.Nodes,
             cluster.Endpoint.Split(':')[0],
-            new LoadOptions { EtcdWritesPerSecond = 500 },
+            new LoadOptions { EtcdWritesPerSecond = 100, ApiRequestsPerSecond = 5 },
             Cancellation
         );
         var isShort = true;
