@@ -9,7 +9,7 @@ using Cpctl.EndToEnd.Tests.Rollouts;
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
 /// <summary>An external signer takes over the tokens of service accounts, and gives them back: no token becomes invalid.</summary>
-[Collection(SharedCluster.Collection)]
+[Collection(SingleNodeCluster.Collection)]
 [Trait("Category", "Nodes")]
 [Trait("Category", "Full")]
 public sealed class TokenSignerTests(SharedCluster cluster)
