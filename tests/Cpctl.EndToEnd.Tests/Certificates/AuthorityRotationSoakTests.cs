@@ -4,7 +4,7 @@ using static Cpctl.EndToEnd.Tests.Certificates.RotationSteps;
 
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
-/// <summary>A CA rotation completes although processes are killed or a node joins in the middle of it.</summary>
+/// <summary>A CA rotation completes although a node is off, a node joins, or processes are killed in the middle of it.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class AuthorityRotationSoakTests(SharedCluster cluster)
@@ -22,24 +22,6 @@ public sealed class AuthorityRotationSoakTests(SharedCluster cluster)
     ];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
-    [Fact]
-    public async Task RotateEtcd_AgentsAndOperatorsKilledMeanwhile_Ends()
-    {
-        var old = await AskAsync();
-        using var timer = new PeriodicTimer(BetweenKills);
-        for (var turn = 0; turn < Kills && await timer.WaitForNextTickAsync(Cancellation); turn++)
-        {
-            await cluster
-                .Nodes[turn % cluster.Nodes.Count]
-                .ExecAsync(
-                    ["pkill", "-9", "-f", turn % 2 == 0 ? "^/usr/bin/cpctl operator" : "^/usr/bin/cpctl agent"],
-                    cancellationToken: Cancellation
-                );
-        }
-
-        await IsReplacedAsync(old, cluster.Nodes);
-    }
 
     [Fact]
     public async Task RotateFrontProxy_ANodeIsOff_RefusesASecondRotationAndWaitsForThatNodeByName()
@@ -68,13 +50,13 @@ public sealed class AuthorityRotationSoakTests(SharedCluster cluster)
             await off.StartAsync(Cancellation);
         }
 
-        await IsCompleteAsync(asked, RolloutSteps.WaitLimit);
+        await IsCompleteAsync(asked, RotationLimit);
         await SignedByOneAsync(cluster.Nodes, Bundle, $"{PkiFolder}/front-proxy-client.crt");
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
     }
 
     [Fact]
-    public async Task RotateEtcd_ANodeJoinsInTheMiddle_HasTheNewAuthorityAlone()
+    public async Task RotateEtcd_ANodeJoinsAndAgentsAndOperatorsAreKilled_EveryNodeHasTheNewAuthorityAlone()
     {
         var fourth = await cluster.AddAsync("cp4");
         IReadOnlyList<Node> four = [.. cluster.Nodes, fourth];
@@ -82,6 +64,7 @@ public sealed class AuthorityRotationSoakTests(SharedCluster cluster)
         {
             var old = await AskAsync();
             await cluster.Installer.JoinAsync(cluster.Nodes[0], [fourth], cancellationToken: Cancellation);
+            await KillAgentsAndOperatorsAsync();
             await IsReplacedAsync(old, four);
             var result = await fourth.CpctlAsync("reset", "--yes");
             Assert.True(result.ExitCode == 0, result.Error);
@@ -102,9 +85,23 @@ public sealed class AuthorityRotationSoakTests(SharedCluster cluster)
         return old;
     }
 
+    private async Task KillAgentsAndOperatorsAsync()
+    {
+        using var timer = new PeriodicTimer(BetweenKills);
+        for (var turn = 0; turn < Kills && await timer.WaitForNextTickAsync(Cancellation); turn++)
+        {
+            await cluster
+                .Nodes[turn % cluster.Nodes.Count]
+                .ExecAsync(
+                    ["pkill", "-9", "-f", turn % 2 == 0 ? "^/usr/bin/cpctl operator" : "^/usr/bin/cpctl agent"],
+                    cancellationToken: Cancellation
+                );
+        }
+    }
+
     private static async Task IsReplacedAsync(IReadOnlyList<string> old, IReadOnlyList<Node> nodes)
     {
-        await IsCompleteAsync(nodes[0], RolloutSteps.WaitLimit);
+        await IsCompleteAsync(nodes[0], RotationLimit);
         await SignedByOneAsync(nodes, $"{PkiFolder}/etcd/ca.crt", Leaves);
         Assert.Empty((await nodes[0].FingerprintsAsync($"{PkiFolder}/etcd/ca.crt")).Intersect(old, StringComparer.Ordinal));
         await ControlPlaneHealth.IsWholeAsync(nodes);

@@ -7,118 +7,117 @@ using static Cpctl.EndToEnd.Tests.Certificates.RotationSteps;
 
 namespace Cpctl.EndToEnd.Tests.Certificates;
 
-/// <summary>A CA is rotated on three nodes under load; afterwards certificates of the old CA are rejected.</summary>
+/// <summary>A CA is rotated on three nodes under load, on request or by a schedule; afterwards no node trusts the old one.</summary>
 [Collection(SharedCluster.Collection)]
 [Trait("Category", "Soak")]
 public sealed class AuthorityRotationTests(SharedCluster cluster)
 {
-    /// <summary>A load without etcd clients, because their certificates from the old CA are meant to be rejected.</summary>
-    private static readonly LoadOptions ApiOnly = new()
-    {
-        EtcdWritesPerSecond = 0,
-        ApiRequestsPerSecond = 5,
-        RequestTimeout = TimeSpan.FromSeconds(20),
-    };
+    private const string EtcdBundle = $"{PkiFolder}/etcd/ca.crt";
+    private const string FrontProxyBundle = $"{PkiFolder}/front-proxy-ca.crt";
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    [Fact]
-    public async Task RotateEtcd_UnderLoad_ReplacesTheAuthorityEverywhereAndTheOldOneIsRefused()
-    {
-        var first = cluster.Nodes[0];
-        await first.BashAsync($"rm -rf /tmp/old-etcd && cp -rL {PkiFolder}/etcd /tmp/old-etcd");
+    private Node First => cluster.Nodes[0];
 
-        var report = await RotateAsync("etcd", $"{PkiFolder}/etcd/ca.crt");
+    [Fact]
+    public async Task RotateEtcd_ToAnIntermediateOfTheOwner_UnderLoad_IsUsedEverywhereAndTheOldOneAndSiblingsAreRefused()
+    {
+        const string Old = "/tmp/old-etcd";
+        await First.BashAsync($"rm -rf {Old} && cp -rL {PkiFolder}/etcd {Old}");
+        await OwnPki.MakeRootAsync(First);
+        await OwnPki.IntermediateAsync(First, "/root/own/policy", "policy", length: 1);
+        await OwnPki.IntermediateAsync(First, "/root/next/etcd/ca", "etcd", issuer: "/root/own/policy");
+
+        var report = await UnderLoadAsync("etcd", EtcdBundle, async () =>
+        {
+            var done = (await First.CpctlAsync("certs", "rotate", "etcd", "-o", "json", "--pki", "/root/next")).EnsureSuccess();
+            Log.Progress.Say($"etcd: {done.Error.Trim()}");
+            Assert.Equal("Complete", (string?)JsonNode.Parse(done.Output)!["step"]);
+        });
 
         await SignedByOneAsync(
             cluster.Nodes,
-            $"{PkiFolder}/etcd/ca.crt",
+            EtcdBundle,
             $"{PkiFolder}/etcd/server.crt",
             $"{PkiFolder}/etcd/peer.crt",
             $"{PkiFolder}/etcd/agent-client.crt",
             $"{PkiFolder}/apiserver-etcd-client.crt"
         );
+        var provided = (await First.FingerprintsAsync("/root/next/etcd/ca.crt"))[0];
+        Assert.Equal(provided, Assert.Single(await First.FingerprintsAsync(EtcdBundle)));
         foreach (var node in cluster.Nodes)
         {
-            Assert.Equal(
-                "refused",
-                await EtcdAnswersAsync(first, node, authority: $"{PkiFolder}/etcd/ca.crt", credentials: "/tmp/old-etcd")
-            );
-            Assert.Equal(
-                "refused",
-                await EtcdAnswersAsync(first, node, authority: "/tmp/old-etcd/ca.crt", credentials: $"{PkiFolder}/etcd")
-            );
-            Assert.Equal(
-                "answered",
-                await EtcdAnswersAsync(first, node, authority: $"{PkiFolder}/etcd/ca.crt", credentials: $"{PkiFolder}/etcd")
-            );
-        }
-
-        NobodyNoticed(report);
-    }
-
-    [Fact]
-    public async Task RotateEtcd_ToAnIntermediateOfTheOwner_UnderLoad_IsUsedEverywhereAndSiblingsAreNot()
-    {
-        var first = cluster.Nodes[0];
-        await OwnPki.MakeRootAsync(first);
-        await OwnPki.IntermediateAsync(first, "/root/own/policy", "policy", length: 1);
-        await OwnPki.IntermediateAsync(first, "/root/next/etcd/ca", "etcd", issuer: "/root/own/policy");
-
-        var report = await RotateAsync("etcd", $"{PkiFolder}/etcd/ca.crt", "--authorities", "/root/next");
-
-        await SignedByOneAsync(
-            cluster.Nodes,
-            $"{PkiFolder}/etcd/ca.crt",
-            $"{PkiFolder}/etcd/server.crt",
-            $"{PkiFolder}/etcd/peer.crt",
-            $"{PkiFolder}/apiserver-etcd-client.crt"
-        );
-        Assert.Equal(
-            (await first.FingerprintsAsync("/root/next/etcd/ca.crt"))[0],
-            Assert.Single(await first.FingerprintsAsync($"{PkiFolder}/etcd/ca.crt"))
-        );
-        foreach (var node in cluster.Nodes)
-        {
-            await node.WriteFileAsync(OwnPki.Root, await first.BashAsync($"cat {OwnPki.Root}"), Cancellation);
+            Assert.Equal("refused", await EtcdAnswersAsync(First, node, authority: EtcdBundle, credentials: Old));
+            Assert.Equal("refused", await EtcdAnswersAsync(First, node, authority: $"{Old}/ca.crt", credentials: $"{PkiFolder}/etcd"));
+            Assert.Equal("answered", await EtcdAnswersAsync(First, node, authority: EtcdBundle, credentials: $"{PkiFolder}/etcd"));
+            await node.WriteFileAsync(OwnPki.Root, await First.BashAsync($"cat {OwnPki.Root}"), Cancellation);
             await OwnPki.WhoTrustsTheRootAloneIsServedAsync(node, ["2379", "2380"]);
         }
 
-        await OwnPki.OthersOfTheRootAreStrangersToEtcdAsync(first);
+        await OwnPki.OthersOfTheRootAreStrangersToEtcdAsync(First);
         NobodyNoticed(report);
     }
 
     [Fact]
-    public async Task RotateFrontProxy_UnderLoad_ReplacesTheAuthorityEverywhere()
+    public async Task RotateEvery_FrontProxyIsDue_UnderLoad_ReplacesTheAuthorityEverywhereAndTellsWhen()
     {
-        var report = await RotateAsync("front-proxy", $"{PkiFolder}/front-proxy-ca.crt");
+        var report = await UnderLoadAsync("front-proxy", FrontProxyBundle, RotateBySchedulingAsync);
 
-        await SignedByOneAsync(cluster.Nodes, $"{PkiFolder}/front-proxy-ca.crt", $"{PkiFolder}/front-proxy-client.crt");
-        var told = (string?)
-            (await cluster.Nodes[0].GetAsync("configmaps", "extension-apiserver-authentication", "kube-system"))["data"]![
-                "requestheader-client-ca-file"
-            ];
-        Assert.Equal(await cluster.Nodes[0].FingerprintsAsync($"{PkiFolder}/front-proxy-ca.crt"), Fingerprints(told!));
+        await SignedByOneAsync(cluster.Nodes, FrontProxyBundle, $"{PkiFolder}/front-proxy-client.crt");
+        var map = await First.GetAsync("configmaps", "extension-apiserver-authentication", "kube-system");
+        Assert.Equal(await First.FingerprintsAsync(FrontProxyBundle), Fingerprints((string)map["data"]!["requestheader-client-ca-file"]!));
+        Assert.Contains("RotationComplete", await First.KubectlAsync("get events -A -o wide"), StringComparison.Ordinal);
         NobodyNoticed(report);
     }
 
-    private async Task<LoadReport> RotateAsync(string name, string bundle, params string[] more)
+    /// <summary>Schedules the front proxy's rotation until it has run once, and asserts that the schedule is in no revision.</summary>
+    private async Task RotateBySchedulingAsync()
     {
-        var first = cluster.Nodes[0];
+        var edit = cluster.Edit();
+        var (before, asked) = (await edit.SettledAsync(), TimeProvider.System.GetUtcNow());
+        long after;
+        try
+        {
+            await edit.SetAsync("certificates", "rotateEvery", new JsonObject { ["frontProxy"] = "1m" }, Cancellation);
+            await Eventually.HoldsAsync("a rotation by itself", RotationLimit, async () =>
+            {
+                var status = (await First.ControlPlaneAsync())["status"];
+                return (DateTimeOffset?)status?["rotated"]?["front-proxy"] > asked ? null : $"{status?["rotation"]}";
+            });
+            after = (await edit.NumbersAsync(Cancellation))[^1];
+        }
+        finally
+        {
+            await edit.SetAsync("certificates", "rotateEvery", null, CancellationToken.None);
+        }
+
+        await Eventually.HoldsAsync("the operator has seen the spec without a schedule", RolloutSteps.WaitLimit, async () =>
+        {
+            var controlPlane = await First.ControlPlaneAsync();
+            var observed = (long?)controlPlane["status"]!["observedGeneration"];
+            return observed == (long?)controlPlane["metadata"]!["generation"] ? null : $"it has seen generation {observed}";
+        });
+        Assert.Equal(after, (await edit.NumbersAsync(Cancellation))[^1]);
+
+        // Each step creates a revision, except that Reissuing, which restarts nothing, can end before it has one.
+        Assert.InRange(after - before, 2, 3);
+    }
+
+    /// <summary>Runs a rotation under load, and asserts that no node trusts the old CA afterwards.</summary>
+    private async Task<LoadReport> UnderLoadAsync(string name, string bundle, Func<Task> rotate)
+    {
         await cluster.Edit().SettledAsync();
-        var old = await first.FingerprintsAsync(bundle);
+        var old = await First.FingerprintsAsync(bundle);
         await using var load = await ClusterLoad.StartAsync(cluster.Nodes, cluster.Endpoint.Split(':')[0], ApiOnly, Cancellation);
 
-        var done = (await first.CpctlAsync(["certs", "rotate", name, "-o", "json", .. more])).EnsureSuccess();
+        await rotate();
 
-        Log.Progress.Say($"{name}: {done.Error.Trim()}");
         var report = await load.StopAsync(TimeSpan.Zero, Cancellation);
         foreach (var fault in report.Faults())
             Log.Progress.Say($"{name}: {fault}");
         foreach (var node in cluster.Nodes)
             Assert.Empty((await node.FingerprintsAsync(bundle)).Intersect(old, StringComparer.Ordinal));
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
-        Assert.Equal("Complete", (string?)JsonNode.Parse(done.Output)!["step"]);
         return report;
     }
 

@@ -16,9 +16,6 @@ public sealed class KmsEncryptionTests(SharedCluster cluster)
 {
     private const int FirstMinor = 29;
 
-    /// <summary>The timeout of a key rotation, which replaces every API server three times.</summary>
-    private static readonly TimeSpan RotationLimit = 2 * RolloutSteps.WaitLimit;
-
     private const string Name = "kept-by-a-kms";
     private const string Content = "plain-content-of-a-secret";
 

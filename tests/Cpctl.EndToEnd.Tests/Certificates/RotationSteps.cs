@@ -12,6 +12,17 @@ internal static class RotationSteps
 {
     public const string PkiFolder = "/etc/kubernetes/pki";
 
+    /// <summary>The timeout of a rotation on three nodes, whose three rollouts each wait a minute for an API server's drain.</summary>
+    public static readonly TimeSpan RotationLimit = 2 * RolloutSteps.WaitLimit;
+
+    /// <summary>A load without etcd clients, whose certificates a rotation of etcd's CA makes invalid.</summary>
+    public static readonly LoadOptions ApiOnly = new()
+    {
+        EtcdWritesPerSecond = 0,
+        ApiRequestsPerSecond = 5,
+        RequestTimeout = TimeSpan.FromSeconds(20),
+    };
+
     /// <summary>Returns the SHA-256 fingerprint of every certificate in a CA bundle.</summary>
     public static async Task<IReadOnlyList<string>> FingerprintsAsync(this Node node, string bundle) =>
         Fingerprints(await node.BashAsync($"cat {bundle}"));
@@ -64,17 +75,16 @@ internal static class RotationSteps
     private static bool IsAnswered(string? asked, JsonNode? rotation) =>
         asked?.Split('/') is [var name, var id, ..] && name == (string?)rotation?["name"] && id == (string?)rotation?["id"];
 
-    /// <summary>Kills the leading operator each time the key rotation advances, until the rotation is complete.</summary>
+    /// <summary>Kills the leading operator each time the rotation that has just been caused advances, until it is complete.</summary>
     /// <returns>Who was killed at which step.</returns>
     public static async Task<IReadOnlyList<string>> KilledAtEachStepAsync(IReadOnlyList<Node> nodes)
     {
         var (killed, last) = (new List<string>(), "");
-        await Eventually.HoldsAsync("the rotation's end, with its operators killed", RolloutSteps.WaitLimit, async () =>
+        await Eventually.HoldsAsync("the rotation's end, with its operators killed", RotationLimit, async () =>
         {
-            if (await RotationAsync(nodes[0]) is not { } rotation)
-                return "it has not begun";
-            if (rotation["completedAt"] is not null)
-                return null;
+            var rotation = (await nodes[0].ControlPlaneAsync())["status"]?["rotation"];
+            if (rotation is null || rotation["completedAt"] is not null)
+                return killed.Count == 0 ? "it has not begun" : null;
             var stage = $"{rotation["step"]}{(rotation["movedAt"] is null ? "" : ", all moved")}";
             if (stage != last)
             {

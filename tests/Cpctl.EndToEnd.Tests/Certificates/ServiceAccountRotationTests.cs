@@ -16,45 +16,37 @@ public sealed class ServiceAccountRotationTests(SharedCluster cluster) : IAsyncD
     private Node First => cluster.Nodes[0];
 
     [Fact]
-    public async Task RotateServiceAccount_UnderLoad_OldTokensAreRefusedAndEveryHolderHasANewOne()
+    public async Task RotateServiceAccount_UnderLoadWithTheLeaderKilledAtEachStep_OldTokensAreRefusedAndEveryHolderHasANewOne()
     {
         await BeginAsync();
+        var keyBefore = await First.BashAsync($"cat {PkiFolder}/sa.pub");
         var pod = await TokenHolder.StartAsync(First, SharedCluster.PauseImage);
         var (secretBefore, boundBefore) = (await pod.SecretTokenAsync(), await pod.RequestAsync());
         Assert.Equal("200 200", await AnswersAsync(secretBefore, boundBefore));
         await using var load = await cluster.LoadAsync();
 
         (await First.CpctlAsync("certs", "rotate", "service-account", "--no-wait")).EnsureSuccess();
-        await WaitsForTokensAsync();
-        Log.Progress.Say($"service-account: {(await RotationAsync(First))!.ToJsonString()}");
-        Assert.Equal("200 200", await AnswersAsync(secretBefore, boundBefore));
-        var boundAfter = await pod.RequestAsync();
-        await load.RenewTokenAsync(TestContext.Current.CancellationToken);
+        var (killing, renewing) = (KilledAtEachStepAsync(cluster.Nodes), RenewDuringTheRetirementAsync());
+        await Task.WhenAll(killing, renewing);
+        Log.Progress.Say($"service-account: killed {string.Join(", ", await killing)}");
         await IsCompleteAsync(First, RolloutSteps.WaitLimit);
-        Log.Progress.Say($"service-account: {(await RotationAsync(First))!.ToJsonString()}");
 
         var report = await load.StopAsync(TimeSpan.Zero, TestContext.Current.CancellationToken);
-        var secretAfter = await pod.SecretTokenAsync();
+        var (secretAfter, boundAfter) = (await pod.SecretTokenAsync(), await renewing);
         Assert.Equal("401 401 200 200", await AnswersAsync(secretBefore, boundBefore, secretAfter, boundAfter));
         await Eventually.HoldsAsync("the pod has the new token", TimeSpan.FromMinutes(3), async () =>
             await pod.MountedTokenAsync() == secretAfter ? null : "it has the old one"
         );
-        await IsOneKeyEverywhereAsync();
+        Assert.NotEqual(keyBefore, await IsOneKeyEverywhereAsync());
         NobodyNoticed(report, "service-account", cluster.Nodes.Count);
-    }
 
-    [Fact]
-    public async Task RotateServiceAccount_LeaderKilledAtEachStep_Ends()
-    {
-        await BeginAsync();
-        var before = await First.BashAsync($"cat {PkiFolder}/sa.pub");
-        (await First.CpctlAsync("certs", "rotate", "service-account", "--no-wait")).EnsureSuccess();
-
-        var killed = await KilledAtEachStepAsync(cluster.Nodes);
-
-        Log.Progress.Say($"service-account: killed {string.Join(", ", killed)}");
-        await IsCompleteAsync(First, RolloutSteps.WaitLimit);
-        Assert.NotEqual(before, await IsOneKeyEverywhereAsync());
+        async Task<string> RenewDuringTheRetirementAsync()
+        {
+            await WaitsForTokensAsync();
+            Assert.Equal("200 200", await AnswersAsync(secretBefore, boundBefore));
+            await load.RenewTokenAsync(TestContext.Current.CancellationToken);
+            return await pod.RequestAsync();
+        }
     }
 
     public async ValueTask DisposeAsync()
@@ -70,7 +62,7 @@ public sealed class ServiceAccountRotationTests(SharedCluster cluster) : IAsyncD
     }
 
     private Task WaitsForTokensAsync() =>
-        Eventually.HoldsAsync("the rotation waits for tokens to end", RolloutSteps.WaitLimit, async () =>
+        Eventually.HoldsAsync("the rotation waits for tokens to end", RotationLimit, async () =>
             await RotationAsync(First) is { } rotation
             && ((string?)rotation["waiting"])?.Contains("still needed for tokens until", StringComparison.Ordinal) == true
                 ? null

@@ -30,7 +30,7 @@ public sealed class LifecycleTests(FreshNodes fresh)
             await using var cluster = new LongLivedCluster(fresh, workstation);
             try
             {
-                await RunStagesAsync(cluster, isWhole);
+                await Stages.OfAsync(stages => RunStagesAsync(cluster, isWhole, stages));
             }
             finally
             {
@@ -38,7 +38,7 @@ public sealed class LifecycleTests(FreshNodes fresh)
             }
         });
 
-    private async Task RunStagesAsync(LongLivedCluster cluster, bool isWhole)
+    private async Task RunStagesAsync(LongLivedCluster cluster, bool isWhole, Stages stages)
     {
         if (!isWhole)
             cluster.ShortenDrains();
@@ -46,7 +46,9 @@ public sealed class LifecycleTests(FreshNodes fresh)
         await RunAsync("upgrade to this build", cluster.UpgradeAsync);
 
         // This rotation mostly waits, so it runs while the other collections are busiest.
-        await StageAsync("rotation of the cluster's authority", () => cluster.RotateAsync("cluster", $"{Pki}/ca.crt"));
+        await StageAsync("rotation of the cluster's authority", () =>
+            isWhole ? cluster.RotateClusterAuthorityUnderLoadAsync(stages) : cluster.RotateAsync("cluster", $"{Pki}/ca.crt")
+        );
         await StageAsync("rotation of etcd's authority", () => cluster.RotateAsync("etcd", $"{Pki}/etcd/ca.crt"));
         await StageAsync("rotation of the front proxy's authority", () => cluster.RotateAsync("front-proxy", $"{Pki}/front-proxy-ca.crt"));
         await StageAsync("rotation of the service-account key", () => cluster.RotateAsync("service-account", $"{Pki}/sa.pub"));

@@ -4,71 +4,32 @@ using Cpctl.DevCluster.Nodes;
 using Cpctl.EndToEnd.Tests.Rollouts;
 using static Cpctl.EndToEnd.Tests.Certificates.RotationSteps;
 
-namespace Cpctl.EndToEnd.Tests.Certificates;
+namespace Cpctl.EndToEnd.Tests.Lifecycle;
 
-/// <summary>The cluster CA is rotated on three nodes and a worker under load.</summary>
-[Collection(SharedCluster.Collection)]
-[Trait("Category", "Soak")]
-public sealed class ClusterAuthorityRotationTests(SharedCluster cluster)
+/// <summary>The rotation of the cluster CA in the lifecycle of three nodes: under load, and with a pod on the worker.</summary>
+internal static class ClusterAuthorityRotation
 {
     private const string Bundle = $"{PkiFolder}/ca.crt";
     private const string OldCredentials = "/tmp/old.conf";
+    private const string Pod = "on-the-worker";
 
     /// <summary>
     /// The timeout of the rotation, which waits fixed times for pods' volumes to be refreshed and for clients' connections to end.
     /// </summary>
     private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(25);
 
-    private static readonly LoadOptions ApiOnly = new()
-    {
-        EtcdWritesPerSecond = 0,
-        ApiRequestsPerSecond = 5,
-        RequestTimeout = TimeSpan.FromSeconds(20),
-    };
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    [Fact]
-    public async Task RotateCluster_UnderLoadWithAWorker_ReplacesTheAuthorityEverywhereAndTheOldOneIsRefused()
+    /// <summary>Rotates the CA, and asserts that it is replaced everywhere and that the old one is refused.</summary>
+    /// <param name="stages">Takes the verdict on failed requests, so that one of them does not end the lifecycle.</param>
+    public static async Task RotateClusterAuthorityUnderLoadAsync(this LongLivedCluster cluster, Stages stages)
     {
-        var worker = await cluster.AddAsync("w1");
-        try
-        {
-            await JoinAsync(worker);
-            await RotateAsync(worker);
-        }
-        finally
-        {
-            await Evidence.KeepAsync(worker);
-            await cluster.RemoveAsync(worker);
-            await cluster.Nodes[0].KubectlAsync("delete node/w1 controlplanenode/w1 pod/on-w1 --ignore-not-found --force --grace-period=0");
-        }
-    }
-
-    private async Task JoinAsync(Node worker)
-    {
-        var first = cluster.Nodes[0];
-        await cluster.Installer.JoinAsync(first, [worker], worker: true, Cancellation);
-        await first.KubectlAsync("wait --for=condition=Ready node/w1 --timeout=120s");
-        await first.ApplyAsync(
-            $$"""
-            apiVersion: v1
-            kind: Pod
-            metadata: {name: on-w1, namespace: default}
-            spec: {nodeName: w1, containers: [{name: pause, image: "{{SharedCluster.PauseImage}}"}]}
-            """
-        );
-        await first.KubectlAsync("wait --for=condition=Ready pod/on-w1 --timeout=120s");
-        await cluster.Edit().SettledAsync();
-    }
-
-    private async Task RotateAsync(Node worker)
-    {
-        var first = cluster.Nodes[0];
-        IReadOnlyList<Node> all = [.. cluster.Nodes, worker];
+        var (first, worker) = (cluster.First, cluster.Workers[0]);
+        IReadOnlyList<Node> all = [.. cluster.ControlPlane, worker];
+        await StartPodAsync(first, worker);
         var old = Assert.Single(await first.FingerprintsAsync(Bundle));
         await first.BashAsync($"cp /etc/kubernetes/admin.conf {OldCredentials}");
-        await using var load = await ClusterLoad.StartAsync(cluster.Nodes, cluster.Endpoint.Split(':')[0], ApiOnly, Cancellation);
+        await using var load = await ClusterLoad.StartAsync(cluster.ControlPlane, loadBalancer: null, ApiOnly, Cancellation);
 
         (await first.CpctlAsync("certs", "rotate", "cluster", "--no-wait")).EnsureSuccess();
         await FollowAsync(first);
@@ -86,7 +47,7 @@ public sealed class ClusterAuthorityRotationTests(SharedCluster cluster)
             "/var/lib/kubelet/pki/kubelet-client.crt"
         );
         await SignedByOneAsync(
-            cluster.Nodes,
+            cluster.ControlPlane,
             Bundle,
             $"{PkiFolder}/apiserver.crt",
             $"{PkiFolder}/apiserver-kubelet-client.crt",
@@ -95,13 +56,29 @@ public sealed class ClusterAuthorityRotationTests(SharedCluster cluster)
         foreach (var node in all)
             await node.BashAsync($"openssl s_client -connect {node.Address}:10250 -CAfile {Bundle} -verify_return_error < /dev/null");
         await IsRefusedAsync(first);
-        await PodsTrustAsync(worker, authority);
-        await first.KubectlAsync("logs pod/on-w1");
-        await first.KubectlAsync("wait --for=condition=Ready node/w1 --timeout=60s");
-        Assert.Contains(await ListedAsync(first), item => (string?)item["node"] == "w1" && (string?)item["name"] == "kubelet-client");
-        await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
+        await PodsTrustAsync(first, worker, authority);
+        await first.KubectlAsync($"logs pod/{Pod}");
+        await first.KubectlAsync($"wait --for=condition=Ready node/{worker.Name} --timeout=60s");
+        var listed = await ListedAsync(first);
+        Assert.Contains(listed, item => (string?)item["node"] == worker.Name && (string?)item["name"] == "kubelet-client");
+        await first.KubectlAsync($"delete pod/{Pod} --wait=false");
         Log.Progress.Say($"cluster: {report.Acknowledged} writes acknowledged, {report.Faults().Count} requests failed");
-        EtcdInstants.AreAllThatFailed(report, restarts: 0, cutsPerWay: 2 * cluster.Nodes.Count);
+        await stages.CheckAsync("the clients of the cluster CA's rotation", () =>
+            EtcdInstants.AreAllThatFailed(report, restarts: 0, cutsPerWay: 2 * cluster.ControlPlane.Length)
+        );
+    }
+
+    private static async Task StartPodAsync(Node first, Node worker)
+    {
+        await first.ApplyAsync(
+            $$"""
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: {{Pod}}, namespace: default}
+            spec: {nodeName: {{worker.Name}}, containers: [{name: pause, image: "{{SharedCluster.PauseImage}}"}]}
+            """
+        );
+        await first.KubectlAsync($"wait --for=condition=Ready pod/{Pod} --timeout=120s");
     }
 
     /// <summary>Waits until the CA rotation is complete, and logs each of its steps.</summary>
@@ -134,13 +111,14 @@ public sealed class ClusterAuthorityRotationTests(SharedCluster cluster)
     /// <summary>
     /// Asserts that pods trust only the given CA: in the ConfigMap kube-root-ca.crt, and in a running pod's mounted copy.
     /// </summary>
-    private async Task PodsTrustAsync(Node worker, string authority)
+    private static async Task PodsTrustAsync(Node first, Node worker, string authority)
     {
-        var map = await cluster.Nodes[0].GetAsync("configmaps", "kube-root-ca.crt", "default");
+        var map = await first.GetAsync("configmaps", "kube-root-ca.crt", "default");
         Assert.Equal([authority], Fingerprints((string)map["data"]!["ca.crt"]!));
+        var uid = (string?)(await first.GetAsync("pods", Pod, "default"))["metadata"]!["uid"];
         await Eventually.HoldsAsync("the pod's own copy", TimeSpan.FromMinutes(3), async () =>
         {
-            var seen = await worker.FingerprintsAsync("$(find /var/lib/kubelet/pods -name ca.crt -path '*kubernetes.io*' | head -1)");
+            var seen = await worker.FingerprintsAsync($"$(find /var/lib/kubelet/pods/{uid}/volumes -name ca.crt | head -1)");
             return seen is [var only] && only == authority ? null : string.Join(", ", seen);
         });
     }
