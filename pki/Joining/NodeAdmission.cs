@@ -65,15 +65,16 @@ internal sealed class NodeAdmission(IKubernetesClient client, NodeAddressIndex a
         if (!await new SignersSecretStore(client).PutAsync(signers, terms.Node, terms.Sealing!, cancellationToken))
             return false;
 
-        // The node gets the latest revision, unless that has failed on a node and passed on none. An older revision is no safe default:
-        // catching up may restart etcd, which a cluster of two voters refuses.
+        // The node gets the latest revision, because catching up may restart etcd, which a cluster of two voters refuses. If that revision
+        // has failed on a node and passed on none, the node gets no revision here, and the rollout assigns the last good one.
         var reports = (await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken))
             .Where(node => node.Spec.Role == NodeRoles.ControlPlane)
             .Select(node => node.Status)
             .ToList();
-        var revision = reports.Exists(status => status?.LastGoodRevision == latest)
-            ? latest
-            : reports.Find(status => status?.FailedRevision == latest)?.LastGoodRevision ?? latest;
+        var hasFailed =
+            reports.Exists(status => status?.FailedRevision == latest)
+            || controlPlane.Status.RevisionCanaries?.Any(canary => canary.HasLeft) == true;
+        var revision = hasFailed && !reports.Exists(status => status?.LastGoodRevision == latest) ? 0 : latest;
         await EnsureNodeAsync(terms, token, revision, mayCreate: true, cancellationToken);
         return true;
     }
