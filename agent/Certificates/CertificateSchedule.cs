@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Agent.Certificates;
 
 /// <summary>
-/// Schedules certificate checks: every minute, and at once when a certificate becomes due or a renewal is requested. A failed check is
-/// retried after ten seconds.
+/// Schedules certificate checks: every minute, and at once when a certificate becomes due or a renewal is requested. A check that failed,
+/// or that found a server with an outdated certificate, is repeated after ten seconds.
 /// </summary>
 internal sealed class CertificateSchedule(TimeProvider time)
 {
@@ -27,7 +27,7 @@ internal sealed class CertificateSchedule(TimeProvider time)
         var now = time.GetUtcNow();
         var isTime =
             _looked is not { } last
-            || time.GetElapsedTime(_timestamp) >= (HasFailed ? RetryInterval : Interval)
+            || time.GetElapsedTime(_timestamp) >= (HasFailed || known.Any(one => one.Served == false) ? RetryInterval : Interval)
             || (asked is not null && asked != _lastAsked)
             || known.Any(certificate => certificate.RenewAt > last && certificate.RenewAt <= now);
         if (isTime)

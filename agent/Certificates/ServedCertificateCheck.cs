@@ -10,8 +10,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Certificates;
 
 /// <summary>
-/// Checks that servers present the certificates that are on disk. etcd reloads them for each connection, the API server and kubelets since
-/// 1.31 within a minute. An older kubelet never does, so it is restarted, which does not affect pods.
+/// Checks that servers present the certificates that are on disk. etcd reloads them for each connection, and the API server within a
+/// minute. A kubelet that does not is restarted, which does not affect pods: before 1.31 none does, and 1.34 still serves the old
+/// certificate to clients that connect by IP address (kubernetes/kubernetes#133001).
 /// </summary>
 internal sealed class ServedCertificateCheck(
     INodeCredentialsPreparer files,
@@ -23,10 +24,14 @@ internal sealed class ServedCertificateCheck(
 {
     private const string Kubelet = "kubelet";
 
-    /// <summary>How long a server gets to reload a renewed certificate by itself.</summary>
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
+    /// <summary>How long a kubelet gets to reload a renewed certificate by itself. One that can is notified of the file's change.</summary>
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(15);
+
+    /// <summary>The time between restarts of a kubelet that serves another certificate even after a restart.</summary>
+    private static readonly TimeSpan RepeatInterval = TimeSpan.FromMinutes(3);
 
     private (string Fingerprint, long Since)? _unread;
+    private string? _restartedFor;
 
     public ClusterKeysStatus? Keys => files.Keys;
 
@@ -98,11 +103,11 @@ internal sealed class ServedCertificateCheck(
         {
             _unread = (fingerprint, time.GetTimestamp());
         }
-        else if (time.GetElapsedTime(unread.Since) >= Limit)
+        else if (time.GetElapsedTime(unread.Since) >= (fingerprint == _restartedFor ? RepeatInterval : Limit))
         {
             AgentLog.KubeletKeepsOldCertificate(logger);
             KubeletRestart.Request(paths);
-            _unread = null;
+            (_unread, _restartedFor) = (null, fingerprint);
         }
     }
 }

@@ -105,7 +105,7 @@ internal static class CertsCommand
             """
             The agent of each node issues the new certificates from the CAs on the node. The old certificates remain valid until
             they expire: if a key may be compromised, also rotate the CA. Servers load the new certificates within one minute,
-            clients within five. A kubelet older than 1.31 is restarted to load its serving certificate. The admin kubeconfig is
+            clients within five. A kubelet that does not reload its serving certificate is restarted. The admin kubeconfig is
             renewed too, but copies of it are not.
 
             --kubeadm needs no API and no agent. On a control-plane node of kubeadm, it renews the certificates that have expired or

@@ -19,7 +19,7 @@ public static class RotationDryRun
         if (name == RotationName.Cluster && nodes.Any(node => node.Spec.Role == NodeRoles.Worker))
         {
             lines.Add(
-                $"  certificates of workers are issued again, and kubelets older than 1.31 restart: {Names(nodes, NodeRoles.Worker)}"
+                $"  certificates of workers are issued again, and their kubelets may restart: {Names(nodes, NodeRoles.Worker)}"
             );
         }
 

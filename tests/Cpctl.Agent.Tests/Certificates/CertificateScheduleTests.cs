@@ -35,6 +35,15 @@ public sealed class CertificateScheduleTests
     }
 
     [Fact]
+    public void IsTime_AServerShowsAnOldCertificate_IsEveryTenSeconds()
+    {
+        var outdated = new CertificateStatus { Served = false };
+        Assert.True(TryBeginCheck(outdated));
+        Assert.False(IsTimeAfter(9, outdated));
+        Assert.True(IsTimeAfter(1, outdated));
+    }
+
+    [Fact]
     public void IsTime_SomebodyAsks_IsAtOnceAndOncePerRequest()
     {
         Assert.True(TryBeginCheck());

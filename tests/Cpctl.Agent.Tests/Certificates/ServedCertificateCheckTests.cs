@@ -42,9 +42,17 @@ public sealed class ServedCertificateCheckTests : IDisposable
         _shown["kubelet"] = "old";
 
         await CheckAsync(0);
-        await CheckAsync(60);
+        await CheckAsync(10);
         Assert.False(KubeletIsRestarted);
-        await CheckAsync(60);
+        await CheckAsync(10);
+        Assert.True(KubeletIsRestarted);
+
+        // The restart did not help, so the next one waits longer.
+        File.Delete(_paths.KubeletRestartFile);
+        await CheckAsync(10);
+        await CheckAsync(170);
+        Assert.False(KubeletIsRestarted);
+        await CheckAsync(10);
         Assert.True(KubeletIsRestarted);
     }
 
@@ -58,7 +66,7 @@ public sealed class ServedCertificateCheckTests : IDisposable
         await CheckAsync(60);
         _files.Certificates = [Of("kubelet", "newer")];
         await CheckAsync(60);
-        await CheckAsync(60);
+        await CheckAsync(10);
 
         Assert.False(KubeletIsRestarted);
     }
