@@ -16,9 +16,12 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
     public const string Collection = "fresh nodes";
 
     private readonly Cluster _cluster = new(
-        TestContext.Current.TestCollection?.TestCollectionDisplayName == LifecycleNodes.Collection
-            ? TestClusters.Lifecycle
-            : TestClusters.Fresh,
+        TestContext.Current.TestCollection?.TestCollectionDisplayName switch
+        {
+            LifecycleNodes.Collection => TestClusters.Lifecycle,
+            HostNetworkingNodes.Collection => TestClusters.HostNetworking,
+            _ => TestClusters.Fresh,
+        },
         Log.Progress
     );
     private Toolchain? _toolchain;

@@ -14,6 +14,7 @@ public sealed class SmallCollectionsFirst : ITestCollectionOrderer
         LifecycleNodes.Collection,
         FreshNodes.Collection,
         SingleNodeCluster.Collection,
+        HostNetworkingNodes.Collection,
         SharedCluster.Collection,
     ];
 

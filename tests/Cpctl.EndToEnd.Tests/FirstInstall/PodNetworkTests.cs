@@ -6,7 +6,7 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
 /// <summary>spec.podNetwork with VXLAN and a worker, until it is removed. The other clusters of the tests use direct routes.</summary>
-[Collection(FreshNodes.Collection)]
+[Collection(HostNetworkingNodes.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class PodNetworkTests(FreshNodes nodes)
 {

@@ -4,7 +4,7 @@ using Cpctl.DevCluster.Nodes;
 namespace Cpctl.EndToEnd.Tests.FromWorkstation;
 
 /// <summary><c>cpctl apply</c> on machines whose firewalld and ufw, from Debian, allow only ssh.</summary>
-[Collection(FreshNodes.Collection)]
+[Collection(HostNetworkingNodes.Collection)]
 [Trait("Category", "Nodes")]
 public sealed class FirewallTests(FreshNodes fresh)
 {

@@ -17,6 +17,8 @@ public static class TestClusters
 
     public static ClusterSettings Lifecycle { get; } = Of("life", 11, "10.250");
 
+    public static ClusterSettings HostNetworking { get; } = Of("hostnet", 12, "10.251");
+
     /// <summary>A second network, which the nodes of the others must not reach.</summary>
     public static ClusterSettings Outside { get; } = Of("outside", 19, "10.239");
 
@@ -24,7 +26,7 @@ public static class TestClusters
     public static async Task RemoveAsync(Progress progress, CancellationToken cancellationToken)
     {
         await ContainerEngine.EnsureAsync(progress, cancellationToken);
-        foreach (var settings in new[] { Shared, Fresh, Registry, SingleNode, Lifecycle, Outside })
+        foreach (var settings in new[] { Shared, Fresh, Registry, SingleNode, Lifecycle, HostNetworking, Outside })
         {
             using var cluster = new Cluster(settings, progress);
             await cluster.RemoveAsync(cancellationToken);
