@@ -143,7 +143,8 @@ internal sealed class ActiveAgent : IDisposable
                 .. Role.Watches.Select(watch => watch(stop.Token)),
             ]);
 
-            // End the agent as soon as any task ends, rather than run without it. Only the main loop and the watches end without a fault.
+            // Stop the agent as soon as any task ends, rather than run without it. Only the main loop and the watches can end without an
+            // error.
             await await Task.WhenAny(all);
         }
         finally

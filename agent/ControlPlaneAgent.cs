@@ -30,7 +30,7 @@ internal static class ControlPlaneAgent
     {
         var (paths, time) = (options.Paths, options.Time);
 
-        // Declared before it is created, because of a cycle: `core` asks whether the virtual IP is held, and the holder needs `core`.
+        // Declared early because of a cycle: `core` asks this controller whether it holds the virtual IP, and the controller needs `core`.
         VirtualIPController? virtualIP = null;
         var core = new SharedAgentServices(options, node, endpoint, Api, () => virtualIP?.Status?.Held == true);
         var (api, logger) = (core.Api, core.Logger);

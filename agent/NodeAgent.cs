@@ -73,7 +73,7 @@ public static class NodeAgent
 
         var servers = new ServersFile(options.Paths);
         var discovery = new ApiServerDiscovery(ComponentPorts.ServerAnnouncements, probe.IsReadyAsync, options.Time, logger);
-        // A node that has left the cluster proxies to no API server, but only from the next start: its kubelet must first see its pods go.
+        // On a removed node, proxy to no API server. Read this only at startup, so that the kubelet can first see its pods deleted.
         var hasLeft = StoredNodeStateReader.HasLeft(options.Paths);
         using var endpoint = new LocalEndpoint(
             ComponentPorts.LocalEndpoint,

@@ -12,5 +12,5 @@ public sealed record RawEtcdKeyValue(string Key, ReadOnlyMemory<byte> Value);
 
 /// <summary>Access to the objects that the API server encrypts in etcd.</summary>
 /// <param name="Values">Reads the raw stored values.</param>
-/// <param name="AdministrateAsync">Runs the given work with a client whose permission to patch any object lasts a few minutes.</param>
+/// <param name="AdministrateAsync">Runs the given work with a client that may patch any object, but only for a few minutes.</param>
 public sealed record ReencryptionClients(IEtcdValueReader Values, Func<Func<IKubernetesClient, Task>, Task> AdministrateAsync);

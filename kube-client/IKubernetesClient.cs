@@ -71,6 +71,6 @@ public interface IKubernetesClient
     /// <summary>Returns the response body of a GET for a path such as <c>/readyz</c> or <c>/version</c>.</summary>
     Task<string> GetRawAsync(string path, CancellationToken cancellationToken);
 
-    /// <summary>Like <see cref="GetRawAsync"/> for the path of a list, whose items may then have only their metadata.</summary>
+    /// <summary>Like <see cref="GetRawAsync"/>, but for a list. The returned items may contain only their metadata.</summary>
     Task<string> ListMetadataAsync(string path, CancellationToken cancellationToken) => GetRawAsync(path, cancellationToken);
 }

@@ -7,7 +7,9 @@ namespace Cpctl.KubeClient;
 /// <summary>Serializes values for JSON merge patches.</summary>
 public static class MergePatchValue
 {
-    /// <summary>Replaces a record as a whole. Absent properties are set to null, because a merge patch would otherwise keep them.</summary>
+    /// <summary>
+    /// Builds a merge patch that replaces a whole record. Absent properties are set to null, or the patch would keep them.
+    /// </summary>
     public static JsonNode Whole<T>(T value, JsonTypeInfo<T> type)
         where T : class
     {

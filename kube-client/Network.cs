@@ -4,26 +4,26 @@ using System.Net.Sockets;
 
 namespace Cpctl.KubeClient;
 
-/// <summary>Opens a process's outgoing connections. The default is the machine's network; a simulation derives its own.</summary>
+/// <summary>Opens a process's outgoing connections. The default uses the real network; simulations use a subclass.</summary>
 public abstract class Network
 {
     private static readonly Network Real = new OfMachine();
     private static readonly AsyncLocal<Network?> Ambient = new();
 
-    /// <summary>The network of the calling async flow.</summary>
+    /// <summary>The network that the calling code uses: the real one, unless a simulation has set another for this async context.</summary>
     public static Network Current
     {
         get => Ambient.Value ?? Real;
         set => Ambient.Value = value;
     }
 
-    /// <summary>The clock of connections: of their timeouts, their gRPC deadlines and the validity of certificates.</summary>
+    /// <summary>The clock for connection timeouts, gRPC deadlines and certificate validity checks.</summary>
     public virtual TimeProvider Time => TimeProvider.System;
 
-    /// <summary>Finds a certificate or key that a kubeconfig names by its absolute path.</summary>
+    /// <summary>Returns the path from which to read a certificate or key that a kubeconfig names. Only simulations change it.</summary>
     public virtual string CredentialFile(string path) => path;
 
-    /// <summary>Returns the handler that sends requests with the settings of <paramref name="handler"/>, and owns it.</summary>
+    /// <summary>Returns the handler to send requests with. It has the settings of <paramref name="handler"/> and disposes it.</summary>
     public virtual HttpMessageHandler Handler(HttpMessageHandler handler) => handler;
 
     /// <summary>Creates a client that owns <paramref name="handler"/>.</summary>
@@ -44,7 +44,7 @@ public abstract class Network
         CancellationToken cancellationToken
     )
     {
-        // On a machine without IPv6, .NET would throw NotSupportedException, which no caller takes for an unreachable host.
+        // Throw SocketException if the machine lacks IPv6: callers would not treat .NET's NotSupportedException as an unreachable host.
         if (!Socket.OSSupportsIPv6 && IPAddress.TryParse(host, out var address) && address.AddressFamily == AddressFamily.InterNetworkV6)
             throw new SocketException((int)SocketError.AddressFamilyNotSupported);
 

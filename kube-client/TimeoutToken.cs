@@ -6,7 +6,7 @@ public sealed class TimeoutToken : IDisposable
     private readonly CancellationTokenSource _timer;
     private readonly CancellationTokenSource _linked;
 
-    /// <summary>Measures the limit on the clock of connections.</summary>
+    /// <summary>Measures the timeout with Network.Current.Time, the clock that network connections use.</summary>
     public TimeoutToken(TimeSpan limit, CancellationToken cancellationToken)
         : this(limit, Network.Current.Time, cancellationToken) { }
 

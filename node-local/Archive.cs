@@ -32,7 +32,8 @@ public sealed class Archive(string directory, TimeProvider time)
     /// resort, if there is space, the source is copied, verified and then removed.
     /// </summary>
     /// <param name="name">The name in the archive; the source's own name when null.</param>
-    /// <param name="beside">A second archive directory, on the source's file system. If it is inside the source, it is not moved.</param>
+    /// <param name="beside">A second archive directory, on the source's file system. It may be inside the source, and then stays
+    /// there.</param>
     /// <returns>The new path, or null if there was nothing to move.</returns>
     /// <exception cref="IOException">The move did not complete. Nothing is lost, and repeating the call resumes it.</exception>
     public string? Move(string source, string? name = null, string? beside = null)
@@ -43,8 +44,8 @@ public sealed class Archive(string directory, TimeProvider time)
 
         name ??= Path.GetFileName(source);
 
-        // If the archive is inside the source, move only the other entries, so that one archive is not nested in another. Do the same
-        // if the source is a link, so that new data goes to the disk to which the link leads.
+        // If the second archive is inside the source, move only the source's other entries, so that no archive is nested in another. Also
+        // move only the entries if the source is a symlink: the link must stay, so that new data still goes to the disk it points to.
         if (beside is not null && IsIn(beside, source) && (Directory.Exists(beside) || FileLocation.IsLink(source)))
             return MoveContent(source, beside, name);
         NodeDirectory.Ensure(directory, FileModes.SecretDirectory);
@@ -119,8 +120,8 @@ public sealed class Archive(string directory, TimeProvider time)
     /// </summary>
     private string? MoveContent(string source, string beside, string name)
     {
-        // Move files before directories, in case of an interruption: etcd data left without the file that names its cluster is noticed and
-        // archived later, whereas that file left without the data would go unnoticed.
+        // Move files before directories, in case the move is interrupted. If etcd's data stays behind without the file that names its
+        // cluster, cpctl notices and archives the data later. If only that file stayed behind, cpctl would not notice.
         string[] entries =
         [
             .. Directory

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.NodeLocal;
 
-/// <param name="Kind">What it was: etcd, membership.json, reset, ….</param>
+/// <param name="Kind">What was archived, such as etcd, membership.json or reset.</param>
 /// <param name="Time">When it was archived, by this node's clock.</param>
 /// <param name="Bytes">The total size of its files.</param>
 public sealed record ArchivedEntry(string Path, string Kind, DateTimeOffset Time, long Bytes)
@@ -16,7 +16,7 @@ public sealed record ArchivedEntry(string Path, string Kind, DateTimeOffset Time
     /// </summary>
     public string? Origin { get; init; }
 
-    /// <returns>Null if the path is not an archive entry, or is an incomplete one.</returns>
+    /// <returns>The archived entry at the path; null if the path is not an entry, or is an incomplete one.</returns>
     internal static ArchivedEntry? TryRead(string path)
     {
         var name = System.IO.Path.GetFileName(path);

@@ -14,10 +14,10 @@ public static class AutomaticArchivePrunePlan
     /// (the period between two restores or recoveries). Data of unknown origin is kept.
     /// </summary>
     /// <param name="entries">All entries on the node.</param>
-    /// <param name="serving">
-    /// The origin of the data that the node's member serves, as in <see cref="ArchivedEntry.Origin"/>; null when it is not known.
-    /// </param>
-    /// <param name="missing">How far an entry's file system is below its reserve; 0 bytes or less if it has enough space.</param>
+    /// <param name="serving">The cluster and epoch of the running etcd member's data, as in <see cref="ArchivedEntry.Origin"/>; null if
+    /// unknown.</param>
+    /// <param name="missing">Returns how many bytes an entry's file system lacks of its reserved free space; 0 or less if it has
+    /// enough.</param>
     /// <returns>The entries to remove, each with its reason, oldest first.</returns>
     public static IReadOnlyList<(ArchivedEntry Entry, string Reason)> Remove(
         IReadOnlyCollection<ArchivedEntry> entries,

@@ -22,7 +22,7 @@ public static partial class FileAccessTrial
         var path = $"/proc/self/fd/{descriptor}{file[volume.Length..]}";
         var isDenied = false;
 
-        // Linux keeps credentials for each thread. This thread can't take its own back, so it ends with the trial.
+        // Test the access on a throwaway thread: Linux keeps credentials per thread, and a thread can't regain those it has dropped.
         var trial = new Thread(() =>
         {
             Become(user);

@@ -5,8 +5,8 @@ using System.Text.Json;
 namespace Cpctl.NodeLocal;
 
 /// <summary>
-/// Repairs single files of a node. A file that can't be derived from others has a spare copy in another directory tree. Whatever a repair
-/// replaces goes to the archive first.
+/// Repairs individual files of a node. A file that can't be derived from others has a spare (backup) copy in another directory tree. A
+/// repair archives a file before it replaces that file.
 /// </summary>
 /// <param name="log">Receives one sentence for each repair.</param>
 public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string> log)
@@ -62,12 +62,13 @@ public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string
     }
 
     /// <summary>
-    /// Updates the spare copy of an intact file, or restores a missing or damaged file from that copy. A damaged file without a copy
-    /// stays.
+    /// Updates the spare copy of an intact file, or restores a missing or damaged file from that copy. A damaged file without a copy is
+    /// left as it is.
     /// </summary>
-    /// <param name="file">Selects the file, in the node's paths and in those of the spare copies.</param>
+    /// <param name="file">Returns the file's path, given either the node's paths or the paths of the spare copies.</param>
     /// <param name="load">Reads the file from either set of paths.</param>
-    /// <param name="mayFollow">Tests that the file's value (first) can be newer than the copy's (second); null skips the test.</param>
+    /// <param name="mayFollow">Whether the file (first argument) can be newer than its copy. If not, it is restored. Null skips the
+    /// test.</param>
     public FileRepairResult Keep<T>(
         Func<NodePaths, string> file,
         Func<NodePaths, T?> load,
@@ -149,7 +150,7 @@ public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string
     }
 
     /// <summary>Corrects the mode and owner of a file or directory, if it exists.</summary>
-    /// <param name="mode">Null keeps the mode, except for the write permission of group and others.</param>
+    /// <param name="mode">The mode to set; null only removes the write permission of group and others.</param>
     public void KeepAccess(string path, UnixFileMode? mode, int user = 0)
     {
         if (LibC.Owner(path) is not { } present)

@@ -6,14 +6,17 @@ using Grpc.Net.Client;
 namespace Cpctl.NodeLocal;
 
 /// <summary>
-/// A process's access to its machine's addresses, durable writes and gRPC. The default is the real machine; a simulation derives its own.
+/// Gives a process access to its machine's IP addresses, disk syncs and gRPC channels. The default uses the real machine; simulations use a
+/// subclass.
 /// </summary>
 public abstract class HostPlatform
 {
     private static readonly HostPlatform Real = new OfMachine();
     private static readonly AsyncLocal<HostPlatform?> Ambient = new();
 
-    /// <summary>The platform of the calling async flow.</summary>
+    /// <summary>
+    /// The platform that the calling code uses: the real one, unless a simulation has set another for this async context.
+    /// </summary>
     public static HostPlatform Current
     {
         get => Ambient.Value ?? Real;
@@ -27,7 +30,8 @@ public abstract class HostPlatform
     public virtual IPAddress? AddressBeside(IPAddress first, AddressFamily family) => DualStackAddress.Beside(first, family);
 
     /// <summary>
-    /// Finds the source address of the route to a destination; null without a route. Connecting a datagram socket sends nothing.
+    /// Returns the source address of the route to a destination; null without a route. It finds the address by connecting a UDP socket,
+    /// which sends no packet.
     /// </summary>
     public virtual IPAddress? SourceTowards(IPAddress destination)
     {
@@ -54,7 +58,7 @@ public abstract class HostPlatform
     /// <summary>Makes a rename or a deletion in a directory durable.</summary>
     public virtual void SyncDirectory(string directory) => LibC.SyncDirectory(directory);
 
-    /// <summary>Creates a gRPC channel, which connects at its first call. It is <see cref="IDisposable"/>.</summary>
+    /// <summary>Creates a gRPC channel, which connects at its first call. The channel implements <see cref="IDisposable"/>.</summary>
     public virtual ChannelBase Channel(Uri address, GrpcChannelOptions options) => GrpcChannel.ForAddress(address, options);
 
     private sealed class OfMachine : HostPlatform;

@@ -45,7 +45,7 @@ public static class IpAddressRules
     /// <summary>The canonical text of an address; null if the text is not an address.</summary>
     public static string? Normal(string text) => TryParse(text, out var address) ? address.ToString() : null;
 
-    /// <summary>Whether other machines can reach a node at the address, and it embeds no IPv4 address in an IPv6 one.</summary>
+    /// <summary>Whether a node may have the address: other machines can reach it, and it is not an IPv6 address that embeds IPv4.</summary>
     public static bool IsUsable(IPAddress address) =>
         (address.AddressFamily == AddressFamily.InterNetwork || address.ScopeId == 0)
         && !address.IsIPv4MappedToIPv6 // IPNetwork treats a mapped address as its IPv4 address.

@@ -22,11 +22,9 @@ public sealed class Journal : IDisposable
     private readonly List<PhaseJournalEntry> _entries;
     private FileStream _stream;
 
-    /// <param name="path">The .jsonl file; made with mode 0600 when missing.</param>
-    /// <param name="limit">
-    /// The size in bytes at which the file is rotated to NAME.1, replacing the previous one. Null never rotates, for operations that need
-    /// every entry in order to resume.
-    /// </param>
+    /// <param name="path">The .jsonl file; created with mode 0600 if it is missing.</param>
+    /// <param name="limit">The size in bytes at which the file is rotated to NAME.1, replacing any earlier NAME.1. Null disables rotation,
+    /// for operations that need every entry in order to resume.</param>
     public Journal(string path, TimeProvider time, long? limit = null)
     {
         (_path, _time, _limit) = (path, time, limit);

@@ -8,12 +8,10 @@ internal static class JournalLineParser
     /// <summary>The text with which every journal line begins.</summary>
     private const string Beginning = "{\"time\":";
 
-    /// <param name="line">Without its line break.</param>
+    /// <param name="line">The line, without its line break.</param>
     /// <param name="isWhole">False if the line is, or begins with, the fragment of an interrupted write.</param>
-    /// <returns>
-    /// The entry; null if the line has none. An entry that follows a fragment on the same line is returned too, because earlier releases
-    /// did not start a new line after a failed write.
-    /// </returns>
+    /// <returns>The entry; null if the line has none. An entry that follows a fragment on the same line is returned too, because earlier
+    /// releases did not start a new line after a failed write.</returns>
     public static PhaseJournalEntry? Parse(string line, out bool isWhole)
     {
         var entry = TryParse(line);

@@ -7,7 +7,8 @@ namespace Cpctl.NodeLocal;
 public sealed class MemoryTrimmer : IDisposable
 {
     /// <summary>
-    /// The growth in bytes that triggers a trim. It is above the idle size of the GC's young generations, because trimming those is futile.
+    /// The memory growth in bytes that triggers a trim. It exceeds the size of the GC's young generations in an idle process, because
+    /// trimming them gains nothing.
     /// </summary>
     private const long WorthReturning = 6 << 20;
 

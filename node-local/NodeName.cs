@@ -14,7 +14,7 @@ public static partial class NodeName
     /// <summary>Like <see cref="IsValid"/>, but accepts numbers, because existing nodes may have such names.</summary>
     public static bool IsDnsName(string name) => name.Length <= 63 && DnsName().IsMatch(name);
 
-    /// <summary>A machine's default node name: its host name in lower case, cut at the first dot if it is no valid node name.</summary>
+    /// <summary>A machine's default node name: its host name in lower case, cut at the first dot if the full name is not valid.</summary>
     public static string Of(string hostName)
     {
         var name = hostName.ToLowerInvariant();

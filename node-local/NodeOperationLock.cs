@@ -24,7 +24,7 @@ public sealed class NodeOperationLock : IDisposable
             "Wait until it finishes. If it hangs, stop it and run this command again: completed steps are recorded."
         );
 
-    /// <returns>Null while another command holds the lock.</returns>
+    /// <returns>The acquired lock; null while another command holds it.</returns>
     public static NodeOperationLock? TryTake(NodePaths paths)
     {
         var madeFolder = !Directory.Exists(paths.RunDirectory);

@@ -59,7 +59,9 @@ public sealed class NodePaths
     public string SignersDirectory => At("var/lib/cpctl/signers");
     public string SignersFile => At("var/lib/cpctl/signers/signers.json");
 
-    /// <summary>The spare copy of the CA keys. Unlike other spares, it is beside the original, to keep the keys in one directory.</summary>
+    /// <summary>
+    /// The backup copy of the CA keys. Unlike other backup copies it is beside the original, to keep all keys in one directory.
+    /// </summary>
     public string SpareSignersFile => At("var/lib/cpctl/signers/signers.spare.json");
     public string SealingKeyFile => At("var/lib/cpctl/signers/sealing.key");
     public string ClusterSigningCertificate => At("var/lib/cpctl/signers/cluster-ca.crt");
@@ -135,11 +137,13 @@ public sealed class NodePaths
     public string RecoveryDirectory => At("var/lib/cpctl/recovery");
 
     /// <summary>
-    /// The directory that mirrors kubeadm's files on this node: saved by <c>cpctl adopt</c>, or prepared by <c>cpctl eject</c>.
+    /// The directory with copies of this node's kubeadm files, which <c>cpctl adopt</c> saves or <c>cpctl eject</c> prepares.
     /// </summary>
     public string KubeadmFilesDirectory => At("var/lib/cpctl/kubeadm");
 
-    /// <summary>The directory of a running <c>cpctl adopt</c> or <c>cpctl eject</c>: the node's task, result and cpctl binary.</summary>
+    /// <summary>
+    /// The working directory of <c>cpctl adopt</c> and <c>cpctl eject</c>, with this node's task, its result and the cpctl binary.
+    /// </summary>
     public string NodeTaskDirectory => At("var/lib/cpctl/task");
 
     public string LocksDirectory => At("var/lib/cpctl/locks");
@@ -199,7 +203,7 @@ public sealed class NodePaths
 
     public string KubeletPkiDirectory => At("var/lib/kubelet/pki");
 
-    // The CNI configurations that containerd reads, and the plugins' state, which a reboot clears.
+    // The CNI configuration directory that containerd reads, followed by the plugins' state directory, which a reboot clears.
     public string CniConfigDirectory => At("etc/cni/net.d");
     public string CniDataDirectory => At("run/cni");
 
@@ -220,7 +224,7 @@ public sealed class NodePaths
     public string KubeletPutBackFile => At("run/cpctl/kubelet.put-back");
 
     /// <summary>
-    /// The directory with the machine's operating system configuration, including files from Secrets, and the originals that it replaced.
+    /// The directory with the machine's OS configuration, including files from Secrets, and the original files that cpctl replaced.
     /// </summary>
     public string MachineDirectory => At("var/lib/cpctl/machine");
 
@@ -263,14 +267,14 @@ public sealed class NodePaths
     public NodePaths WithRuntime(string? socket) => new(Root, socket ?? RuntimeSockets.Containerd);
 
     /// <summary>
-    /// Returns the paths of the tree that holds the spare copy of <paramref name="path"/>, from which a damaged file is restored. Files in
-    /// the state directory have their spares below the PKI directory; all others below the credentials directory. Both places were chosen
-    /// because every release's <c>cpctl reset</c> archives them, so no spare survives a reset.
+    /// Returns the paths of the directory tree with the spare (backup) copy of <paramref name="path"/>, from which a damaged file is
+    /// restored. Files in the state directory have their copies below the PKI directory, all others below the credentials directory. Every
+    /// release's <c>cpctl reset</c> archives both of these directories, so no copy survives a reset.
     /// </summary>
     public NodePaths SparesOf(string path) =>
         new(Path.Combine(path.StartsWith(StateDirectory, StringComparison.Ordinal) ? PkiDirectory : CredentialsDirectory, "spare"));
 
-    /// <summary>The directory of one staged revision; its files keep their paths relative to "/".</summary>
+    /// <summary>The directory in which one revision's files are staged, each under its final path relative to "/".</summary>
     public string Revision(long revision) => At($"var/lib/cpctl/revisions/{revision}");
 
     /// <summary>The directory that one component sees as <see cref="KubernetesDirectory"/>, with only its own files.</summary>

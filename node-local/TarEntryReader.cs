@@ -9,7 +9,7 @@ namespace Cpctl.NodeLocal;
 public static class TarEntryReader
 {
 #pragma warning disable RS0030 // This is the wrapper that all other code must use.
-    /// <returns>Null at the end of the archive. An entry's content is readable until the next entry is read.</returns>
+    /// <returns>The next entry, whose content is readable until the following call; null at the end of the archive.</returns>
     /// <exception cref="InvalidDataException">A header is damaged, or the archive ends within one.</exception>
     /// <exception cref="IOException">The stream can't be read.</exception>
     public static async ValueTask<TarEntry?> NextEntryAsync(TarReader tar, CancellationToken cancellationToken)

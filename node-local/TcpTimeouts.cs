@@ -18,7 +18,7 @@ public static class TcpTimeouts
     /// <param name="limit">Whole seconds, at least three.</param>
     public static void LimitSilence(Socket socket, TimeSpan limit)
     {
-        // Let TCP_USER_TIMEOUT end the connection instead of a keep-alive count. An unanswered probe is repeated each second.
+        // TCP_USER_TIMEOUT ends the connection, so no keep-alive probe count is set. An unanswered probe is repeated each second.
         LimitUnacknowledged(socket, limit);
         socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, optionValue: true);
         socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, (int)limit.TotalSeconds * 2 / 3);

@@ -17,8 +17,8 @@ public static class UnixSocketHandler
             InitialHttp2StreamWindowSize = Http2Window.Bytes,
         };
 
-    /// <summary>Creates a gRPC channel to a socket. It is <see cref="IDisposable"/>.</summary>
-    /// <param name="maxAnswerBytes">The limit of one response; gRPC's own by default.</param>
+    /// <summary>Creates a gRPC channel to a socket. The channel implements <see cref="IDisposable"/>.</summary>
+    /// <param name="maxAnswerBytes">The maximum size of one response; the default is the same as gRPC's.</param>
     internal static ChannelBase Channel(string path, int maxAnswerBytes = 4 << 20) =>
         HostPlatform.Current.Channel(
             new Uri("http://localhost"),

@@ -93,7 +93,7 @@ internal sealed class ClusterAdminAccess : IDisposable
         Usable(node.ReadKeys(keepsEtcd: true, time)).ToSigners(clusterId, encryption);
 
     /// <summary>Creates etcd clients with the API server's client certificate: kubeadm's while its manifest exists, else cpctl's.</summary>
-    /// <param name="saved">The saved kubeadm files, if the manifest is to be read there.</param>
+    /// <param name="saved">The backup of kubeadm's files from which to read that manifest; null to read the node's own.</param>
     public static EtcdClientPool EtcdPool(NodePaths paths, NodePaths? saved = null) =>
         new((KubeadmApiServer(saved ?? paths) with { Paths = paths }).EtcdClient);
 
@@ -151,7 +151,9 @@ internal sealed class ClusterAdminAccess : IDisposable
                 "Put every authority's key beside its certificate on each control-plane node. Nothing was changed."
             );
 
-    /// <summary>The node as kubeadm's API server sees it. Without that manifest it has the standard paths, which cpctl uses too.</summary>
+    /// <summary>
+    /// Reads the node from kubeadm's API server manifest. If that is gone, the result has the default paths, as cpctl does.
+    /// </summary>
     private static KubeadmNode KubeadmApiServer(NodePaths paths) =>
         new(paths, "", [.. StaticPodManifestFile.ReadAll(paths).Where(file => file.FileName == $"{ComponentNames.ApiServer}.yaml")]);
 

@@ -57,8 +57,8 @@ internal sealed class AdoptionObjectCreator(NodeServices services, ClusterAdminA
     }
 
     /// <summary>
-    /// Creates the ControlPlaneNode of a worker that has a pool. If the join created it, the agent would drop the pool's settings until the
-    /// pool's rollout reaches the worker.
+    /// Creates the ControlPlaneNode of a worker that has a NodePool. If <c>cpctl join</c> created the object instead, the agent would drop
+    /// the pool's settings until the pool's rollout reaches the worker.
     /// </summary>
     public async Task EnsureWorkerAsync(NodeTask task, CancellationToken cancellationToken)
     {
@@ -71,7 +71,9 @@ internal sealed class AdoptionObjectCreator(NodeServices services, ClusterAdminA
         await EnsureAsync(ResourceTypes.ControlPlaneNodes, node, cancellationToken);
     }
 
-    /// <summary>Creates the pool with these kubelet settings, if there are any, and builds a ControlPlaneNode that has them.</summary>
+    /// <summary>
+    /// Creates a NodePool with the given kubelet settings, if any, and returns a ControlPlaneNode that has these settings.
+    /// </summary>
     private async Task<ControlPlaneNode> InPoolAsync(NodeTaskTarget node, string? settings, CancellationToken cancellationToken)
     {
         var name = KubeletPools.NameOf(settings);

@@ -27,14 +27,16 @@ public sealed record AdoptionPlan(
     /// <summary>The kubelet settings that the ControlPlane lacks because they differ between nodes. NodePools keep them.</summary>
     public IReadOnlyList<KubeletGroup> Pools { get; init; } = [];
 
-    /// <summary>All that changes on this node, including <see cref="Flags"/>. Any other difference returns a node to kubeadm.</summary>
+    /// <summary>
+    /// All expected changes on this node, including <see cref="Flags"/>. Any other change rolls the node back to kubeadm.
+    /// </summary>
     public IReadOnlyList<NodeDifference> Differences { get; init; } = [];
 
     /// <summary>The initial progress record of the adoption; null if the adoption is refused.</summary>
     internal AdoptionRecord? Record { get; init; }
 }
 
-/// <summary>Nodes whose kubelets agree, with their values of the fields in which other nodes differ.</summary>
+/// <summary>A group of nodes with equal kubelet settings. Kubelet holds only the fields that differ between groups.</summary>
 public sealed record KubeletGroup(IReadOnlyList<string> Nodes, JsonObject Kubelet);
 
 /// <param name="Before">Null if kubeadm's pod does not have the flag.</param>

@@ -77,7 +77,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
         }
         catch (CpctlException e) when (e.InnerException is InvalidDataException invalid)
         {
-            // The API's error translation also wraps what the plan finds in this node's files.
+            // Invalid data in this node's files also arrives here, because ApiErrorTranslator wraps it in a CpctlException.
             return Refused([invalid.Message]);
         }
         catch (CpctlException e) when (e.Code == ExitCode.Refused)
@@ -130,7 +130,7 @@ public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions optio
         if (members is not [var own, ..] || own.Name != node.Name)
             return Refused([.. refusals.DefaultIfEmpty($"this node, {node.Name}, has no etcd member or no Node")]);
 
-        // Workers that are skipped now count too: they keep their settings only if the spec does not hold those of others.
+        // Read all workers, even with --skip-workers: adopted later, they keep their settings only if the spec has just the shared ones.
         var running = await KubeletPools.ReadAsync(cluster, [.. members, .. AdoptionRules.Workers(nodes, spec).Able], cancellationToken);
         var (shared, pools) = KubeletPools.Split(loaded, running);
         var fields = SpecPatch.Merge(shared, options.Patch?.Fields ?? []);

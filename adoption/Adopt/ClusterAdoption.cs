@@ -180,7 +180,7 @@ public sealed class ClusterAdoption(
                 .Select(node => TaskFor(node, NodeTaskKind.CheckAdoption) with { Plan = node.Name == plan?.Nodes[0] ? null : shown });
             var results = await tasks.CheckAsync(checks, Refusal, progress, cancellationToken);
 
-            // The first revision fixes the pools of control-plane nodes, so a resumed adoption can't change them.
+            // A resumed adoption can't change the NodePools of control-plane nodes: their settings are already in the first revision.
             string[] settled = plan is null ? [.. _record.ControlPlane.Select(node => node.Name)] : [];
             _record = _record.WithPools(results.Where(result => !settled.Contains(result.Key, StringComparer.Ordinal)));
             string[] losses =
@@ -219,7 +219,7 @@ public sealed class ClusterAdoption(
         CancellationToken cancellationToken
     )
     {
-        // Back up only if there is no adoption record yet. An interrupted run has already backed up the cluster without cpctl's objects.
+        // Back up only if there is no adoption record yet. Otherwise an earlier run made the backup, before it added cpctl's objects.
         if (await AdoptionRecord.TryReadAsync(cluster, cancellationToken) is null)
         {
             try

@@ -3,7 +3,9 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Adoption.Adopt;
 
-/// <summary>Refuses a cluster whose machines Cluster API manages: it would replace those that differ from kubeadm's. Pure.</summary>
+/// <summary>
+/// Refuses to adopt a cluster managed by Cluster API, which would replace machines that no longer run kubeadm's setup. Pure.
+/// </summary>
 internal static class ClusterApiOwnership
 {
     private const string Prefix = "cluster.x-k8s.io/";

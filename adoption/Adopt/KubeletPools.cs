@@ -9,16 +9,20 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Adoption.Adopt;
 
-/// <summary>Separates the kubelet settings that all nodes share from those that NodePools keep, by what the kubelets report.</summary>
+/// <summary>Splits the settings that the kubelets report into those that all nodes share and those that go into NodePools.</summary>
 internal static class KubeletPools
 {
     private const int Parallel = 20;
 
-    /// <summary>The fields that differ between nodes without a pool, because each agent sets them for its machine.</summary>
+    /// <summary>
+    /// The kubelet fields that need no NodePool although they differ between nodes: each agent sets them for its machine.
+    /// </summary>
     private static readonly string[] OfAgent = ["containerRuntimeEndpoint", "staticPodPath", "tlsCertFile", "tlsPrivateKeyFile"];
 
-    /// <summary>Names a pool after its settings, so that equal nodes share it whenever they are adopted.</summary>
-    /// <param name="settings">The text of <see cref="PoolKubelet.Write"/>; null for no pool.</param>
+    /// <summary>
+    /// Derives a NodePool's name from its settings, so that nodes with equal settings share a pool, even if adopted later.
+    /// </summary>
+    /// <param name="settings">The output of <see cref="PoolKubelet.Write"/>; null for no pool.</param>
     public static string? NameOf(string? settings) => PoolKubelet.IdOf(settings) is { } id ? $"adopted-{id[..6]}" : null;
 
     /// <summary>Reads the nodes' /configz. The result lacks the kubelets that do not answer.</summary>
@@ -73,7 +77,7 @@ internal static class KubeletPools
     }
 
     /// <summary>
-    /// Removes the fields in which the kubelets differ from a spec, because a pool can add to spec.kubelet but not take from it. Groups the
+    /// Removes from spec.kubelet the fields that differ between nodes, because a NodePool can add fields but not remove them. Groups the
     /// nodes by their values of these fields. Pure.
     /// </summary>
     public static (JsonObject Shared, IReadOnlyList<KubeletGroup> Groups) Split(

@@ -7,15 +7,15 @@ namespace Cpctl.Adoption.Comparison;
 
 /// <summary>The flags, kubelet settings, certificate names and listening addresses of a node's components.</summary>
 /// <param name="Values">The values by <see cref="Key"/>.</param>
-/// <param name="Declared">The kubelet's settings that its files and flags name, by <see cref="Key"/>.</param>
+/// <param name="Declared">The settings that the kubelet's files and flags set explicitly, by <see cref="Key"/>.</param>
 /// <param name="HasConfigz">Whether the kubelet's settings come from its /configz, and so include its defaults.</param>
 internal sealed record NodeBehavior(Dictionary<string, string> Values, Dictionary<string, string> Declared, bool HasConfigz)
 {
     public const string Present = "present";
 
     /// <summary>
-    /// The items that are not compared: the flags of cpctl's etcd launcher, and those that etcd ignores once it has data; the places from
-    /// which the kubelet reads; what applies only when a Node registers; and the copy of --v in the kubelet's settings.
+    /// The items that are not compared: the flags of cpctl's etcd launcher, flags that etcd ignores once it has data, the paths of the
+    /// kubelet's files, settings that apply only when a Node registers, and logging.verbosity, which duplicates the kubelet's --v.
     /// </summary>
     private static readonly string[] Ignored =
     [
@@ -28,8 +28,10 @@ internal sealed record NodeBehavior(Dictionary<string, string> Values, Dictionar
 
     public static string Key(string component, string kind, string name) => $"{component} {kind} {name}";
 
-    /// <summary>Starts with a kubelet's settings and flags. A flag that sets a field counts only as that setting.</summary>
-    /// <param name="configz">The kubelet's effective configuration; null to take the declared one.</param>
+    /// <summary>
+    /// Creates an instance from a kubelet's settings and flags. A flag with a config file equivalent counts only as a setting.
+    /// </summary>
+    /// <param name="configz">The kubelet's effective configuration; null to use what its files and flags set.</param>
     public static NodeBehavior Of(RunningKubelet kubelet, JsonObject? configz)
     {
         var node = new NodeBehavior(Settings(configz ?? kubelet.Configuration), Settings(kubelet.Configuration), configz is not null);

@@ -6,7 +6,7 @@ using Cpctl.StaticPods.Revisions.History;
 
 namespace Cpctl.Adoption.Comparison;
 
-/// <summary>Compares a node's behavior before a change with the predicted behavior and with that afterwards. Pure.</summary>
+/// <summary>Compares a node's behavior before a change with its predicted and its actual behavior after the change. Pure.</summary>
 internal static partial class NodeComparison
 {
     /// <summary>The lists whose order has an effect.</summary>
@@ -23,12 +23,15 @@ internal static partial class NodeComparison
     public static IReadOnlyList<NodeDifference> Expected(NodeBehavior before, NodeBehavior predicted) =>
         [.. Changed(before, predicted).Select(key => Difference(key, before, predicted))];
 
-    /// <summary>Names the items that a node's plan shows, in a form that applies to other nodes too.</summary>
+    /// <summary>
+    /// Returns the keys of a plan's differences, with a placeholder for the node's IP so that they match on other nodes too.
+    /// </summary>
     public static IReadOnlyList<string> Items(IEnumerable<NodeDifference> shown, string ip) => [.. shown.Select(one => Key(one, ip))];
 
-    /// <summary>Describes what another node has now and would not keep, although the plan does not show that item.</summary>
+    /// <summary>Describes the values that another node would lose or change, and that the first node's plan does not show.</summary>
     /// <param name="shown">The plan's <see cref="Items"/>.</param>
-    /// <param name="nodes">The control-plane nodes' names and addresses. Installers list them all in every certificate.</param>
+    /// <param name="nodes">The control-plane nodes' names and addresses. They are ignored: installers list all in every
+    /// certificate.</param>
     public static IEnumerable<string> Beyond(
         IEnumerable<NodeDifference> expected,
         string ip,
@@ -50,7 +53,9 @@ internal static partial class NodeComparison
             select $"{Difference(key, before, after)}{plan}",
         ];
 
-    /// <summary>Whether only the kubelet knows a value: one of its defaults, or a flag with a variable of the pod.</summary>
+    /// <summary>
+    /// Whether a value can't be predicted: it is a kubelet default, or a flag with a $(VARIABLE) that the kubelet expands.
+    /// </summary>
     private static bool IsOpen(string? value) => value == NodePrediction.Default || value?.Contains("$(", StringComparison.Ordinal) == true;
 
     private static string Key(NodeDifference one, string ip) =>
@@ -75,7 +80,7 @@ internal static partial class NodeComparison
 
     private static bool IsSame(string key, NodeBehavior one, NodeBehavior other) => Normal(key, one) == Normal(key, other);
 
-    /// <summary>Returns one spelling for values that have the same effect.</summary>
+    /// <summary>Normalizes a value, so that values with the same effect compare equal.</summary>
     private static string? Normal(string key, NodeBehavior node)
     {
         var (parts, value) = (key.Split(' ', 3), node.Values.GetValueOrDefault(key));

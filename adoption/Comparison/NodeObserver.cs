@@ -68,7 +68,9 @@ internal sealed class NodeObserver(NodeServices services, string name, string ip
             cancellationToken
         );
 
-    /// <summary>Whether a process is the node's own component, and not a program of the same name in some pod.</summary>
+    /// <summary>
+    /// Whether a socket has a component's standard port. This tells the node's component from a same-named process in a pod.
+    /// </summary>
     private static bool IsUsual(IPEndPoint socket) =>
         socket.Port
             is ComponentPorts.EtcdClients
@@ -79,12 +81,14 @@ internal sealed class NodeObserver(NodeServices services, string name, string ip
                 or ComponentPorts.Scheduler
                 or ComponentPorts.Kubelet;
 
-    /// <summary>Replaces the API server's second port by its first, which every prediction has.</summary>
+    /// <summary>
+    /// Replaces port 6445 with 6444 in an argument. The API server alternates between the two, and predictions assume 6444.
+    /// </summary>
     private static string InFirstSlot(string word) =>
         word.Replace($"--secure-port={ApiServerSlots.Second}", $"--secure-port={ApiServerSlots.First}", StringComparison.Ordinal)
             .Replace($"-{ApiServerSlots.Second}.log", $"-{ApiServerSlots.First}.log", StringComparison.Ordinal);
 
-    /// <returns>The node, unless a component is missing; and what could not be observed.</returns>
+    /// <returns>The node's behavior (null if a component does not run), and a description of what could not be observed.</returns>
     private async Task<(NodeBehavior? Node, string? Problem)> TryObserveAsync(bool readsConfigz, CancellationToken cancellationToken)
     {
         if (RunningKubelet.TryRead(services.Paths, services.Host) is not { } kubelet)

@@ -14,7 +14,7 @@ namespace Cpctl.Adoption.Comparison;
 /// <summary>Predicts a node's behavior from the files that it will get.</summary>
 internal static class NodePrediction
 {
-    /// <summary>The value of a kubelet setting that the new files no longer name.</summary>
+    /// <summary>The placeholder value of a kubelet setting that the new files no longer set.</summary>
     public const string Default = "(default)";
 
     /// <summary>The certificates whose names are compared: their files without the suffix, and the ports that serve them.</summary>
@@ -27,7 +27,9 @@ internal static class NodePrediction
 
     private const int LastWithSchedulerWithoutTls = 22;
 
-    /// <summary>The kubelet's defaults that its listeners depend on, or that installers write out.</summary>
+    /// <summary>
+    /// The kubelet defaults that a prediction needs: those that decide its listeners, and those that installers set explicitly.
+    /// </summary>
     private static readonly Dictionary<string, string> Defaults = new(StringComparer.Ordinal)
     {
         [Setting("address")] = "0.0.0.0",
@@ -64,8 +66,8 @@ internal static class NodePrediction
         string Text(string path) => files.First(file => file.Path == path).Text;
     }
 
-    /// <summary>Predicts from the files that kubeadm has generated in a tree.</summary>
-    /// <param name="unit">The flags of the machine's own kubelet unit. An installer's unit ignores kubeadm's file of flags.</param>
+    /// <summary>Predicts a node's behavior from the files that kubeadm has generated in the directory <paramref name="tree"/>.</summary>
+    /// <param name="unit">The flags in the machine's kubelet unit. An installer's unit ignores kubeadm-flags.env.</param>
     public static NodeBehavior OfKubeadm(NodeBehavior before, ControlPlaneSpec spec, NodePaths tree, ILookup<string, string> unit)
     {
         var isKubeadms = unit["config"].LastOrDefault() == new NodePaths().KubeletConfigFile;
@@ -104,7 +106,7 @@ internal static class NodePrediction
     {
         var next = NodeBehavior.Of(kubelet, configz: null);
 
-        // A setting keeps its effective value if the old and the new files say the same about it, or nothing.
+        // A setting keeps its effective value if the old and the new files set it to the same value, or neither sets it.
         foreach (var key in before.Values.Keys.Where(key => key.StartsWith(Setting(""), StringComparison.Ordinal)))
         {
             var declared = next.Declared.GetValueOrDefault(key);
@@ -112,7 +114,7 @@ internal static class NodePrediction
             next.Values[key] = isKept ? before.Values[key] : declared ?? Defaults.GetValueOrDefault(key, Default);
         }
 
-        // Without /configz, a setting that no file names is not seen at all.
+        // Without /configz, a setting is observable only if a file sets it.
         if (!before.HasConfigz)
         {
             foreach (var key in before.Declared.Keys.Where(key => !next.Declared.ContainsKey(key)))

@@ -11,7 +11,7 @@ internal static class ApiObjectRules
     private const string Serving = "kubernetes.io/kubelet-serving";
     private const string NodeUser = "system:node:";
 
-    /// <summary>How long an approver may take. A younger request is only a notice.</summary>
+    /// <summary>How long a certificate request may wait for approval. Until then, a pending request is only a notice.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromMinutes(1);
 
     public static DoctorCheck CertificateRequests { get; } =
@@ -22,7 +22,9 @@ internal static class ApiObjectRules
     public static DoctorCheck ApiServices { get; } =
         new("api-services", "APIServices that are not available", facts => facts.Api.ApiServices.Judge(Unavailable));
 
-    /// <summary>Judges only each kubelet's newest request, because those that it gave up stay pending for a day.</summary>
+    /// <summary>
+    /// Checks only each kubelet's newest request, because requests that the kubelet has abandoned stay pending for a day.
+    /// </summary>
     private static IEnumerable<Finding> Pending(JsonObject list, DoctorObservations facts) =>
         from request in Items(list["items"])
         let signer = $"{request["spec"]?["signerName"]}"

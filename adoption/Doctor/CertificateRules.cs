@@ -39,7 +39,7 @@ internal static class CertificateRules
                 .SelectMany(file => Defects(file, facts).Concat(Expiry(file, facts)))
         );
 
-    /// <summary>Returns the file's first certificate. CAs are skipped, unless the file is one that a key rotation renews.</summary>
+    /// <summary>Returns the file's first certificate. CA certificates are skipped, unless the file is itself one of the CA files.</summary>
     private static CertificateSummary? First(InspectedCertificateFile file) =>
         file
             .Inspection.Certificates.FirstOrDefault(one => !one.IsAuthority || file.File.Renewer == CertificateRenewer.Rotation)

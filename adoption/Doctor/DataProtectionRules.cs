@@ -79,7 +79,7 @@ internal static class DataProtectionRules
             .Take(1)
             .Select(message => Finding.Warning(message, "Run `cpctl backup create` now, and check spec.backup."));
 
-    /// <summary>Checks for backups through etcd's count of snapshots sent to any tool, because kubeadm records no backups.</summary>
+    /// <summary>Infers from etcd's count of snapshots served whether any tool takes backups, because kubeadm records no backups.</summary>
     private static IEnumerable<Finding> Snapshots(ClusterView view, DoctorObservations facts)
     {
         var members = (

@@ -20,7 +20,7 @@ internal sealed class DoctorApiObserver(DoctorNode node, ObservationDeadline dea
     private KubernetesClient? _api;
     private string? _endpointProblem;
 
-    /// <summary>The client that has reached the API, once the observations have Nodes.</summary>
+    /// <summary>The connected API client. Valid only after ObserveAsync has read the Nodes.</summary>
     public KubernetesClient Client => _api!;
 
     public async Task<ApiObservations> ObserveAsync()

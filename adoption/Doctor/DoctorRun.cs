@@ -19,7 +19,9 @@ public sealed class DoctorRun(NodeServices services, StaleStatusCheck staleness)
     /// <summary>The deadline for this node's observations. With start-up and output, they end within five seconds.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4);
 
-    /// <summary>One deadline for all other machines, so that neither their number nor a silent registry delays a monitor.</summary>
+    /// <summary>
+    /// One deadline for examining all other machines, so that many nodes or a hung registry can't delay a monitoring job.
+    /// </summary>
     private static readonly TimeSpan MachineLimit = TimeSpan.FromSeconds(20);
 
     /// <summary>Whether this machine is examined. An adoption has its own checks of the machines.</summary>
@@ -75,7 +77,7 @@ public sealed class DoctorRun(NodeServices services, StaleStatusCheck staleness)
 
     private async Task<IEnumerable<Finding>> OtherMachinesAsync(KubernetesClient api, string[] names, CancellationToken cancellationToken)
     {
-        // Await each runner even after the deadline or Ctrl+C, so that it deletes its pod.
+        // Await each node's check even after the deadline or Ctrl+C, so that the check can delete its pod.
         using var limit = new TimeoutToken(MachineLimit, services.Time, cancellationToken);
         using var unlimited = new ObservationDeadline(Timeout.InfiniteTimeSpan, services.Time, CancellationToken.None);
         var reports = new ObservationResult<IReadOnlyList<Finding>>[names.Length];

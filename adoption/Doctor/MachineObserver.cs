@@ -39,7 +39,7 @@ internal sealed class MachineObserver(NodeServices services, KubeadmNode? kubead
             SecondIp = own?.SecondIp,
             IsWorker = own is null ? kubeadm?.ApiServer is null : own.Role != NodeRole.ControlPlane,
 
-            // The version spares the runtime's check a slow `kubelet --version`.
+            // Take the version from the API server's image, so that the runtime check need not run the slow `kubelet --version`.
             KubernetesVersion = StaticPodManifestFile.PodOf(StaticPodManifestFile.ReadAll(services.Paths), ComponentNames.ApiServer)
                 is { } server
                 ? ImageTag.Version(server.Image)?.ToString()

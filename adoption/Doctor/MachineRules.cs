@@ -4,10 +4,14 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Adoption.Doctor;
 
-/// <summary>Checks the machines. Each machine judges its own facts, and the checks collect the findings of all. Pure.</summary>
+/// <summary>
+/// Checks the nodes' machines. Each machine evaluates its own state, and the checks collect all machines' findings. Pure.
+/// </summary>
 internal static class MachineRules
 {
-    /// <summary>The preflight checks whose findings are faults even where a kubelet runs. Those of the others are notices there.</summary>
+    /// <summary>
+    /// The preflight checks that keep their severity while the kubelet runs. Findings of other checks then become notices.
+    /// </summary>
     private static readonly string[] AlwaysFaults = ["runtime", "swap", "clock", "disk-space"];
 
     public static DoctorCheck Kubelet { get; } = Collecting("kubelet", "A kubelet that does not run, with its last error");
@@ -56,8 +60,8 @@ internal static class MachineRules
             ];
 
     /// <summary>
-    /// Takes the findings of other nodes without their remedies, because a node must not choose what users paste. What was not checked
-    /// there is only a notice: a healthy node may lack cpctl's image, or have an older one, and monitors go by the exit code.
+    /// Collects other nodes' findings without their remedies, because a node must not control commands that users paste. A skipped check is
+    /// only a notice: a healthy node may have no cpctl image or an older one, and monitoring jobs rely on doctor's exit code.
     /// </summary>
     public static IEnumerable<Finding> OfOthers(IReadOnlyList<(string Node, ObservationResult<IReadOnlyList<Finding>> Report)> others)
     {
@@ -82,7 +86,9 @@ internal static class MachineRules
         }
     }
 
-    /// <summary>A kubelet whose certificate has expired looks for the kubeconfig of its first start, which kubeadm deleted.</summary>
+    /// <summary>
+    /// Whether a kubelet's error shows an expired certificate: it then looks for its bootstrap kubeconfig, which kubeadm deleted.
+    /// </summary>
     private static bool IsExpired(string problem) => problem.Contains("bootstrap-kubelet.conf", StringComparison.Ordinal);
 
     private static DoctorCheck Collecting(string name, string finds) =>

@@ -5,13 +5,13 @@ using Cpctl.NodeLocal.Host;
 namespace Cpctl.Adoption.Nodes;
 
 /// <summary>
-/// Makes an installer's etcd data available to cpctl's etcd, which runs as root without capabilities in /var/lib/etcd, and gives it back.
-/// The data never leaves its disk: /var/lib/etcd becomes a link to it. Every step is safe to repeat.
+/// Hands another installer's etcd data over to cpctl's etcd, and back on a rollback. cpctl's etcd runs as root without capabilities and
+/// uses /var/lib/etcd, which becomes a link to the data, so the data stays on its disk. Every step is safe to repeat.
 /// </summary>
 /// <remarks>
 /// The folder "etcd" of the <see cref="KubeadmFileTree"/> records the original state: a link to the data directory, and empty directories
-/// with the original owners and modes. Without that folder, as in an ejection or in a tree of an earlier release, the steps do
-/// nothing. The names are the whole format, so it has no version number: an entry with another meaning must get another name.
+/// with the original owners and modes. Without that folder (in an ejection, or if an earlier release saved the files), the steps do
+/// nothing. The format is just these entry names and has no version number, so an entry whose meaning changes needs a new name.
 /// </remarks>
 internal sealed class AdoptedEtcdData(NodePaths node)
 {
@@ -56,7 +56,7 @@ internal sealed class AdoptedEtcdData(NodePaths node)
             : $"etcd's data is in {data}, and cpctl needs {own} for a link to it: unmount {own}, or move it away";
     }
 
-    /// <summary>Records the data's place and owners in a tree that is being staged.</summary>
+    /// <summary>Records the data directory's path, owners and modes in the backup of kubeadm's files that is being staged.</summary>
     public void Record(string directory, NodePaths staged)
     {
         var data = FileLocation.Real(directory);
@@ -81,19 +81,21 @@ internal sealed class AdoptedEtcdData(NodePaths node)
         }
         else if (!Path.Exists(OwnMember))
         {
-            // The agent closes /var/lib/etcd to all but its owner, and the old etcd must still get through it.
+            // Make the old etcd's user own /var/lib/etcd: the agent restricts it to its owner, and the old etcd's data is inside it.
             FileOwner.Copy(data, Standard);
             AtomicLink.Point(OwnMember, Path.Combine(Path.GetFileName(data), Member));
         }
     }
 
-    /// <summary>Gives the data to root, unless an etcd of another user still runs on it. cpctl's etcd waits for this.</summary>
+    /// <summary>
+    /// Makes root the data's owner, unless an etcd running as another user still uses it. cpctl's etcd waits for this change.
+    /// </summary>
     public void Take(IHost host)
     {
         if (Original is null)
             return;
 
-        // The outermost directory is last, so that cpctl's etcd gets in only when it can open everything.
+        // Change the outermost directory last, so that cpctl's etcd gains access only when it can open every file.
         var member = FileLocation.Real(OwnMember);
         string[] entries = [.. Entries(member), Path.GetDirectoryName(member)!, Standard];
         if (Array.TrueForAll(entries, entry => FileOwner.UserOf(entry) is null or 0))
@@ -114,7 +116,7 @@ internal sealed class AdoptedEtcdData(NodePaths node)
             File.Delete(Path.Combine(data, Member));
     }
 
-    /// <summary>Gives the present data its original place and owners. cpctl's etcd must have stopped.</summary>
+    /// <summary>Moves the current etcd data back to its original path, and restores its owners. cpctl's etcd must have stopped.</summary>
     public void GiveBack()
     {
         if (Original is not { } data)
@@ -154,7 +156,9 @@ internal sealed class AdoptedEtcdData(NodePaths node)
             ? [.. Directory.EnumerateFileSystemEntries(directory, "*", Below).OrderBy(Directory.Exists), directory]
             : [];
 
-    /// <summary>Gives a directory, which is created if it is missing, the owner and mode of another one, if that exists.</summary>
+    /// <summary>
+    /// Copies the source directory's owner and mode to the target, creating it if needed. Does nothing if the source is missing.
+    /// </summary>
     private static void Mirror(string source, string target)
     {
         if (!Directory.Exists(source))

@@ -9,7 +9,7 @@ namespace Cpctl.Adoption.Nodes;
 /// <summary>Decides whether cpctl's pod can stand in for a node's etcd service, and tells the user what happens to the service.</summary>
 internal static class EtcdServiceRules
 {
-    /// <summary>The flags with which a member that awaits its adoption would reject the certificates that cpctl issues.</summary>
+    /// <summary>The etcd flags that would make a member that is not yet adopted reject the certificates that cpctl issues.</summary>
     private static readonly string[] NameFilters = ["peer-cert-allowed-cn", "peer-cert-allowed-hostname", "client-cert-allowed-hostname"];
 
     /// <summary>Lists what blocks the adoption of the node's etcd service; empty if the node has none.</summary>

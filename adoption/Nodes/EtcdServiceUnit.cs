@@ -32,7 +32,9 @@ internal sealed class EtcdServiceUnit(NodePaths paths, string name)
                 .FirstOrDefault()
             : null;
 
-    /// <summary>Lets the service run on, but start only while cpctl has no manifest of etcd. A reboot thus starts one of the two.</summary>
+    /// <summary>
+    /// Leaves the service running, but blocks new starts while cpctl's etcd manifest exists, so a reboot starts only one etcd.
+    /// </summary>
     public Task YieldAsync(CancellationToken cancellationToken) =>
         WriteAsync($"ConditionPathExistsGlob=!{paths.OnNode(paths.Manifest($"{ComponentNames.Etcd}-r*"))}", cancellationToken);
 
@@ -56,7 +58,9 @@ internal sealed class EtcdServiceUnit(NodePaths paths, string name)
         await ForgetFailureAsync(cancellationToken);
     }
 
-    /// <summary>Ends a stop early. systemctl fails if the service has stopped meanwhile, which is as good.</summary>
+    /// <summary>
+    /// Kills the service to cut its stop short. The exit code is ignored: systemctl fails if the service has already stopped.
+    /// </summary>
     public Task KillAsync(CancellationToken cancellationToken) => Systemctl(["kill", "--signal=SIGKILL", name], cancellationToken);
 
     /// <summary>Starts the service without waiting for it. cpctl's manifest of etcd must be gone.</summary>
@@ -84,7 +88,9 @@ internal sealed class EtcdServiceUnit(NodePaths paths, string name)
         await RequireAsync(["daemon-reload"], cancellationToken);
     }
 
-    /// <summary>Clears the state "failed" that a kill leaves. systemctl fails if it has unloaded the unit, which is as good.</summary>
+    /// <summary>
+    /// Clears the "failed" state that a kill leaves. The exit code is ignored: systemctl fails if the unit is already unloaded.
+    /// </summary>
     private Task<ProgramRunResult> ForgetFailureAsync(CancellationToken cancellationToken) =>
         Systemctl(["reset-failed", name], cancellationToken);
 

@@ -11,7 +11,7 @@ internal sealed class FileUsers(NodePaths node)
 
     private static readonly EnumerationOptions Below = new() { RecurseSubdirectories = true, MaxRecursionDepth = 1 };
 
-    /// <summary>Returns those of the files that nothing names or mounts, by their own path or by the one that links lead to.</summary>
+    /// <summary>Returns the files that no configuration or mount refers to, either by their own path or by their symlink target.</summary>
     public IReadOnlyList<string> Unused(IEnumerable<string> files)
     {
         var settings = Settings
@@ -29,6 +29,8 @@ internal sealed class FileUsers(NodePaths node)
         return unused;
     }
 
-    /// <summary>Matches only the end of the path, because a container or a mount may see the directory at another place.</summary>
+    /// <summary>
+    /// Whether the text mentions the file. Only the path's end is matched, because a container may mount the directory elsewhere.
+    /// </summary>
     private static bool Names(string text, string file) => text.Contains(string.Join('/', file.Split('/')[^2..]), StringComparison.Ordinal);
 }

@@ -14,12 +14,14 @@ using Cpctl.StaticPods.Validation;
 namespace Cpctl.Adoption.Nodes;
 
 /// <summary>
-/// Builds the <see cref="KubeadmFileTree"/> of a node that is ejected. The node's own kubeadm generates manifests, certificates and
-/// kubeconfigs in it, so that they are exactly what its later upgrades expect.
+/// Builds the <see cref="KubeadmFileTree"/> of a node that is ejected. The node's own kubeadm generates the manifests, certificates and
+/// kubeconfigs, so that they are exactly what a later <c>kubeadm upgrade</c> expects.
 /// </summary>
 internal sealed class KubeadmFileGenerator(NodeTaskContext work)
 {
-    /// <summary>The path of kubeadm's configuration in the generated tree. It tells that tree from one saved by an adoption.</summary>
+    /// <summary>
+    /// The path of kubeadm's configuration among the generated files. Files saved by an adoption lack it, which tells them apart.
+    /// </summary>
     private const string Configuration = "/kubeadm.yaml";
 
     private static readonly string[] Phases = ["certs all", "kubeconfig all", "control-plane all", "etcd local"];
@@ -41,7 +43,7 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
 
     private string Socket => $"unix://{_paths.OnNode(_paths.RuntimeSocket)}";
 
-    /// <summary>The kubelet's unit as its package or an installer made it. The kubelet returns to it.</summary>
+    /// <summary>The kubelet's systemd unit from its package or an installer. The kubelet runs under this unit after the ejection.</summary>
     private SystemdService? Unit => SystemdService.TryRead(_paths, KubeletUnits.Kubelet, work.Services.Host.HostName, withoutOwn: true);
 
     private ILookup<string, string> UnitFlags => ComponentPod.FlagsOf(Unit?.Command ?? []);

@@ -16,7 +16,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
     /// </summary>
     public const string KubeletClient = "kubelet-client-current.pem";
 
-    /// <summary>The tree's link to a certificatesDir that is not /etc/kubernetes/pki.</summary>
+    /// <summary>The name of the saved symlink to kubeadm's certificatesDir, if that is not /etc/kubernetes/pki.</summary>
     private const string OtherPki = "certificates";
 
     /// <summary>The CA keys and admin credentials that only kubeadm needs. cpctl keeps the CA keys in a separate store.</summary>
@@ -124,13 +124,15 @@ internal sealed class KubeadmFileTree(NodePaths node)
             File.Delete(file);
     }
 
-    /// <summary>Warns if <see cref="Disarm"/> will keep a kubeconfig that then expires, and of the installers' timer.</summary>
+    /// <summary>
+    /// Warns about a kubeconfig that <see cref="Disarm"/> keeps but nothing renews, and about an installer's renewal timer.
+    /// </summary>
     public IEnumerable<string> Risks()
     {
         if (File.Exists(node.SuperAdminKubeconfig) && new FileUsers(node).Unused([node.SuperAdminKubeconfig]) is [])
             yield return "super-admin.conf stays because a pod or unit uses it, but cpctl does not renew it: use admin.conf there";
 
-        // Kubespray and KubeKey install it. Its script removes the control plane's pods, at the same time on every node.
+        // Kubespray and KubeKey install this timer. Its script removes the control plane's pods on all nodes at the same time.
         const string Timer = "k8s-certs-renew.timer";
         if (File.Exists(node.At($"etc/systemd/system/{Timer}")))
             yield return $"{Timer} would restart cpctl's pods: run `systemctl disable --now {Timer}` on every control-plane node";
@@ -154,7 +156,9 @@ internal sealed class KubeadmFileTree(NodePaths node)
         File.Exists(node.Manifest(component))
         && File.ReadAllText(node.Manifest(component)) == File.ReadAllText(LinkedManifest(component) ?? Paths.Manifest(component));
 
-    /// <summary>Deletes the tree after the node's return to kubeadm, and what cpctl needed only because of the node's layout.</summary>
+    /// <summary>
+    /// Deletes the saved files after the return to kubeadm, and the links and copies that cpctl added for nonstandard paths.
+    /// </summary>
     public void Delete()
     {
         EtcdData.Unlink();
@@ -162,7 +166,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
         if (Directory.Exists(Paths.At(OtherPki)) && File.Exists(tokenKey) && !File.Exists(Paths.At(node.OnNode(tokenKey))))
             File.Delete(tokenKey);
 
-        // An installer whose etcd has its CA elsewhere has no pki/etcd. On a worker, that directory is never cpctl's.
+        // Remove pki/etcd if cpctl created it because the installer keeps etcd's CA elsewhere. cpctl never creates it on a worker.
         var isControlPlane = File.Exists(Paths.Manifest(ComponentNames.ApiServer));
         if (isControlPlane && Directory.Exists(node.EtcdPkiDirectory) && !Directory.Exists(Paths.EtcdPkiDirectory))
         {
@@ -176,7 +180,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
         Discard();
     }
 
-    /// <summary>Copies the owners of the directories that the agent gives to root.</summary>
+    /// <summary>Copies the ownership of the directories whose owner the agent changes to root.</summary>
     private static void CopyDirectoryOwners(NodePaths source, NodePaths target)
     {
         string[] directories = [source.KubernetesDirectory, source.ManifestsDirectory, source.PkiDirectory, source.EtcdPkiDirectory];

@@ -11,7 +11,9 @@ using Cpctl.NodeLocal.Host;
 
 namespace Cpctl.Adoption.Nodes;
 
-/// <summary>Restarts this node's etcd member in an adoption or a return. The member is found by its peer URL, whatever its name.</summary>
+/// <summary>
+/// Restarts this node's etcd member for an adoption or a return to kubeadm. Finds the member by its peer URL, not its name.
+/// </summary>
 internal sealed class LocalEtcdMember(NodeTaskContext work, ClusterAdminAccess cluster)
 {
     /// <summary>The name of the etcd pod whose manifest the node has; null if it has none.</summary>
@@ -22,8 +24,8 @@ internal sealed class LocalEtcdMember(NodeTaskContext work, ClusterAdminAccess c
             .FirstOrDefault(name => ManifestFile.ComponentOf(name) == ComponentNames.Etcd);
 
     /// <summary>
-    /// How long a stopping etcd waits for the watches on one listener. It closes its listeners one after the other, in a random order, and
-    /// only then tells their clients to leave. A kill before that fails the requests of those clients.
+    /// How long a stopping etcd waits for the watches on one listener. etcd closes its listeners one by one in random order, and tells a
+    /// listener's clients to disconnect only when that listener closes. Killing etcd earlier fails those clients' requests.
     /// </summary>
     private TimeSpan ListenerTimeout => TimeSpan.FromSeconds(5) + (GoDuration.Parse(work.Task.Spec.Etcd.ElectionTimeout) * 2);
 
@@ -69,7 +71,7 @@ internal sealed class LocalEtcdMember(NodeTaskContext work, ClusterAdminAccess c
         var hasOthers = await service.IsActiveAsync(cancellationToken) && await LeaveAsync(cancellationToken) is not null;
         work.Report($"stopping {service.Name}");
 
-        // Requests wait while an only member stops. Other nodes' API servers are told to leave when the node's listener closes.
+        // Kill a sole member fast, as requests stall meanwhile. Otherwise wait until its listener closes and remote API servers move.
         var stopping = service.StopAsync(hasOthers ? (int)ListenerTimeout.TotalSeconds + 3 : 1, cancellationToken);
         while (
             !stopping.IsCompleted
@@ -84,7 +86,9 @@ internal sealed class LocalEtcdMember(NodeTaskContext work, ClusterAdminAccess c
         await stopping;
     }
 
-    /// <summary>Stops cpctl's etcd slowly enough for API servers on other nodes, which use the member too.</summary>
+    /// <summary>
+    /// Stops cpctl's etcd slowly enough that other nodes' API servers, which also use this member, can switch to another.
+    /// </summary>
     /// <param name="remove">Removes the pod, after which the kubelet grants only the short grace period.</param>
     public async Task DrainAsync(Func<Task> remove, CancellationToken cancellationToken)
     {

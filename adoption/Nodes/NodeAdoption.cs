@@ -120,7 +120,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
         if (!File.Exists(_paths.KubeletEnvironmentFile))
             await WriteFilesAsync(cluster, cancellationToken);
 
-        // The agent does not know etcd's service, and goes on to the API server. So the quorum must be able to spare the member already.
+        // Check the quorum before the agent starts: it is unaware of etcd's systemd service, and goes straight on to the API server.
         var (member, service) = (new LocalEtcdMember(work, cluster), _originals.HasEtcdPod ? null : EtcdServiceUnit.Find(_paths));
         if (service is not null && await service.IsActiveAsync(cancellationToken))
             await member.LeaveAsync(cancellationToken);
@@ -272,8 +272,8 @@ internal sealed class NodeAdoption(NodeTaskContext work)
     }
 
     /// <summary>
-    /// Whether a pod is crash-looping. kubeadm's scheduler is ignored: after a boot it can't read the certificate that cpctl's kubeconfig
-    /// names, and it is about to be replaced.
+    /// Whether a pod is crash-looping. kubeadm's scheduler and controller manager are ignored, because they are about to be replaced. After
+    /// a boot, kubeadm's scheduler crashes because it can't read the certificate that cpctl's kubeconfig names.
     /// </summary>
     private bool KeepsFailing(ComponentStatus component)
     {

@@ -97,7 +97,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         if (new AdoptedEtcdData(node.Paths).Obstacle(node.EtcdDataDirectory) is { } obstacle)
             yield return obstacle;
 
-        // sealos lists several members, which may lack this node's. Any member shows that the API server uses this etcd cluster.
+        // Accept any member in --etcd-servers as proof that the API server uses this etcd cluster: sealos may omit the local member.
         string[] members = [EtcdUrls.Local, .. (servers ?? []).Append(ip).Select(address => EtcdUrls.Client(address))];
         var asksOwn = node.EtcdService is not null || node.EtcdServers.Intersect(members, StringComparer.Ordinal).Any();
         (string What, string? Value, string[] Taken)[] fixedValues =

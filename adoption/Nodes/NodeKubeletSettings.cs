@@ -10,7 +10,7 @@ namespace Cpctl.Adoption.Nodes;
 
 /// <summary>How an adopted node keeps the kubelet settings in which it differs from spec.kubelet. Pure.</summary>
 /// <param name="Pool">The settings of the node's NodePool; empty if the node needs none.</param>
-/// <param name="Changed">The fields that change all the same: the user has set them, or a pool can't take them away.</param>
+/// <param name="Changed">The fields that change despite the NodePool: the user has set them, or a pool can't unset them.</param>
 /// <param name="Losses">The changes that the user has not asked for.</param>
 internal sealed record NodeKubeletSettings(JsonObject Pool, IReadOnlyList<string> Changed, IReadOnlyList<string> Losses)
 {
@@ -28,7 +28,7 @@ internal sealed record NodeKubeletSettings(JsonObject Pool, IReadOnlyList<string
             if (name == "source" || JsonNode.DeepEquals(now, shared[name]))
                 continue;
 
-            // A pool must not undo what the user has set with --patch, or in the ControlPlane since.
+            // A NodePool must not override a value that the user has set, with --patch or by a later edit of the ControlPlane.
             var isPatched = !JsonNode.DeepEquals(derived[name], shared[name]);
             if (!isPatched && now is not null)
                 pool[name] = now.DeepClone();
@@ -72,7 +72,9 @@ internal sealed record NodeKubeletSettings(JsonObject Pool, IReadOnlyList<string
             },
         };
 
-    /// <summary>Finds the numbers and switches that were edited in the files after the kubelet started. Zero selects a default.</summary>
+    /// <summary>
+    /// Describes numeric and boolean settings that were edited after the kubelet started. Skips 0, which selects a default.
+    /// </summary>
     private static IEnumerable<string> Unread(JsonObject chosen, JsonObject? running) =>
         from field in chosen
         let used = running?[field.Key]

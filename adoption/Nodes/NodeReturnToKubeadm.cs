@@ -37,7 +37,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
     {
         if (!_tree.Exists && !File.Exists(_paths.NodeIdentityFile))
         {
-            // An adoption that was interrupted while it saved kubeadm's files has already written the drop-in for etcd's service.
+            // An adoption interrupted before it had saved kubeadm's files may have left its drop-in for etcd's service. Remove that.
             if (!File.Exists(_paths.Manifest(ComponentNames.Etcd)) && EtcdServiceUnit.Find(_paths) is { } service)
                 await service.ReleaseAsync(cancellationToken);
             return;

@@ -29,7 +29,9 @@ internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget N
     /// <summary>The settings of the node's pool, as in <see cref="ControlPlaneNodeSpec.PoolKubelet"/>; null for none.</summary>
     public string? PoolKubelet { get; init; }
 
-    /// <summary>What the plan shows, for the check of another node than the first; null otherwise.</summary>
+    /// <summary>
+    /// The changes that the first node's plan showed. Set only in the check of another node, which is compared with them.
+    /// </summary>
     public ShownPlan? Plan { get; init; }
 
     /// <summary>The arguments of <c>cpctl join</c> with which an adopted worker joins the cluster.</summary>
@@ -47,7 +49,7 @@ internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget N
     /// <summary>Why the adoption failed, in which case the node is being rolled back to kubeadm's files.</summary>
     public string? Failure { get; init; }
 
-    /// <summary>How the node behaved before its first change; null if an earlier task made that change.</summary>
+    /// <summary>The node's behavior before it was first changed; null if an earlier task had already changed the node.</summary>
     public NodeBehavior? Before { get; init; }
 
     /// <summary>How an ejected node should behave with the files that kubeadm has generated.</summary>
@@ -84,7 +86,7 @@ internal sealed record NodeTaskTarget(string Name, string Ip, bool IsWorker, str
 /// <summary>What every control-plane node of an adopted cluster must have in common with the first.</summary>
 /// <param name="Derived">The spec derived from the first node's files.</param>
 /// <param name="Keys">The SHA-256 of its CAs and keys. No key leaves a node: each node loads the same keys from its files.</param>
-/// <param name="DroppedNames">The workers' names that certSANs could not hold; null if it holds all names.</param>
+/// <param name="DroppedNames">The workers' names that were left out of certSANs because of its size limit; null if none were.</param>
 internal sealed record FirstNodeBaseline(Guid ClusterId, JsonObject Derived, string Keys, IReadOnlyList<string>? DroppedNames = null);
 
 /// <param name="Items">The items that change, as <see cref="NodeComparison.Items"/> names them.</param>

@@ -7,13 +7,13 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Adoption.Nodes;
 
-/// <summary>Observes a task's node before its first change, and compares it when it is healthy again.</summary>
-/// <param name="cluster">Null on a worker.</param>
+/// <summary>Records a node's behavior before an adoption or ejection changes it, and compares the behavior afterwards.</summary>
+/// <param name="cluster">The API and etcd clients; null on a worker.</param>
 internal sealed class NodeTaskComparison(NodeTaskContext work, ClusterAdminAccess? cluster)
 {
     private readonly NodeObserver _observer = new(work.Services, work.Node.Name, work.Node.Ip, cluster?.Api)
     {
-        // A worker may read its /configz only while it is being changed.
+        // A check uses the /configz stored in its task, because a worker gets permission to read /configz only while it is changed.
         Configz = work.Task.IsCheck ? work.Task.RunningKubelet : null,
     };
 
@@ -41,7 +41,9 @@ internal sealed class NodeTaskComparison(NodeTaskContext work, ClusterAdminAcces
         }
     }
 
-    /// <summary>Adds to the losses of a node's check what the node would lose beyond the plan, which shows only the first node.</summary>
+    /// <summary>
+    /// Adds to a check's result the settings that this node would lose and that the plan, made for the first node, does not show.
+    /// </summary>
     public static async Task<NodeTaskResult> BeyondPlanAsync(NodeTaskContext work, NodeTaskResult check, CancellationToken token)
     {
         if (check.Problem is not null || work.Task.Plan is not { } plan || new KubeadmFileTree(work.Paths).Exists)
@@ -66,22 +68,24 @@ internal sealed class NodeTaskComparison(NodeTaskContext work, ClusterAdminAcces
         return NodePrediction.OfCpctl(before, spec, identity, PoolKubelet.Read(pool));
     }
 
-    /// <summary>Compares an adopted node, unless an earlier task has already changed it.</summary>
+    /// <summary>Checks that an adopted node behaves as predicted. Does nothing if an earlier task had already changed the node.</summary>
     /// <exception cref="InvalidDataException">The node differs in a way that was not predicted.</exception>
     public async Task RequireAdoptedAsync(CancellationToken cancellationToken)
     {
         if (work.Task.Before is not { } before)
             return;
 
-        // A worker that is adopted later may have come into a pool of the user's.
+        // Ask the agent for the pool's settings: a worker that is adopted later may have joined a NodePool that the user created.
         using var agent = new AgentSocketClient(work.Paths);
         var pool = work.Task.PoolKubelet ?? (await agent.StatusAsync(cancellationToken)).Node.Spec.PoolKubelet;
         if (await CompareAsync(before, OfAdoption(before, pool), cancellationToken) is { } problem)
             throw new InvalidDataException(problem);
     }
 
-    /// <summary>Compares an ejected node. The node stays with kubeadm in any case: its agent and cpctl's keys are gone.</summary>
-    /// <returns>The differences that were not predicted; null if there is none, or if the task has not observed the node.</returns>
+    /// <summary>
+    /// Compares an ejected node with the prediction. A difference causes no rollback, because the agent and cpctl's keys are gone.
+    /// </summary>
+    /// <returns>The differences that were not predicted; null if there are none, or if the task has not observed the node.</returns>
     public static async Task<string?> EjectedAsync(NodeTaskContext work, CancellationToken cancellationToken)
     {
         if (work.Task is not { Before: { } before, Predicted: { } predicted })

@@ -4,15 +4,15 @@ using Cpctl.Bootstrap.Kubeadm;
 namespace Cpctl.Adoption.Nodes;
 
 /// <summary>
-/// Without a load balancer, installers point each control-plane node at itself, and list the other nodes in its certificate. The specs
-/// derived from two such nodes differ, although neither node loses anything. Pure.
+/// Removes harmless differences between the specs derived from two nodes. They arise without a load balancer: installers then make each
+/// control-plane node its own API endpoint, and list the other nodes in its certificate. Pure.
 /// </summary>
 internal static class PerNodeAddresses
 {
     private const string Endpoint = "controlPlaneEndpoint";
     private const string Names = "certSANs";
 
-    /// <summary>Returns a node's spec with the first node's endpoint and certificate names, where those serve this node as well.</summary>
+    /// <summary>Returns a node's spec with the first node's endpoint and certSANs, if those also work for this node.</summary>
     /// <param name="endpoint">The endpoint that the cluster will have.</param>
     public static JsonObject Aligned(JsonObject own, JsonObject first, KubeadmNode node, string endpoint)
     {

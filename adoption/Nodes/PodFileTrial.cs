@@ -7,8 +7,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Adoption.Nodes;
 
 /// <summary>
-/// Tries whether one of cpctl's pods, as its own user and with its own mounts, can open the host files that its settings name, and the
-/// files that those name in turn. cpctl's own files are not tried, because the agent writes them for that user.
+/// Checks whether one of cpctl's pods, with its user and mounts, can open the host files that its settings refer to, directly or through
+/// other files. cpctl's own files are not checked, because the agent writes them for that user.
 /// </summary>
 /// <param name="old">The pod that runs now.</param>
 internal sealed class PodFileTrial(NodePaths paths, ComponentPod old, ComponentPod pod, int user)
@@ -18,7 +18,7 @@ internal sealed class PodFileTrial(NodePaths paths, ComponentPod old, ComponentP
     private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
     private readonly List<string> _problems = [];
 
-    /// <summary>Tries every component in the files that were rendered for a node.</summary>
+    /// <summary>Returns the file access problems of every component, given the manifests and files that were rendered for a node.</summary>
     public static IEnumerable<string> Problems(KubeadmNode node, ControlPlaneSpec spec, IReadOnlyList<RevisionFile> rendered)
     {
         (string Name, IReadOnlyDictionary<string, string> ExtraArgs)[] components =
@@ -65,7 +65,7 @@ internal sealed class PodFileTrial(NodePaths paths, ComponentPod old, ComponentP
         return _problems;
     }
 
-    /// <summary>Tries the files that a text names.</summary>
+    /// <summary>Checks that the pod can open the files whose paths appear in a text.</summary>
     /// <param name="directory">The directory in the pod against which relative names are resolved, as in a kubeconfig.</param>
     private void Follow(string text, string source, string? directory)
     {

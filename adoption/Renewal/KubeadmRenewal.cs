@@ -17,8 +17,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Cpctl.Adoption.Renewal;
 
 /// <summary>
-/// <c>cpctl certs renew --kubeadm</c>: renews this node's certificates without the API, and restarts their readers. etcd keeps running,
-/// because it reads its certificates for each new connection.
+/// <c>cpctl certs renew --kubeadm</c>: renews this node's certificates without the API, and restarts the components that use them. etcd
+/// keeps running, because it reads its certificates for each new connection.
 /// </summary>
 public sealed class KubeadmRenewal(NodeServices services, TextWriter output, TextWriter progress)
 {
@@ -33,10 +33,14 @@ public sealed class KubeadmRenewal(NodeServices services, TextWriter output, Tex
     /// <summary>Whether to wait until the node's API server works.</summary>
     public bool Waits { get; init; } = true;
 
-    /// <summary>Whether other nodes follow. An API server that was down is then not awaited, because its etcd may need them.</summary>
+    /// <summary>
+    /// Whether other nodes are renewed next. If so, an API server that was down is not awaited: etcd's quorum may need those nodes.
+    /// </summary>
     public bool IsFirstPass { get; init; }
 
-    /// <summary>Exists from the first write until the restarts are done, so that an interrupted command restarts the readers.</summary>
+    /// <summary>
+    /// A marker file that exists from the first write until the restarts are done, so that a rerun finishes interrupted restarts.
+    /// </summary>
     private string RestartMarker => services.Paths.At("run/cpctl-certificates-renewed");
 
     /// <param name="nodeName">The node that the user expects this machine to be; null for any.</param>
@@ -80,7 +84,7 @@ public sealed class KubeadmRenewal(NodeServices services, TextWriter output, Tex
             await ApplyAsync(node, cancellationToken);
     }
 
-    /// <summary>Copies all files, then writes them in place, which keeps their owners, links and bind mounts.</summary>
+    /// <summary>Backs up all files, then overwrites them in place, which keeps their owners, links and bind mounts.</summary>
     private async Task WriteAsync(KubeadmRenewalPlan plan)
     {
         var copies = services.Paths.At($"var/backups/cpctl-certificates-{CompactTime.Milliseconds(services.Time.GetUtcNow())}");
@@ -100,7 +104,9 @@ public sealed class KubeadmRenewal(NodeServices services, TextWriter output, Tex
         );
     }
 
-    /// <summary>Replaces the text with one write. An interruption before a separate truncation would leave the old end.</summary>
+    /// <summary>
+    /// Overwrites a file with one write, padded to the old length. A separate truncation could be interrupted, leaving old text.
+    /// </summary>
     private static void Overwrite(string path, string text)
     {
         using var file = new FileStream(path, FileMode.Open, FileAccess.Write);
@@ -141,7 +147,9 @@ public sealed class KubeadmRenewal(NodeServices services, TextWriter output, Tex
         }
     }
 
-    /// <summary>Restarts the kubelet first: that ends the back-off of crashed containers, and proves that it will replace them.</summary>
+    /// <summary>
+    /// Restarts the kubelet, then the components. That order ends crash back-offs, and proves that the kubelet can restart them.
+    /// </summary>
     private async Task RestartAsync(KubeadmNode node, CriClient cri, CancellationToken cancellationToken)
     {
         var (control, machine) = (new KubeletServiceControl(services.Host, services.Paths), new MachineObserver(services, node));
@@ -172,7 +180,7 @@ public sealed class KubeadmRenewal(NodeServices services, TextWriter output, Tex
         return [.. (await cri.ListContainersAsync(null, labels, cancellationToken)).Where(one => one.State == CriContainerState.Running)];
     }
 
-    /// <summary>Reads an object through this node's API server, which proves admin.conf, the server's certificates and etcd.</summary>
+    /// <summary>Reads an object through this node's API server, to test admin.conf, the server's certificates and etcd.</summary>
     private async Task<string?> ApiProblemAsync(KubeadmNode node, CancellationToken cancellationToken)
     {
         using var deadline = new ObservationDeadline(ProbeLimit, services.Time, cancellationToken);

@@ -115,7 +115,7 @@ internal sealed class ClusterReturnToKubeadm(ClusterAdminAccess cluster, NodeTas
             await api.MergePatchAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, patch, cancellationToken);
         }
 
-        // No leader is seen after a return to etcd's service, which deletes the certificate's files. The clients still have it loaded.
+        // Use any member if no leader is seen, as when a return to etcd's service has deleted the certificate. Open clients still have it.
         var leader = (await cluster.ObserveAsync(cancellationToken)).Leader?.Info.ClientUrl;
         await cluster.Etcd.At(leader ?? cluster.EtcdEndpoints[0]).DeleteAsync(EtcdGateStore.Key, cancellationToken);
         await tasks.DeleteNamespaceAsync(progress, cancellationToken);

@@ -6,13 +6,16 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Adoption.Tasks;
 
 /// <summary>
-/// Runs a task that compares its node. Meanwhile a worker may read the /configz of its own kubelet, which the Node authorizer forbids.
+/// Runs a task that compares its node before and after the change. For that time, a worker gets RBAC permission to read its own kubelet's
+/// /configz, which the Node authorizer does not allow.
 /// </summary>
 internal static class ComparedNodeTask
 {
     private const string Group = "rbac.authorization.k8s.io";
 
-    /// <summary>An interrupted command leaves the worker's permission to the task. The next run or an abort deletes it.</summary>
+    /// <summary>
+    /// If interrupted, leaves the worker's RBAC objects in place for the running task. The next run or an abort deletes them.
+    /// </summary>
     public static async Task<NodeTaskResult> RunAsync(
         ClusterAdminAccess cluster,
         NodeTaskRunner tasks,

@@ -30,8 +30,8 @@ internal sealed class NodeTaskRunner(NodeServices services, ClusterAdminAccess c
     /// <summary>The name of the node on which the command runs.</summary>
     public string Own { get; } = NodeIdentity.TryLoad(services.Paths)?.Name ?? KubeadmNode.Read(services.Paths, services.Host).Name;
 
-    /// <summary>Creates cpctl's namespace, and exempts it from Pod Security: its pods use the host.</summary>
-    /// <returns>Whether it was new.</returns>
+    /// <summary>Creates cpctl's namespace, and exempts it from Pod Security, because its pods need access to the host.</summary>
+    /// <returns>Whether the namespace was newly created.</returns>
     public async Task<bool> EnsureNamespaceAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var (api, name) = (cluster.Api, WellKnownNames.SystemNamespace);

@@ -13,8 +13,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Addresses;
 
 /// <summary>
-/// Keeps a cloned machine from working as the original machine's node. On a fenced clone only the agent runs, the data is kept, and the
-/// local API proxy offers the kubelet no API server. The fence is a file, so that it outlasts a reboot.
+/// Stops (fences) a cloned machine, so that it can't act as the original machine's node. On a fenced clone only the agent runs, the data is
+/// kept, and the local API proxy offers the kubelet no API server. A file records the fencing, so that it outlasts a reboot.
 /// </summary>
 internal sealed class ClonedNodeFence(NodePaths paths, NodeIdentity node, ICri cri, AgentStatusView view, TimeProvider time, ILogger logger)
 {

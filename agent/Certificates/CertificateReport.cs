@@ -8,9 +8,9 @@ namespace Cpctl.Agent.Certificates;
 /// <summary>Logs newly issued certificates and builds the status of each certificate.</summary>
 internal static class CertificateReport
 {
-    /// <param name="leaves">The result of checking and renewing each leaf.</param>
+    /// <param name="leaves">The result of checking and renewing each leaf certificate.</param>
     /// <param name="authorities">The CAs that the node trusts.</param>
-    /// <param name="renewedBy">Who signs this node's leaves, one of <see cref="CertificateRenewers"/>.</param>
+    /// <param name="renewedBy">Who signs this node's leaf certificates, one of <see cref="CertificateRenewers"/>.</param>
     public static IReadOnlyList<CertificateStatus> Of(
         IReadOnlyList<LeafCheckResult> leaves,
         IReadOnlyList<TrustedAuthority> authorities,

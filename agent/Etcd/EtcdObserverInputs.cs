@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Agent.Etcd;
 
 /// <param name="Endpoints">Candidate client URLs of members, https://host:port.</param>
-/// <param name="Epoch">The cluster's last known epoch.</param>
+/// <param name="Epoch">The cluster's last known epoch, a number that each restore or recovery increases.</param>
 /// <param name="AllowOutage">spec.rollout.allowOutage.</param>
 /// <param name="Published">The members' status as the operator published it; null if there is none.</param>
 /// <param name="Pending">The membership change that the operator reports as pending, and what it waits for.</param>

@@ -33,7 +33,7 @@ internal interface INodeEtcd
     /// <summary>Records in membership.json whether etcd starts without comparing its data with its peers'.</summary>
     void SkipContentCheck(bool skip);
 
-    /// <summary>Records in membership.json the temporary quota for etcd's next start; 0 for none.</summary>
+    /// <summary>Records in membership.json a temporarily raised database quota for etcd's next start; 0 for none.</summary>
     void SetRoom(long bytes);
 
     /// <summary>Archives etcd's data, and membership.json too if <paramref name="identity"/> is true.</summary>

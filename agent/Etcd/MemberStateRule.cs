@@ -11,7 +11,7 @@ internal static class MemberStateRule
     /// <param name="view">The observed cluster.</param>
     /// <param name="identity">membership.json, if there is one.</param>
     /// <param name="peerUrl">This node's peer URL.</param>
-    /// <param name="epoch">The cluster's last known epoch from the API.</param>
+    /// <param name="epoch">The cluster's last known epoch from the API, a number that each restore or recovery increases.</param>
     public static EtcdMemberListState Of(ClusterView view, MemberIdentity? identity, string peerUrl, long epoch)
     {
         if (!view.IsLinearizable)

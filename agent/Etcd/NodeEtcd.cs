@@ -143,7 +143,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         _epochProbePool.Dispose();
     }
 
-    /// <summary>Stores the request for a restored member's room, so that the members that join take it too.</summary>
+    /// <summary>Records in etcd the raised quota with which a restored member was started, so that joining members use it too.</summary>
     private async Task RequestRoomAsync(ulong member, CancellationToken cancellationToken)
     {
         try
@@ -157,7 +157,9 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         }
     }
 
-    /// <summary>Reports a temporary quota as a notice, and returns the one with which the member must restart now.</summary>
+    /// <summary>
+    /// Reports a temporarily raised quota as a notice. Returns the quota to restart with: 0 for the spec's, null for no restart.
+    /// </summary>
     private long? RestartWithRoom(ulong member, long? recorded)
     {
         var quota = _hints.QuotaBytes;
@@ -175,7 +177,7 @@ internal sealed class NodeEtcd : INodeEtcd, IDisposable
         }
         else if (running == quota && recorded is not null && (recorded <= quota || room.Request is null))
         {
-            // The spec's quota has caught up with the room, or the request ended before etcd restarted.
+            // Clear the temporary quota: the spec's quota is now at least as large, or the request ended before etcd restarted.
             _files.SetRoom(0);
         }
 

@@ -9,7 +9,7 @@ using Cpctl.NodeLocal.Cri;
 namespace Cpctl.Agent.Etcd;
 
 /// <summary>
-/// Removes the temporary etcd that a first install starts with, once it has left the cluster. The agent does so if the installer died.
+/// Removes a first install's temporary etcd once its member has left the cluster. Used by the agent too, if the installer died.
 /// </summary>
 public sealed class TemporaryEtcdCleaner(NodePaths paths, NodeIdentity node, ICri cri, TimeProvider time)
 {

@@ -36,8 +36,8 @@ public sealed class EtcdFailover : IEtcdFailover, IDisposable
         if (_open is not null)
             return EtcdFailoverState.Open;
 
-        // While a first install's temporary etcd exists, a resumed installer may redirect the API server to it again. A cached
-        // "no redirect" then holds only for RereadAfter, which still avoids running nft in every iteration.
+        // While a first install's temporary etcd exists, a resumed installer may redirect the API server to it again. So cache a "no
+        // redirect" result only for RereadAfter, which still avoids running nft in every iteration.
         var hasTemporary = File.Exists(_paths.BootstrapEtcdEndpointFile);
         if (_found is { } found && !hasTemporary)
             return found;

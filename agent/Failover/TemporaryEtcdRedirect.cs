@@ -12,10 +12,8 @@ public sealed class TemporaryEtcdRedirect(ICri cri, string nodeName, TimeProvide
     private readonly Nft _nft = new(["nft"], time);
     private readonly ExitedContainerCleanup _exited = new(cri, nodeName);
 
-    /// <param name="apiServer">
-    /// The name of the API server's pod, whose exited containers are removed. The pod crash-loops after a reboot, which drops the redirect,
-    /// and the removal ends the kubelet's back-off of up to five minutes.
-    /// </param>
+    /// <param name="apiServer">The name of the API server's pod. A reboot drops the redirect and makes this pod crash-loop, so its exited
+    /// containers are removed to end the kubelet's back-off of up to five minutes.</param>
     /// <exception cref="NftablesException">nft could not be run or refused.</exception>
     /// <exception cref="CriException">The container runtime does not answer.</exception>
     public async Task OpenAsync(string apiServer, CancellationToken cancellationToken)

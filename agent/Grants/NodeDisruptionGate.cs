@@ -29,7 +29,7 @@ internal sealed class NodeDisruptionGate(string node, IAgentApi api, GateClient?
     /// <returns>Why the node must not act, as a clause; null if it may.</returns>
     public async Task<string?> ObjectionAsync(NeededDisruptionPermit grant, bool allowOutage, CancellationToken cancellationToken)
     {
-        // Check that the operation was not cancelled. A rollout or a change of quota can't be, and the API may be down during one.
+        // Check that the operation was not cancelled. Skip rollouts and quota changes: they can't be cancelled, and the API may be down.
         var canBeCancelled = grant.Operation is not (DisruptionKinds.Rollout or DisruptionKinds.QuotaChange);
         if (canBeCancelled && await WithdrawalAsync(grant, cancellationToken) is { } withdrawal)
             return withdrawal;

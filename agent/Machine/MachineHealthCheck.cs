@@ -67,7 +67,9 @@ internal sealed class MachineHealthCheck(
 
     public void End() => manifests.Remove(PodName);
 
-    /// <summary>Returns the given problem. Without one, returns a reason to wait until the node has stayed healthy long enough.</summary>
+    /// <summary>
+    /// Returns <paramref name="problem"/> if set; otherwise a reason to wait until the node has been healthy long enough, or null.
+    /// </summary>
     private string? Unsteady(string? problem, NodeObservation node, long trial)
     {
         if (problem is not null)

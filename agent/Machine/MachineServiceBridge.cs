@@ -172,7 +172,7 @@ internal sealed class MachineServiceBridge(
         {
             var isKnown = given.Id == request.Configuration.Id;
 
-            // Don't approve a configuration that still can't be decrypted. It never completes, so the spec would keep allowing it.
+            // Don't approve a configuration that still can't be decrypted: it would never complete, and be approved again and again.
             var isStillUnreadable = given.Id == _unreadable && MachineConfiguration.Open(given, key, identity) is null;
             if (
                 given.Id != done?.Id

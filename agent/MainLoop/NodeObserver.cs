@@ -115,7 +115,8 @@ internal sealed class NodeObserver(
         CancellationToken cancellationToken
     )
     {
-        // Don't query etcd before its first pod is written: the install's temporary etcd blocks until it has a leader, delaying that pod.
+        // Don't query etcd before its first manifest is written: the temporary etcd blocks until it has a leader, which would delay the
+        // pod.
         var isPodDue =
             EtcdSteps.LacksFirstPod(node)
             && !File.Exists(parts.Paths.MembershipFile)

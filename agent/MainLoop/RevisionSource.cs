@@ -50,7 +50,7 @@ internal sealed class RevisionSource(
     }
 
     /// <summary>
-    /// The port in the manifest of the revision's API server; null if there is no manifest yet. The installer writes a node's first one.
+    /// The API server's port in the revision's manifest on disk; null if there is none yet. The installer writes the first manifest.
     /// </summary>
     private int? SlotOf(Revision revision) =>
         revision.ComponentRevisions.TryGetValue(ComponentNames.ApiServer, out var number)

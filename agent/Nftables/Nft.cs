@@ -8,10 +8,10 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Agent.Nftables;
 
 /// <summary>
-/// Runs nft so that it reads only the table that it changes. By default nft first parses the sets of every table, and crashes on sets that
-/// a newer nft has made: the host's, a network plugin's. From release 1.0.1 on, it loads only the table that a script's last command lists.
+/// Runs nft so that it reads only the table that it changes. By default nft first parses the sets of every table, and crashes on sets made
+/// by a newer nft, such as the host's or a network plugin's. Since 1.0.1, nft loads only the table that a script's last command lists.
 /// </summary>
-/// <param name="program">The program and the arguments before ours: tests run nft inside a network namespace.</param>
+/// <param name="program">The nft command and its leading arguments. Tests use these to run nft inside a network namespace.</param>
 public sealed partial class Nft(IReadOnlyList<string> program, TimeProvider time)
 {
     /// <summary>The exit code of a process that a signal has ended is this plus the signal's number.</summary>
@@ -70,7 +70,7 @@ public sealed partial class Nft(IReadOnlyList<string> program, TimeProvider time
     private static partial Regex FirstHandle();
 
     /// <param name="confined">The nft script, ending in a "list table" command that makes nft load only that table.</param>
-    /// <param name="plain">The same script without that command, on which nft before 1.0.1 fails.</param>
+    /// <param name="plain">The same script without that command; the fallback for nft before 1.0.1, which rejects the first.</param>
     private async Task ChangeAsync(string confined, string plain, CancellationToken cancellationToken)
     {
         var first = await RunAsync(["-f", "-"], confined, cancellationToken);

@@ -11,7 +11,7 @@ namespace Cpctl.Agent.Observing;
 /// </summary>
 internal sealed class ContainerExitHistory(ICri cri, NodePaths paths)
 {
-    /// <summary>How many exits are kept per pod; more than the detection of crash loops needs.</summary>
+    /// <summary>How many exits are kept per pod. Crash loop detection needs fewer.</summary>
     private const int Kept = 10;
 
     private readonly Dictionary<(string Pod, long Revision), List<ContainerTermination>> _ends = [];

@@ -8,10 +8,10 @@ public static partial class ExitCauseFinder
 {
     private const int MaxLength = 300;
 
-    /// <param name="reason">The runtime's word for the exit. "Error" means only that the code is not zero.</param>
-    /// <param name="message">The runtime's explanation, as for a container that could not be started.</param>
+    /// <param name="reason">The runtime's reason for the exit. "Error" means only that the exit code is not zero.</param>
+    /// <param name="message">The runtime's explanation, such as why a container could not be started.</param>
     /// <param name="log">The end of the container's log.</param>
-    /// <returns>Null if neither the runtime nor the log says anything.</returns>
+    /// <returns>The cause; null if neither the runtime nor the log gives one.</returns>
     public static string? Of(string reason, string message, IReadOnlyList<string> log)
     {
         // Look for the line of a panic or fatal error, because the log then ends with the traces of all goroutines.

@@ -13,6 +13,6 @@ internal interface IPodHealthProbe
     /// <param name="present">With <paramref name="prove"/>: the port of the API server that it replaces; null when there is none.</param>
     Task<PodHealth> ProbeAsync(DesiredStaticPod pod, int slot, bool prove, int? present, CancellationToken cancellationToken);
 
-    /// <param name="configuration">Its configuration file's text, which may name another port.</param>
+    /// <param name="configuration">The text of the kubelet's configuration file, which may set a non-default health port.</param>
     Task<PodHealth> ProbeKubeletAsync(string? configuration, CancellationToken cancellationToken);
 }

@@ -4,8 +4,8 @@ namespace Cpctl.Agent.Observing;
 
 /// <summary>Probes the KMS plugins that this node's API server needs now or will need.</summary>
 /// <param name="ask">
-/// Probes one plugin, given its endpoint, the API server's timeout for it, and the id of a key that has already worked (both may be null).
-/// Any other key is tested too. If the plugin does not answer, the returned status names that as its problem.
+/// Probes one plugin, given its endpoint, the API server's timeout for it (or null), and the id of an already tested key (or null). An
+/// untested key gets an encrypt/decrypt test. A plugin that does not answer is reported as a problem in the returned status.
 /// </param>
 internal sealed class KmsPlugins(Func<string, string?, string?, CancellationToken, Task<KmsPluginStatus>> ask, TimeProvider time)
 {

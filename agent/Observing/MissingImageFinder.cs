@@ -37,7 +37,7 @@ internal sealed class MissingImageFinder(ICri cri)
     }
 
     /// <summary>
-    /// A missing image of the component that is restarted next; null if there is none. A restart keeps the sandbox, so pause is ignored.
+    /// Returns an image that the next component to restart lacks, or null. The pause image is ignored: a restart keeps the sandbox.
     /// </summary>
     public async Task<string?> MissingForRestartAsync(NodeObservation node, CancellationToken cancellationToken) =>
         node.RestartNext is { } component && node.Target.Pod(component) is { } pod

@@ -37,7 +37,7 @@ internal sealed class PortConflictWatch(NodePaths paths, PodObserver pods, Failu
         var suspects = open.Except(_foreign).Where(socket => PodPortConflicts.IsForeign(node, socket.Port, socket.ServesLoopback)).ToList();
         if (suspects.Count > 0)
         {
-            // List the containers again, as one may have started or ended. Only a socket open both before and after is a conflict.
+            // List the containers again, as one may have started or ended. A socket is a conflict only if it is foreign in both listings.
             var later = node with { Pods = await pods.ObserveAsync(cancellationToken) };
             _foreign.UnionWith(suspects.Where(socket => PodPortConflicts.IsForeign(later, socket.Port, socket.ServesLoopback)));
             open = TcpListeners.Read(paths.At("proc"));

@@ -12,8 +12,8 @@ namespace Cpctl.Agent.Observing;
 /// the old and the new server must accept each other's tokens before the new one receives requests.
 /// </summary>
 /// <param name="manifests">Reads the node's manifests.</param>
-/// <param name="issue">Gets a token from the API server on a slot.</param>
-/// <param name="accepts">Whether the API server on a slot accepts a token.</param>
+/// <param name="issue">Gets a token from the API server on a given port.</param>
+/// <param name="accepts">Whether the API server on a given port accepts a token.</param>
 internal sealed class TokenSignerCheck(
     Func<IReadOnlyList<ManifestFile>> manifests,
     Func<int, CancellationToken, Task<string>> issue,
@@ -22,11 +22,13 @@ internal sealed class TokenSignerCheck(
 {
     private const string SignerFlag = "--service-account-signing-endpoint=";
 
-    /// <summary>The service account whose tokens are tested. It exists in every namespace, and has no permissions in this one.</summary>
+    /// <summary>
+    /// The service account whose tokens are tested. It exists in every namespace, and has no permissions in the one used here.
+    /// </summary>
     private const string Account = "default";
 
     /// <param name="manifests">Reads the node's manifests.</param>
-    /// <param name="serverOn">Returns a client for a slot, with the agent's identity.</param>
+    /// <param name="serverOn">Returns a client for the API server on a given port, with the agent's identity.</param>
     public static TokenSignerCheck Of(Func<IReadOnlyList<ManifestFile>> manifests, Func<int, IKubernetesClient> serverOn) =>
         new(
             manifests,
@@ -57,7 +59,7 @@ internal sealed class TokenSignerCheck(
         }
         catch (Exception e) when (IsAnswer(e))
         {
-            // Pass if the old API server has an external signer and issues no token: the signer may be gone, and this change the fix.
+            // Pass if the old API server's external signer issues no token: that signer may be gone, and this change may be the fix.
             return last is not null ? null : $"the present API server issues no token of a service account to compare: {e.Message}";
         }
 

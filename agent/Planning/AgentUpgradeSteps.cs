@@ -3,8 +3,8 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Replaces the agent side by side. The new agent starts, reads the stored state and stands by; the old one releases the lock; the new one
-/// removes the old manifest. If the new agent dies before that, the old one takes the lock again.
+/// Replaces the agent with a new one that runs beside it. The new agent reads the stored state and stands by, the old agent releases the
+/// node's lock file, and the new agent removes the old manifest. If it dies before that, the old agent takes the lock again.
 /// </summary>
 internal static class AgentUpgradeSteps
 {

@@ -46,7 +46,7 @@ internal static class ApiServerSteps
 
     private static ApplyStep Starting(NodeObservation node, DesiredStaticPod pod)
     {
-        // The manifest was edited. Overwrite it instead of removing it, because this may be the only API server.
+        // The manifest on disk was edited. Overwrite it instead of removing it, because it may run the node's only API server.
         if (node.Manifest(pod.PodName) is not null)
             return new ApplyStep.WriteManifest(pod);
 

@@ -3,10 +3,10 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Decides the next step that brings a node to its target revision. Invariants, tested as properties: the API server behind port 6443 is
-/// removed only after another has been verified and taken the port, or the node leaves while others serve, or the node's member is gone;
-/// etcd's data directory has one owner and at most one waiting successor; unchanged pods are not touched; the plan converges after an
-/// interruption at any step.
+/// Decides the next step that brings a node to its target revision. Property tests check four invariants. The API server behind port 6443
+/// is removed only if a verified one has replaced it, the node leaves while others serve, or its etcd member is gone. Only one pod uses
+/// etcd's data directory, and at most one more waits for it. Unchanged pods are not touched. The plan converges after an interruption at
+/// any step.
 /// </summary>
 internal static class ApplyPlan
 {
@@ -15,7 +15,7 @@ internal static class ApplyPlan
         if (node.IsShuttingDown)
             return ShutdownSteps.Next(node);
 
-        // Two copies of a component conflict with each other, so remove the stray one before anything else.
+        // A stray copy of a manifest runs a second, conflicting instance of the component, so remove it before anything else.
         if (node.Strays.FirstOrDefault(stray => stray.Component is not null) is { } copy)
             return new ApplyStep.ArchiveManifest(copy);
 
@@ -98,7 +98,7 @@ internal static class ApplyPlan
     {
         if (!node.IsCommitted)
         {
-            // A first revision has no fallback, so it is committed as soon as everything is healthy.
+            // A node's first revision has no earlier one to fall back to, so it is committed as soon as everything is healthy.
             return node.LastGood is null || WaitTimerKeys.For(node, WaitTimerKeys.Settled) >= node.Settings.MinReady
                 ? new ApplyStep.Commit(node.Target.Number)
                 : new ApplyStep.Wait(
@@ -110,7 +110,7 @@ internal static class ApplyPlan
         return TidyingUp(node) ?? KmsConfigCleanupSteps.Next(node) ?? RestartSteps.Next(node) ?? new ApplyStep.Idle();
     }
 
-    /// <summary>Cleans up after a bootstrap that was killed after the temporary etcd member was removed.</summary>
+    /// <summary>Removes the temporary etcd's pod and files, if bootstrap was killed after that member had left the cluster.</summary>
     private static ApplyStep? TidyingUp(NodeObservation node)
     {
         if (node is not { HasBootstrapLeftovers: true, Etcd.BootstrapMemberIsGone: true })
@@ -123,8 +123,8 @@ internal static class ApplyPlan
     }
 
     /// <summary>
-    /// Why the revision must fall back: a component timed out or is crash-looping. Null otherwise, and when there is no good revision to
-    /// return to.
+    /// Returns why the revision must be rolled back: a component timed out or is crash-looping. Null if neither happened, or if there is no
+    /// good revision to return to.
     /// </summary>
     private static string? FallBackReason(ApplyStep.Wait wait, NodeObservation node) =>
         node is not { LastGood: not null, IsCommitted: false } || !WaitTimerKeys.CanFail(wait.Key) ? null

@@ -170,7 +170,7 @@ internal abstract record ApplyStep
         public override string Text => $"hand over to {PodName}";
     }
 
-    /// <summary>Stops a component's container, so that the kubelet restarts it. The container id is null if none is running.</summary>
+    /// <summary>Stops a component's container, so that the kubelet restarts it. ContainerId is null if no container is running.</summary>
     public sealed record Restart(string Component, string? ContainerId) : ApplyStep
     {
         /// <summary>
@@ -179,7 +179,7 @@ internal abstract record ApplyStep
         /// </summary>
         public bool Drains { get; init; }
 
-        /// <summary>The temporary quota with which etcd starts again: 0 for none, null if that does not change.</summary>
+        /// <summary>The temporarily raised quota with which etcd restarts: 0 to return to the spec's quota, null for no change.</summary>
         public long? Room { get; init; }
 
         public override string Text => Room is null ? $"restart {Component}" : $"restart {Component} with another quota";
@@ -203,7 +203,7 @@ internal abstract record ApplyStep
         public override string Text => "the machine may shut down";
     }
 
-    /// <summary>Removes a pod's containers that have ended, so that the kubelet starts it without waiting longer.</summary>
+    /// <summary>Removes a pod's exited containers, which ends the kubelet's restart back-off.</summary>
     public sealed record EndBackOff(string PodName) : ApplyStep
     {
         public override string Text => $"end the kubelet's back-off for {PodName}";

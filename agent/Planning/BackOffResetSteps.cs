@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Cuts the kubelet's restart back-off short, which grows to five minutes. Otherwise an API server that exited because etcd was down would
-/// return minutes after etcd.
+/// Cuts short the kubelet's restart back-off, which can grow to five minutes. Otherwise an API server that exited because etcd was down
+/// would return minutes after etcd.
 /// </summary>
 internal static class BackOffResetSteps
 {
@@ -15,13 +15,15 @@ internal static class BackOffResetSteps
     /// </summary>
     internal static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
 
-    /// <summary>The components that exit when no API server answers. One that does not recover must not keep the others down.</summary>
+    /// <summary>
+    /// The components that exit when no API server answers. They are reset together, so that one that stays down blocks no other.
+    /// </summary>
     private static readonly string[] Clients = [ComponentNames.ControllerManager, ComponentNames.Scheduler, ComponentNames.Operator];
 
     /// <summary>
-    /// Returns the step that ends a pod's overlong restart back-off by removing its exited containers; null if no pod needs that. A
-    /// revision that can still fall back is skipped, because its exited containers reveal a crash loop; a node's first revision can't fall
-    /// back. etcd is skipped too, because its exits reveal damaged data.
+    /// Returns the step that ends a pod's overlong restart back-off by removing its exited containers; null if no pod needs that. Does
+    /// nothing while the revision can still be rolled back (a node's first one can't), because crash loop detection needs those containers.
+    /// Never applies to etcd, because its exited containers show whether its data is damaged.
     /// </summary>
     public static ApplyStep? End(ApplyStep.Wait wait, NodeObservation node) =>
         (node.IsCommitted || node.LastGood is null) && Startable(wait, node).FirstOrDefault(pod => IsHeldBack(pod, node)) is { } held

@@ -37,8 +37,8 @@ internal static class ComponentStartSteps
             // A running agent is not started here: it is replaced side by side (see AgentUpgradeSteps).
             ComponentNames.Agent => node.SelfPodName is not null,
 
-            // Writes fail when etcd's leadership, and right after it the API server, leave the install's temporary etcd. Wait for that:
-            // a starting controller manager exits on a failed write, and after its restart waits 15 s for the lease.
+            // In a first install, wait until the temporary etcd is no longer leader. Writes fail while leadership and then the API server
+            // move off it. A starting controller manager exits on a failed write, and after its restart waits 15 s for the lease.
             ComponentNames.ControllerManager when node.IsFirstInstall => node.Etcd is { IsHealthyVoter: true, BootstrapMemberLeads: false },
 
             // The other components exit when this node's API server does not answer within some seconds.

@@ -7,8 +7,8 @@ using Cpctl.Api.Contract.Status;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Decides when the agent must confirm its grant, the cluster-wide permission for one control-plane node to be down. A first revision, a
-/// fall-back, a shutdown and the node's own repairs need none. Pure.
+/// Decides when the agent must confirm its grant, the cluster-wide permission for one control-plane node to be down. No grant is needed for
+/// a node's first revision, a rollback, a shutdown or the node's own repairs. Pure.
 /// </summary>
 internal static class DisruptionPermitRule
 {
@@ -65,6 +65,6 @@ internal static class DisruptionPermitRule
 
 /// <summary>The cluster-wide permission to disrupt this node that an operation needs.</summary>
 /// <param name="Operation">One of <see cref="DisruptionKinds"/>.</param>
-/// <param name="Id">The revision, request or machine configuration.</param>
+/// <param name="Id">The id of the revision, request or machine configuration that the operation applies.</param>
 /// <param name="StopsEtcd">Whether the next step may stop the node's etcd member.</param>
 internal sealed record NeededDisruptionPermit(string Operation, string Id, bool StopsEtcd);

@@ -7,7 +7,7 @@ namespace Cpctl.Agent.Planning;
 internal static class EtcdRoomSteps
 {
     /// <summary>
-    /// Whether etcd must restart now. A rollout or a requested restart goes first, unless the database is full: then neither can finish.
+    /// Whether etcd must restart now to change its quota. A rollout or a requested restart goes first, unless a full database blocks it.
     /// </summary>
     public static bool IsDue(NodeObservation node) =>
         node is { Etcd.RestartWithRoom: not null, IsLeaving: false }
@@ -22,7 +22,7 @@ internal static class EtcdRoomSteps
         var owner = EtcdSteps.OwnerOf(node);
         var container = node.Pods.First(run => run.PodName == owner && run.IsRunning).ContainerId;
 
-        // The ordinary verdict refuses under any alarm. RestartWithRoom is set only if the quorum can spare the member.
+        // Override the quorum check, which refuses during any etcd alarm. RestartWithRoom is set only if the quorum can spare the member.
         return EtcdSteps.BeforeStop(node with { Etcd = node.Etcd with { Gate = GateDecision.Allow("its quota changes") } })
             ?? new ApplyStep.Restart(ComponentNames.Etcd, container) { Drains = node.Etcd.ServesAlone, Room = node.Etcd.RestartWithRoom };
     }

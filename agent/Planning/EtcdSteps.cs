@@ -63,7 +63,7 @@ internal static class EtcdSteps
         switch (etcd.State)
         {
             case EtcdMemberListState.Unknown:
-                // Never archive data unless a quorum answers, whatever the launcher reports.
+                // Never archive data unless a quorum answers, even if etcd or its launcher (cpctl's wrapper) has refused the data.
                 return etcd.Refusal == EtcdStartRefusal.None
                     ? null
                     : WaitTimerKeys.ForOthers(

@@ -143,7 +143,7 @@ internal static class KubeletSteps
 
         if (node.Manifest(KubeletTestPodManifest.PodName) is not null)
         {
-            // A test pod of an earlier target revision proves nothing, and would keep this revision's from being written.
+            // Remove a test pod of an earlier revision: it proves nothing, and would keep this revision's test pod from being written.
             return node.HasStarted(KubeletTestPodManifest.PodName, node.Target.Number) ? new ApplyStep.NoteKubeletProof()
                 : node.IsWritten(TestPod(node)) ? NotStarted(node)
                 : new ApplyStep.RemoveManifest(KubeletTestPodManifest.PodName);

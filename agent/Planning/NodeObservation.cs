@@ -8,10 +8,10 @@ namespace Cpctl.Agent.Planning;
 /// <summary>The input of <see cref="ApplyPlan"/>, observed afresh before every step.</summary>
 internal sealed record NodeObservation
 {
-    /// <summary>The revision to run: the operator's target, or the last good one if that has failed.</summary>
+    /// <summary>The revision to run: the one that the operator assigned or, if that failed here, the last good revision.</summary>
     public required TargetRevision Target { get; init; }
 
-    /// <summary>The revision to run: the one that the operator assigned or, if that failed here, the last good revision.</summary>
+    /// <summary>The last revision that this node committed, that is, applied and found to work; null before the first.</summary>
     public long? LastGood { get; init; }
 
     /// <summary>
@@ -22,7 +22,7 @@ internal sealed record NodeObservation
     /// <summary>The node was asked to leave the cluster.</summary>
     public bool IsLeaving { get; init; }
 
-    /// <summary>The machine shuts down, and waits for the agent.</summary>
+    /// <summary>Whether the machine is shutting down and waits for the agent to move its work to other nodes.</summary>
     public bool IsShuttingDown { get; init; }
 
     public bool HoldsVirtualAddress { get; init; }
@@ -50,7 +50,7 @@ internal sealed record NodeObservation
     /// <summary>The last failure to pull one of the missing images; null if there was none.</summary>
     public ImageProblem? ImageProblem { get; init; }
 
-    /// <summary>The step whose last attempt failed; null if it succeeded.</summary>
+    /// <summary>The step whose last attempt failed; null if the last attempt succeeded.</summary>
     public FailingStep? FailingStep { get; init; }
 
     /// <summary>Whether it is too early to retry the failed image pull.</summary>

@@ -30,7 +30,9 @@ internal sealed record ObservedEtcdMember
     /// <summary>Whether the members in membership.json differ from the live list, so that etcd would refuse a first start.</summary>
     public bool IdentityIsStale { get; init; }
 
-    /// <summary>Why etcd or its launcher last refused the data, since membership.json was written.</summary>
+    /// <summary>
+    /// Why etcd or its launcher (cpctl's wrapper) last refused to start with the data, since membership.json was written.
+    /// </summary>
     public EtcdStartRefusal Refusal { get; init; }
 
     /// <summary>The log line in which etcd reported damaged data.</summary>
@@ -63,7 +65,9 @@ internal sealed record ObservedEtcdMember
     /// <summary>Whether this etcd member may stop now without endangering the quorum.</summary>
     public GateDecision Gate { get; init; } = GateDecision.Refuse("not asked");
 
-    /// <summary>The temporary quota with which this member must restart now: 0 for none, null if no restart is due.</summary>
+    /// <summary>
+    /// The temporarily raised quota with which this member must restart now: 0 for the spec's quota, null if no restart is due.
+    /// </summary>
     public long? RestartWithRoom { get; init; }
 
     /// <summary>Whether a NOSPACE alarm is raised.</summary>
@@ -76,7 +80,7 @@ internal sealed record ObservedEtcdMember
     public bool BootstrapMemberIsGone { get; init; }
 }
 
-/// <summary>Why etcd or its launcher refused the data directory.</summary>
+/// <summary>Why etcd or its launcher (cpctl's wrapper around etcd) refused to start with the data directory.</summary>
 internal enum EtcdStartRefusal
 {
     None,
@@ -106,7 +110,9 @@ internal enum EtcdMemberListState
     /// <summary>This node's peer URL is listed for a member that has never started, so this node may start it.</summary>
     Invited,
 
-    /// <summary>This node's peer URL is listed for a started member whose identity this node does not have.</summary>
+    /// <summary>
+    /// This node's peer URL is listed for a member that has already started, but this node does not have that member's id.
+    /// </summary>
     Foreign,
 
     /// <summary>

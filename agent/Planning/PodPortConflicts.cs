@@ -34,7 +34,7 @@ internal static class PodPortConflicts
     {
         if (port is ApiServerSlots.First or ApiServerSlots.Second)
         {
-            // Only the active API server's port is certain. Any other API server may have outlived its manifest, and may hold this port.
+            // Only the port of the API server behind 6443 is known. If another one runs, perhaps without a manifest, it may hold this port.
             return node.LiveRunsOf(ComponentNames.ApiServer)
                 .All(run => node.Manifest(run.PodName)?.Slot is { } slot && slot == node.Redirect && slot != port);
         }

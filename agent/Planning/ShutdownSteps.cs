@@ -10,7 +10,7 @@ namespace Cpctl.Agent.Planning;
 internal static class ShutdownSteps
 {
     /// <summary>
-    /// The grace period for requests in flight when a container is stopped. Watches would keep an API server running for a minute.
+    /// The grace period for in-flight requests when a container stops. It is short, as watches keep an API server up for a minute.
     /// </summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 

@@ -6,16 +6,16 @@ using Cpctl.StaticPods.Reservations;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>
-/// Holds a step back until the node has capacity for its pods and a changed virtual IP works. These checks query the API or the network, so
-/// the agent runs them only right before such a step. A first revision, a fallback and the start of a missing component skip the checks,
-/// because they replace nothing that works.
+/// Delays a step until the node has capacity for its pods and a changed virtual IP works. These checks query the API or the network, so the
+/// agent runs them only right before a step that depends on them. A node's first revision, a rollback and the start of a missing component
+/// skip the checks, because they replace nothing that works.
 /// </summary>
 internal static class StepPreconditions
 {
     /// <summary>The component name under which waits for the virtual IP, and its failures, are reported.</summary>
     public const string VirtualAddress = "virtual-ip";
 
-    /// <summary>How long the virtual IP's missing interface or network may take to appear, as after a boot.</summary>
+    /// <summary>How long to wait for the virtual IP's network interface or subnet to appear, for example after a boot.</summary>
     private static readonly TimeSpan LateInterface = TimeSpan.FromSeconds(20);
 
     /// <summary>
@@ -106,7 +106,7 @@ internal static class StepPreconditions
 }
 
 /// <summary>The node's allocatable resources that other pods leave for cpctl's static pods.</summary>
-/// <param name="Available">What the other pods leave, under the kubelet's current settings and under the revision's.</param>
+/// <param name="Available">The free resources once the target revision's kubelet settings are in effect.</param>
 /// <param name="Problem">Why the free capacity could not be read; null if it was.</param>
 internal sealed record FreeNodeCapacity(ResourceAmounts Available, string? Problem = null);
 

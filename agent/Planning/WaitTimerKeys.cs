@@ -26,8 +26,8 @@ internal static class WaitTimerKeys
     public const string KubeletRestart = "kubelet-restart";
 
     /// <summary>
-    /// How long to wait for an unhealthy kubelet; longer than its restart. The node then counts as blocked, and other nodes need not wait
-    /// for it.
+    /// How long a kubelet may be unhealthy before the node counts as blocked, so that other nodes stop waiting for this node. It is longer
+    /// than a kubelet restart takes.
     /// </summary>
     private static readonly TimeSpan KubeletTimeout = TimeSpan.FromSeconds(30);
 

@@ -9,15 +9,17 @@ using Cpctl.NodeLocal.Links;
 namespace Cpctl.Agent.Platform;
 
 /// <summary>
-/// What the agent asks of the kernel, apart from files and outgoing connections. The simulation overrides every member. A member that takes
-/// a delegate runs it on a real machine.
+/// The agent's access to the kernel, apart from files and outgoing connections. The cluster simulation overrides every member. Some members
+/// take the real implementation as a delegate, and on a real machine just call it.
 /// </summary>
 internal abstract class AgentHost
 {
     private static readonly AsyncLocal<AgentHost?> Ambient = new();
     private static readonly AgentHost Real = new Linux();
 
-    /// <summary>The host of the calling async flow. It is ambient, because the installers use the agent's classes too.</summary>
+    /// <summary>
+    /// The AgentHost of the current async flow. It is ambient, not injected, because the installers use the agent's classes too.
+    /// </summary>
     public static AgentHost Current
     {
         get => Ambient.Value ?? Real;
@@ -76,7 +78,7 @@ internal abstract class AgentHost
     }
 
     /// <summary>Opens a loopback port that forwards connections to the first target that accepts, and returns its number.</summary>
-    /// <param name="port">Any free one when 0.</param>
+    /// <param name="port">The port to open; 0 for any free port.</param>
     /// <param name="closing">Cancelled when the proxy ends.</param>
     public virtual int OpenProxy(int port, Func<IReadOnlyList<Uri>> targets, Func<int> open, CancellationToken closing) => open();
 

@@ -5,8 +5,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Agent.PodNetwork;
 
 /// <summary>
-/// The file with which containerd calls the CNI reference plugins. ptp gives each pod a routed interface, host-local an address, and
-/// portmap its host ports. CNI version 0.4.0 is the newest that the packages of all supported systems know.
+/// The CNI configuration with which containerd calls the reference plugins: ptp for a pod's routed interface, host-local for its address,
+/// and portmap for its host ports. It uses CNI 0.4.0, the newest version that every supported OS's plugin package accepts.
 /// </summary>
 public static class CniConfiguration
 {
@@ -19,12 +19,14 @@ public static class CniConfiguration
     /// </summary>
     internal const string Closed = $$"""{ "cniVersion": "0.4.0", "name": "{{Network}}", "plugins": [{{PortMap}}] }""";
 
-    /// <summary>containerd uses the first file by name. This name sorts after other CNI plugins' files, and before Podman's.</summary>
+    /// <summary>
+    /// The file's name. containerd uses the first file in name order; this one sorts after other CNI plugins' and before Podman's.
+    /// </summary>
     private const string FileName = "20-cpctl.conflist";
 
     private const string PortMap = """{ "type": "portmap", "capabilities": { "portMappings": true } }""";
 
-    /// <summary>The plugins that containerd must find. It calls loopback by itself.</summary>
+    /// <summary>The CNI plugins that must be installed. containerd calls loopback although the configuration does not list it.</summary>
     public static IReadOnlyList<string> Plugins { get; } = ["ptp", "host-local", "portmap", "loopback"];
 
     /// <summary>Lists the machine's CNI configuration files in containerd's order, without unrelated files left by packages.</summary>

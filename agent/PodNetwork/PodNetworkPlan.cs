@@ -27,7 +27,7 @@ internal sealed record PodNetworkPlan(
 )
 {
     /// <summary>
-    /// The MTU of pods. It always leaves room for VXLAN's headers, because a pod keeps its MTU when a node in another subnet joins.
+    /// The pods' MTU. It always allows for VXLAN headers: a node in another subnet may join later, and running pods keep their MTU.
     /// </summary>
     public int Mtu => Link.Mtu - (Family == AddressFamily.InterNetwork ? 50 : 70);
 
@@ -90,8 +90,8 @@ internal sealed record PodNetworkPlan(
     }
 
     /// <summary>
-    /// Lists the subnets of the Nodes. A kubelet can register its Node with any subnet, so one is ignored that is outside the cluster's or
-    /// overlaps an older Node's.
+    /// Lists the Nodes' pod subnets. Ignores a subnet that is outside the cluster's range or overlaps that of an older Node, because a
+    /// kubelet can register its Node with any subnet.
     /// </summary>
     private static IEnumerable<(KubeNode Node, IPNetwork Subnet)> Owners(IPNetwork[] cluster, IReadOnlyList<KubeNode> nodes)
     {
@@ -106,7 +106,9 @@ internal sealed record PodNetworkPlan(
         }
     }
 
-    /// <summary>Orders subnets by family and address. Those that overlap are equal, so a sorted set holds only disjoint ones.</summary>
+    /// <summary>
+    /// Orders subnets by family and address. Overlapping subnets compare equal, so a sorted set holds only disjoint ones.
+    /// </summary>
     private static int Compare(IPNetwork one, IPNetwork other) =>
         Covers(one, other) || Covers(other, one) ? 0
         : one.BaseAddress.AddressFamily != other.BaseAddress.AddressFamily ? one.BaseAddress.AddressFamily - other.BaseAddress.AddressFamily
@@ -126,9 +128,9 @@ internal sealed record PodNetworkPlan(
     private static PhysicalAddress MacOf(string node) => new([0x02, .. SHA256.HashData(Encoding.UTF8.GetBytes(node)).Take(5)]);
 }
 
-/// <summary>The way to the pods of another node.</summary>
+/// <summary>A route to the pods of another node.</summary>
 /// <param name="Node">The other node's address.</param>
-/// <param name="Tunnel">The MAC address of the other node's VXLAN interface; null if packets are routed to the node as they are.</param>
+/// <param name="Tunnel">The MAC address of the other node's VXLAN interface; null if packets are routed without encapsulation.</param>
 internal sealed record PeerRoute(IPNetwork Subnet, IPAddress Node, PhysicalAddress? Tunnel)
 {
     /// <summary>

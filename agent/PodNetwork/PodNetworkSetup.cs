@@ -13,7 +13,7 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
     private const string Table = "cpctl-pods";
     private const string Comment = $"comment \"{Table}\"";
 
-    /// <summary>How long a container may take to end. It is the default of Kubernetes.</summary>
+    /// <summary>The grace period for stopping a container, the same as Kubernetes' default.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(30);
 
     private readonly string _file = CniConfiguration.FilePath(paths);
@@ -78,21 +78,21 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
         NodeDirectory.Ensure(_addresses);
         AgentHost.Current.ChangePodRoutes(() => Routes.Apply(plan));
 
-        // Look for the rules each time, because a firewall's reload may flush them.
+        // Check for the nftables rules each time, because a firewall reload may flush them.
         var rules = Masquerading(plan);
         if (rules != _rules || (await Nft.ListAsync(Table, cancellationToken))?.Contains("masquerade", StringComparison.Ordinal) != true)
             await Nft.ApplyAsync(rules, cancellationToken);
         _rules = rules;
 
-        // Write the configuration after the routes, because it makes the Node Ready.
+        // Write the CNI configuration after the routes, because the Node becomes Ready as soon as that file exists.
         AtomicFile.Write(_file, CniConfiguration.Render(plan, paths.OnNode(paths.CniDataDirectory)), FileModes.Public);
         foreach (var pods in plan.ClusterSubnets)
             await AllowForwardingAsync(pods, cancellationToken);
     }
 
     /// <summary>
-    /// Exempts pods from the policy DROP that Docker gives iptables' chain FORWARD, which no other table can overrule. The rules come last,
-    /// so those of DOCKER-USER still apply. They use only expressions that iptables can read.
+    /// Exempts pods from the DROP policy that Docker sets on iptables' FORWARD chain; no other table can override that policy. The rules
+    /// are appended, so DOCKER-USER's rules still apply. They use only expressions that iptables can read.
     /// </summary>
     private async Task AllowForwardingAsync(IPNetwork pods, CancellationToken cancellationToken)
     {
@@ -106,7 +106,9 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
 
     private static string FamilyOf(IPNetwork subnet) => subnet.BaseAddress.AddressFamily == AddressFamily.InterNetwork ? "ip" : "ip6";
 
-    /// <summary>Whether a configuration has subnets, but not the plan's. A file that is only damaged is no reason to stop pods.</summary>
+    /// <summary>
+    /// Whether a CNI configuration names subnets other than the plan's. False for a merely damaged file, which must not stop pods.
+    /// </summary>
     private static bool IsForOtherSubnets(string configuration, PodNetworkPlan plan) =>
         configuration.Contains("\"routes\"", StringComparison.Ordinal)
         && plan.OwnSubnets.Any(subnet => !configuration.Contains($"\"{subnet}\"", StringComparison.Ordinal));
@@ -134,7 +136,7 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
             """;
     }
 
-    /// <summary>Also removes the sandbox, because containerd can't do that later while no network is configured.</summary>
+    /// <summary>Stops a pod and removes its sandbox, because containerd can't remove it later while no network is configured.</summary>
     private async Task StopPodAsync(string sandbox, CancellationToken cancellationToken)
     {
         var containers = await cri.ListContainersAsync(sandbox, null, cancellationToken);

@@ -7,7 +7,9 @@ namespace Cpctl.Agent.PodNetwork;
 /// <summary>Writes routes, and the VXLAN interface with its peers, to the kernel.</summary>
 internal sealed class PodRoutes : IPodRoutes
 {
-    /// <summary>The VXLAN interface. NetworkManager is told to leave names alone that begin with "cni".</summary>
+    /// <summary>
+    /// The VXLAN interface's name. Preflight configures NetworkManager to ignore interfaces whose names begin with "cni".
+    /// </summary>
     public const string Interface = "cni-cpctl";
 
     /// <summary>The peer routes that this process has written. The kernel's route list does not show a tunnel's remote address.</summary>
@@ -22,7 +24,7 @@ internal sealed class PodRoutes : IPodRoutes
 
     public void Apply(PodNetworkPlan plan)
     {
-        // Have the interface only while a peer needs it, because its port accepts packets from anybody.
+        // Keep the VXLAN interface only while a peer needs it, because its UDP port accepts packets from anybody.
         var tunnel = plan.Peers.Any(peer => peer.Tunnel is not null) ? EnsureTunnel(plan) : (int?)null;
         var present = KernelRoute.List().ToHashSet();
         HashSet<PeerRoute> written = [];

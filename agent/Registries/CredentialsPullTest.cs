@@ -10,10 +10,9 @@ namespace Cpctl.Agent.Registries;
 /// </summary>
 internal sealed class CredentialsPullTest(ICri cri, TimeProvider time)
 {
-    /// <param name="isTurn">
-    /// Whether the rollout has reached this node. If not, the new credentials are sent only if a registry refuses the current ones.
-    /// </param>
-    /// <returns>Whether the new credentials repair a refused pull, and which pull they break, if any.</returns>
+    /// <param name="isTurn">Whether the rollout has reached this node. If not, the new credentials are sent only if a registry refuses the
+    /// current ones.</param>
+    /// <returns>AreNeeded: the new credentials fix a refused pull. Failure: a pull that they break; null if none.</returns>
     /// <exception cref="CriException">The runtime does not answer.</exception>
     public async Task<(bool AreNeeded, string? Failure)> RunAsync(
         DockerConfigCredentials present,

@@ -14,7 +14,7 @@ internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, FileR
 
     public void Run()
     {
-        // Prefer the spare copy of the state if only that copy names a revision: a state without one must have been damaged.
+        // Prefer the spare copy if it names a desired revision and the main file does not: the main file must then be damaged.
         var condition = files.Keep(
             at => at.AgentStateFile,
             AgentState.Load,
@@ -34,7 +34,7 @@ internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, FileR
 
     private AgentState Rebuild(List<Step> steps, long? committed)
     {
-        // If the journal's last step is for an older revision than the last commit, that commit was undone: the older one is the last good.
+        // If the journal's last step is for a revision older than the last commit, that commit was undone, and the older one is LastGood.
         var worked = steps.Count == 0 ? committed : steps[^1].Revision;
         var good = committed > worked ? worked : committed;
         var fallBack = steps.FindLast(step => step.Text.StartsWith(FallBackText(step.Revision), StringComparison.Ordinal));

@@ -14,7 +14,7 @@ namespace Cpctl.Agent.Repair;
 /// only the manifest, nft and a ready server, so that a failure elsewhere in the agent can't keep the node from serving. It never changes
 /// an existing redirect.
 /// </summary>
-/// <param name="redirectIfNone">Redirects the port to a slot unless a redirect exists, and returns whether it did.</param>
+/// <param name="redirectIfNone">Redirects 6443 to the given port unless a redirect exists, and returns whether it did.</param>
 /// <param name="isReady">Whether the server at a URL is ready, and is this node's own.</param>
 internal sealed class ApiPortRedirector(
     NodePaths paths,
@@ -58,8 +58,8 @@ internal sealed class ApiPortRedirector(
     }
 
     /// <summary>
-    /// Whether this node is a full member of the control plane, and so should serve port 6443. False while it joins, until its etcd member
-    /// has a vote, and while it leaves. A state that can't be read is no reason not to serve.
+    /// Whether this node is a full member of the control plane, and so should serve port 6443. False until a joining node has committed its
+    /// first revision, which needs a voting etcd member, and while the node leaves. True if the agent's state can't be read.
     /// </summary>
     private bool IsMember() =>
         !File.Exists(paths.LeftMarker)

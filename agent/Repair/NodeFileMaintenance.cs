@@ -14,8 +14,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Repair;
 
 /// <summary>
-/// Keeps the files of a running agent's node in order, between the steps of its main loop. It compares the files' metadata every few
-/// seconds, and reads them only after a change and once a minute. It never throws: what it can't repair goes to the node's status.
+/// Repairs the node's files while the agent runs, between the steps of its main loop. It compares the files' metadata every few seconds,
+/// and reads them only after a change and once a minute. It never throws: what it can't repair is reported in the node's status.
 /// </summary>
 internal sealed class NodeFileMaintenance(
     NodePaths paths,
@@ -84,9 +84,8 @@ internal sealed class NodeFileMaintenance(
     public IReadOnlyList<string> StaleMountsOf(IReadOnlyList<RuntimePod> runs) => _mounts.Observe(runs);
 
     /// <summary>
-    /// Reports pods that mount a deleted directory and need a restart by a user. The returned observation lists the stale mount of a
-    /// failing etcd or API server only once the failure has lasted. Otherwise a brief etcd election would restart them on all nodes at
-    /// once.
+    /// Reports pods that mount a deleted directory and need a restart by a user. The returned observation omits the stale mount of an etcd
+    /// or API server that has only just begun to fail. Otherwise a brief etcd election would restart these pods on all nodes at once.
     /// </summary>
     public NodeObservation CheckStaleMounts(NodeObservation observed)
     {

@@ -32,7 +32,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
     private readonly FileRepair _files = new(paths, time, log);
     private readonly List<string> _problems = [];
 
-    /// <summary>Repairs node.json and reads it; null if the node has no usable one. This needs no lock.</summary>
+    /// <summary>Repairs node.json and reads it; null if the node has no usable one. The caller need not hold the agent's lock.</summary>
     public NodeIdentity? Identity() =>
         _files.Keep(
             at => at.NodeIdentityFile,
@@ -143,7 +143,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         if (state.LastGood is null || (Staged(node, state.Effective) ?? Staged(node, state.LastGood)) is not { } target)
             return;
 
-        // Rewrite missing or damaged settings files. They are the first files that a rollout writes, so a missing one was lost.
+        // Rewrite missing or damaged settings files. A rollout writes them first, so a missing one was lost and is not still to come.
         if (target.FilesOf(ComponentNames.Settings).Any(file => !File.Exists(paths.At(file.Path))) || hadDamagedKeys)
             RevisionSettingsFile.Write(target, paths);
     }
@@ -179,7 +179,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         if (node.Role == NodeRole.ControlPlane && KeepKey(at => at.SealingKeyFile) >= FileRepairResult.Missing && IsInstalled)
             _problems.Add(Lost(paths.SealingKeyFile));
 
-        // The node's private key for receiving secrets never changes, so the spare copy wins over a different valid key.
+        // Restore a private key from its spare copy whenever they differ, even if both are valid: the node's key for secrets never changes.
         FileRepairResult KeepKey(Func<NodePaths, string> file) =>
             _files.Keep(file, at => Fingerprint(file(at)), (own, spare) => own == spare);
 
@@ -256,7 +256,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         foreach (var directory in secret)
             _files.KeepAccess(directory, FileModes.SecretDirectory);
 
-        // Leave etcd's directory to an adoption that is under way: the installer's etcd may still run in it as another user.
+        // Skip etcd's directory during an adoption: the previous installer's etcd may still use it as another user.
         if (!Directory.Exists(paths.NodeTaskDirectory))
             _files.KeepAccess(paths.EtcdDataDirectory, FileModes.SecretDirectory);
 

@@ -46,7 +46,7 @@ public sealed class AgentStepMetrics(Meter meter, TimeProvider time)
             (_target, _since) = (revision, time.GetTimestamp());
     }
 
-    /// <param name="gate">The rule that blocks the node; None when it is not blocked.</param>
+    /// <param name="gate">The rule that keeps this node's etcd member from being stopped; None if no rule does.</param>
     public void Gate(DisruptionBlocker gate)
     {
         if (gate != _refusing && gate != DisruptionBlocker.None)

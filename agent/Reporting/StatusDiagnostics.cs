@@ -10,7 +10,9 @@ namespace Cpctl.Agent.Reporting;
 /// </summary>
 internal static class StatusDiagnostics
 {
-    /// <summary>The most failures that a process reports. The oldest are kept, because later ones often follow from them.</summary>
+    /// <summary>
+    /// The maximum number of failures that a process reports. The oldest are kept, because they often cause the later ones.
+    /// </summary>
     private const int MostFailures = 5;
 
     /// <param name="age">The time since the observation; null if there was none.</param>
@@ -52,7 +54,7 @@ internal static class StatusDiagnostics
                     }
                     : status.VirtualIP,
 
-            // Omit a failed endpoint probe during or just after an API outage, which explains it. The status keeps the previous result.
+            // Omit a failed endpoint probe during or just after an API outage, its likely cause. The status keeps the previous result.
             Endpoints = !isApiSteady && status.Endpoints is [{ Problem: not null }] ? [] : status.Endpoints,
 
             // Also mark the phase and components as stale, because an operator of an earlier release ignores the diagnostics.

@@ -45,7 +45,7 @@ internal static class StatusPatch
         if (status.Diagnostics is { ObservedAt: null })
             patch = new() { ["lastHeartbeat"] = patch["lastHeartbeat"]!.DeepClone(), ["diagnostics"] = patch["diagnostics"]!.DeepClone() };
 
-        // A new agent has probed no endpoint yet. Keep the stored results: cpctl takes a worker without any for one restored from a backup.
+        // Keep the stored endpoint results until a new agent has probed: the operator treats a worker with none as restored from a backup.
         if (status.Endpoints.Count == 0)
             patch.Remove("endpoints");
         foreach (var (name, names) in ClearableParts)
@@ -57,7 +57,9 @@ internal static class StatusPatch
         return new JsonObject { ["status"] = patch };
     }
 
-    /// <summary>The status without the heartbeat and ever-growing values. If this changes, it is sent before the next heartbeat.</summary>
+    /// <summary>
+    /// Serializes the status without its heartbeat and ever-growing values. A change in this text triggers a report at once.
+    /// </summary>
     public static string SignificantFields(ControlPlaneNodeStatus status) =>
         JsonSerializer.Serialize(
             status with

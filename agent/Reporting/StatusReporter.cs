@@ -29,7 +29,7 @@ internal sealed class StatusReporter(IAgentApi api, FailureTracker failures, Tim
     /// </summary>
     private static readonly TimeSpan AfterOutage = TimeSpan.FromSeconds(45);
 
-    /// <summary>How long status reports must fail to count as an API outage. A single lost report is none.</summary>
+    /// <summary>How long status reports must fail to count as an API outage; long enough to ignore a single lost report.</summary>
     private static readonly TimeSpan Outage = TimeSpan.FromSeconds(25);
 
     private readonly Wakeup _changed = new(time);

@@ -10,8 +10,8 @@ namespace Cpctl.Agent.Reporting;
 /// </summary>
 internal static class StepEvents
 {
-    /// <param name="revision">The target.</param>
-    /// <param name="failure">Why the target failed, if it did.</param>
+    /// <param name="revision">The target revision.</param>
+    /// <param name="failure">Why the target revision failed, if it did.</param>
     public static EventText? Of(ApplyStep step, long revision, string? failure) =>
         step switch
         {

@@ -13,9 +13,9 @@ using Cpctl.StaticPods.RevisionStorage;
 namespace Cpctl.Agent.Roles;
 
 /// <summary>
-/// Replaces a node's identity, keys, revision and agent by those of its next role. They are collected in a staging folder, whose node.json
-/// is written last and commits the change. Every agent finishes a committed change as soon as it has the node's lock, so a power loss
-/// leaves the node in one role or the other.
+/// Replaces a node's identity, keys, revision and agent with those of its new role (worker or control plane). The files are staged in a
+/// folder, and writing its node.json last commits the change. Every agent finishes a committed change as soon as it has the node's lock, so
+/// a power loss leaves the node in one role or the other.
 /// </summary>
 internal sealed class RoleSwitch(NodePaths paths, TimeProvider time)
 {
@@ -130,7 +130,7 @@ internal sealed class RoleSwitch(NodePaths paths, TimeProvider time)
         var (manifests, agent) = (new ManifestDirectory(paths, time), target.Pod(ComponentNames.Agent)!);
         if (manifests.Read().Any(manifest => manifest.PodName == agent.PodName && manifest.Text != agent.Manifest))
         {
-            // The new agent pod would have the old one's name, which the kubelet reuses only after ten seconds, with no API server
+            // The new agent pod would have the old pod's name. The kubelet reuses a name only after ten seconds, and has no API proxy
             // meanwhile. So name the pod after the unused revision 0; it is later replaced as in a rollout.
             var source = revision.Content.Files.Single(IsAgent);
             var interim = NodePlaceholders.Fill(source, next, ApiServerSlots.First, componentRevision: 0);

@@ -40,7 +40,7 @@ internal sealed class BackupFileServer(Func<ControlPlane?> controlPlane)
     }
 
     /// <summary>
-    /// Whether a node has an etcd member. A valid certificate is not enough, because a removed node keeps its certificate.
+    /// Whether the client is a node with an etcd member. A valid certificate is not enough, because a removed node keeps it.
     /// </summary>
     private static bool IsMember(UserInfo? user, ControlPlane? cluster) =>
         user?.Groups?.Contains(LeafCatalog.AgentsGroup, StringComparer.Ordinal) == true

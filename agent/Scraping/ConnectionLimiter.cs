@@ -11,8 +11,8 @@ internal sealed class ConnectionLimiter(TimeProvider time)
     internal const int All = 32;
 
     /// <summary>
-    /// The most unauthorized connections from one address while the metrics port is at its connection limit, so that a flood from that
-    /// address can't delay other clients.
+    /// The maximum number of unauthorized connections from one address while the metrics port is at its connection limit. It keeps a flood
+    /// from that address from delaying other clients.
     /// </summary>
     internal const int ForOneAddress = 12;
 

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Scraping;
 
 /// <summary>
-/// One client's connection to the metrics port: it does TLS and enforces the time limits, and Kestrel speaks HTTP over it. Kestrel's own
+/// One client's connection to the metrics port. This class handles TLS and the timeouts, and Kestrel runs HTTP on top of it. Kestrel's own
 /// TLS is not used, because it needs a dependency injection container.
 /// </summary>
 internal sealed partial class ScrapeConnection(Socket socket, ConnectionPermit place, TimeProvider time, ILogger logger) : ConnectionContext

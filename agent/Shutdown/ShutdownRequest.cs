@@ -5,8 +5,8 @@ using Cpctl.Agent.Slots;
 namespace Cpctl.Agent.Shutdown;
 
 /// <summary>
-/// The host's request to stop the control plane gracefully before the machine shuts down. The host repeats it until that is done. The
-/// request expires otherwise, so that a cancelled shutdown leaves nothing stopped.
+/// The host's request to stop the control plane gracefully before the machine shuts down. The host repeats the request until the agent is
+/// done. A request that is not repeated expires, so that a cancelled shutdown leaves nothing stopped.
 /// </summary>
 /// <param name="holdsAddress">Whether the node has the virtual IP.</param>
 /// <param name="wakeup">Wakes the agent's loop.</param>

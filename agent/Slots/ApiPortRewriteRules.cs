@@ -15,7 +15,7 @@ internal static class ApiPortRewriteRules
     /// <summary>The conntrack label that pins a connection to port 6444 when new ones go to 6445. Port 6445 uses the next label.</summary>
     private const int FirstLabel = 100;
 
-    /// <param name="current">The API server port (slot) that receives new connections; null if they are not rewritten.</param>
+    /// <param name="current">The API server port (6444 or 6445) for new connections; null if new connections are not rewritten.</param>
     /// <param name="slots">The API server ports whose open connections are rewritten.</param>
     internal static string Chains(int? current, IReadOnlyList<int> slots) =>
         slots.Count == 0
@@ -40,14 +40,18 @@ internal static class ApiPortRewriteRules
 
     private static string Replies(int slot) => $"tcp sport {slot} tcp sport set {Port}";
 
-    /// <summary>Builds the rules that send new connections to the given port, and untracked packets too, as they have no label.</summary>
+    /// <summary>
+    /// Builds the rules that send new connections to the given port. Untracked packets, which have no conntrack label, go there too.
+    /// </summary>
     private static string[] NewConnections(int slot) =>
         [
             $"tcp dport {Port} ct state new ct label set {Label(slot)} tcp dport set {slot}",
             $"tcp dport {Port} ct state untracked tcp dport set {slot}",
         ];
 
-    /// <summary>Keeps open connections on the given port. Drops direct connections to it, which would bypass rules for 6443.</summary>
+    /// <summary>
+    /// Builds the rules that keep open connections on the given port, and drop direct ones, which would bypass filters for 6443.
+    /// </summary>
     private static string[] OpenConnections(int slot) =>
         [
             $"tcp dport {slot} tcp flags & (syn | ack) == syn drop",

@@ -81,9 +81,8 @@ public sealed class ApiServerSlots : IApiServerSlots
     /// Rewrites the nftables rules that redirect port 6443, keeping their target port. This also upgrades a table that an earlier release
     /// wrote with fewer rules. Does nothing without a redirect.
     /// </summary>
-    /// <param name="leadsService">
-    /// Also sends the node's clients of the kubernetes Service to the slot; false leaves them to kube-proxy.
-    /// </param>
+    /// <param name="leadsService">Whether to also send this node's connections to the kubernetes Service to the local API server; false
+    /// leaves them to kube-proxy.</param>
     /// <returns>False without a redirect.</returns>
     /// <exception cref="NftablesException">nft could not be run or refused; the old redirect still holds.</exception>
     public Task<bool> RenewAsync(bool leadsService, CancellationToken cancellationToken) =>
@@ -140,9 +139,9 @@ public sealed class ApiServerSlots : IApiServerSlots
     }
 
     /// <summary>
-    /// Sends new connections to the API server on port <paramref name="slot"/> by <see cref="ApiPortRewriteRules"/>. Only this method turns
-    /// port rewriting on for a port, because doing so for the active port would break connections that an earlier cpctl release redirected
-    /// by NAT. Uses NAT instead if the kernel refuses the rewrite rules, as newer kernels do in a user namespace.
+    /// Sends new connections to the API server on port <paramref name="slot"/> by <see cref="ApiPortRewriteRules"/>. Port rewriting is
+    /// enabled only here, at a switch: enabling it for the active port would break connections that an earlier cpctl release redirected by
+    /// NAT. Uses NAT instead if the kernel refuses the rewrite rules, as newer kernels do in a user namespace.
     /// </summary>
     private async Task SwitchAsync(int slot, CancellationToken cancellationToken)
     {

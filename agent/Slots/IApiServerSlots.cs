@@ -11,8 +11,10 @@ public interface IApiServerSlots
     /// <exception cref="NftablesException">nft could not be run or refused.</exception>
     Task<int?> CurrentAsync(CancellationToken cancellationToken);
 
-    /// <summary>Atomically redirects new connections to <paramref name="slot"/>; established ones are not affected. Idempotent.</summary>
-    /// <returns>False if the redirect already pointed to that slot.</returns>
+    /// <summary>
+    /// Atomically redirects new connections to port <paramref name="slot"/>; established ones are not affected. Idempotent.
+    /// </summary>
+    /// <returns>False if the redirect already pointed to that port.</returns>
     /// <exception cref="NftablesException">nft could not be run or refused; the old redirect still holds.</exception>
     Task<bool> RedirectAsync(int slot, CancellationToken cancellationToken);
 

@@ -56,8 +56,8 @@ internal sealed record KubernetesServiceRoute(IPAddress Node, IPAddress? Service
     public IEnumerable<string> ServiceRules(int port) => Service is null ? [] : [Rule(Service, ServicePort, Node, port)];
 
     /// <summary>
-    /// The DNAT rules for each address family. The node's own address gets one too, because "redirect" drops packets from an interface
-    /// without an address, which some network plugins give to pods.
+    /// The DNAT rules for each address family. The node's own address gets a DNAT rule too, because nft's "redirect" drops packets that
+    /// arrive on an interface without an IP address, and some network plugins connect pods through such interfaces.
     /// </summary>
     public IEnumerable<string> Rules(int slot) =>
         [

@@ -17,12 +17,13 @@ internal static partial class NftScript
 
     /// <summary>
     /// The nft script that redirects the API port to the port on which the API server listens (slot). It replaces the whole table in one
-    /// transaction; declaring it first lets the deletion succeed when it does not exist. "prerouting" handles incoming connections,
-    /// "output" the node's own, and "fib" excludes connections to port 6443 of other hosts, such as the load balancer. Both chains run
-    /// before kube-proxy's rules (-100), and exist even without rules, because established connections are translated only in them.
+    /// transaction, and declares the table first so that deleting it can't fail. "prerouting" handles incoming connections, "output" the
+    /// node's own, and "fib" excludes connections to port 6443 of other hosts, such as the load balancer. Both chains run before
+    /// kube-proxy's rules (priority -100). They exist even when empty, because the kernel needs them to keep translating established
+    /// connections.
     /// </summary>
-    /// <param name="slot">The slot for new connections; null leaves them to whatever listens on the port itself.</param>
-    /// <param name="rewritten">The slots that are reached by <see cref="ApiPortRewriteRules"/>. Another slot is reached by NAT.</param>
+    /// <param name="slot">The API server port for new connections; null leaves them to whatever listens on the API port itself.</param>
+    /// <param name="rewritten">The API server ports that are reached by <see cref="ApiPortRewriteRules"/> instead of NAT.</param>
     internal static string Redirect(int port, int? slot, KubernetesServiceRoute? service = null, IReadOnlyList<int>? rewritten = null)
     {
         rewritten ??= [];
@@ -55,8 +56,8 @@ internal static partial class NftScript
             """;
 
     /// <summary>
-    /// The nft script that drops the TCP resets with which the kernel refuses remote connections to an API server port without a listener;
-    /// their sequence number is 0 (RFC 9293, 3.10.7.1). Lasts until the table is rewritten.
+    /// The nft script that drops the TCP resets that refuse remote connections to an API server port without a listener. It recognizes them
+    /// by their sequence number 0 (RFC 9293, 3.10.7.1). The rule lasts until the table is rewritten.
     /// </summary>
     internal static string DropRefusals =>
         $$"""

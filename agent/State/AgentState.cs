@@ -24,7 +24,9 @@ internal sealed record AgentState
     /// <summary>The last revision that this node committed, that is, applied and found to work.</summary>
     public long? LastGood { get; init; }
 
-    /// <summary>The revision committed before <see cref="LastGood"/>; null when this node knows of none, or has gone back to it.</summary>
+    /// <summary>
+    /// The revision committed before <see cref="LastGood"/>; null if none is known, or the node has rolled back to that revision.
+    /// </summary>
     public long? Previous { get; init; }
 
     /// <summary>True from the commit of <see cref="LastGood"/> until a Lease renewal shows that operators can elect a leader.</summary>

@@ -9,7 +9,7 @@ internal sealed class AgentStateStore(NodePaths paths)
 
     public AgentState State { get; private set; } = AgentState.Load(paths);
 
-    /// <summary>The revision for which certificates and programs were prepared since this agent started.</summary>
+    /// <summary>The revision for which this agent process has prepared the node's certificates and binaries; null if none.</summary>
     public long? PreparedFor { get; set; }
 
     /// <summary>The last failed image pull; null when there is none.</summary>

@@ -14,7 +14,7 @@ internal static class RevisionSettingsFile
         foreach (var file in files)
             AtomicFile.Write(paths.At(file.Path), file.Text, FileModes.Secret);
 
-        // Delete the file of key fingerprints if this revision has none, as after a fallback to before the first key rotation.
+        // Delete the file of key fingerprints if this revision has none, as after a rollback to a revision from before any key rotation.
         var keys = paths.At(RevisionKeys.FilePath);
         if (File.Exists(keys) && !files.Any(file => file.Component == ComponentNames.Keys))
             File.Delete(keys);

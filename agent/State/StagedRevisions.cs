@@ -58,7 +58,7 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
     /// <exception cref="InvalidDataException">The revision's files are damaged.</exception>
     public TargetRevision? TryLoad(long number) => _loaded?.Number == number ? _loaded : _loaded = Load(number);
 
-    /// <summary>A revision as it was published, or null when it is not here.</summary>
+    /// <summary>Reads a revision as the operator published it; null if it is not on this node's disk.</summary>
     /// <exception cref="InvalidDataException">The revision's file is damaged.</exception>
     public Revision? ReadSource(long number) => _sources.TryRead(number);
 
@@ -97,8 +97,8 @@ internal sealed class StagedRevisions(NodePaths paths, NodeIdentity node)
         Write(revision, slot, files);
     }
 
-    /// <summary>Restages the API server's files for the other of its two ports (slots).</summary>
-    /// <exception cref="InvalidDataException">The revision is not here, or damaged.</exception>
+    /// <summary>Renders the API server's files again for the other of its two ports (slots).</summary>
+    /// <exception cref="InvalidDataException">The revision is missing from this node's disk, or damaged.</exception>
     public void Restage(long number, int slot)
     {
         var source = ReadSource(number) ?? throw new InvalidDataException($"revision {number} is not on this node");

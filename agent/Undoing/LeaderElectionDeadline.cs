@@ -4,10 +4,8 @@ namespace Cpctl.Agent.Undoing;
 /// Decides whether the revision just applied to this node breaks the operators' leader election, by timing how long their Lease is stale.
 /// Counts only time during which the API works, because an API that is down or rejects writes is not the revision's fault.
 /// </summary>
-/// <param name="timeout">
-/// How long no operator may be leader before this node reverts the revision. It differs by node, so that nodes revert one at a time: the
-/// operator on the first reverted node can then become leader.
-/// </param>
+/// <param name="timeout">How long the cluster may lack a leading operator before this node reverts the revision. It differs by node, so
+/// that nodes revert one at a time: the operator on the first reverted node can then become leader.</param>
 internal sealed class LeaderElectionDeadline(TimeSpan timeout)
 {
     /// <summary>

@@ -6,14 +6,14 @@ namespace Cpctl.Agent.Undoing;
 /// Reverts this node's last revision, for example one that breaks the operators' leader election. Reverting one node lets its operator lead
 /// and roll out a fix. The reverted revision is marked as failed, so that the status shows it and no other node receives it.
 /// </summary>
-/// <param name="staged">Must not be shared, because it is not thread-safe.</param>
+/// <param name="staged">The revisions on this node's disk. The instance must not be shared, because it is not thread-safe.</param>
 internal sealed class RevisionReverter(AgentStateStore memory, StagedRevisions staged)
 {
     private readonly Lock _gate = new();
 
-    /// <param name="reason">A clause that the node reports as the reason of the failure.</param>
-    /// <param name="dryRun">Only checks whether the node could go back.</param>
-    /// <returns>Null when the node goes back, else why it does not.</returns>
+    /// <param name="reason">A clause that the node reports as the reason for the revision's failure.</param>
+    /// <param name="dryRun">Only checks whether the revision could be reverted.</param>
+    /// <returns>Why the revision can't be reverted; null on success.</returns>
     public string? Undo(string reason, bool dryRun = false)
     {
         lock (_gate)

@@ -10,9 +10,9 @@ namespace Cpctl.Agent.Undoing;
 internal static class RevisionUndoRule
 {
     /// <returns>Why the node may not revert, as a clause; null when it may.</returns>
-    /// <param name="state">What the agent remembers.</param>
-    /// <param name="present">The revision committed last, as staged; null when it is not on this node's disk.</param>
-    /// <param name="before">The one committed before, as staged; null when it is not on this node's disk.</param>
+    /// <param name="state">The agent's persistent state.</param>
+    /// <param name="present">The last committed revision; null when it is not on this node's disk.</param>
+    /// <param name="before">The revision committed before that; null when it is not on this node's disk.</param>
     public static string? Refusal(AgentState state, TargetRevision? present, TargetRevision? before) =>
         state.IsLeaving ? "this node is leaving the cluster"
         : state.LastGood is not { } good ? "this node has not committed any revision yet"

@@ -4,8 +4,8 @@ namespace Cpctl.Agent.VirtualIP;
 /// Debounces the API server's readiness for the virtual IP. Moving the address breaks every connection to it, so one failed probe must not
 /// move it, and a recovered server must stay ready for a while before it counts as ready. This type does no I/O.
 /// </summary>
-/// <param name="IsReady">Null before the first probe, whose result counts at once so that a replaced agent keeps the address.</param>
-/// <param name="Contradictions">The number of consecutive probes with the opposite result.</param>
+/// <param name="IsReady">The debounced state; null until the first probe, which counts at once so a new agent keeps the address.</param>
+/// <param name="Contradictions">The number of consecutive probes whose result differs from IsReady.</param>
 /// <param name="ContradictedFor">The time that those probes span.</param>
 internal readonly record struct DebouncedReadiness(bool? IsReady, int Contradictions = 0, TimeSpan ContradictedFor = default)
 {

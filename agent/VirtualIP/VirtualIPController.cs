@@ -211,7 +211,8 @@ public sealed class VirtualIPController(
         }
         catch (EtcdException e) when (e.IsNoSpace)
         {
-            // etcd is full. Back off, so that if space frees up briefly, the virtual IP's holder renews before this node challenges it.
+            // etcd is full. Back off, so that if space frees up briefly, the virtual IP's holder can renew before this node tries to take
+            // over.
             return Idle;
         }
     }
@@ -237,7 +238,7 @@ public sealed class VirtualIPController(
             { } problem
         )
         {
-            // If the record in etcd has changed, this is no conflict: another node won the election, and the probe found that node.
+            // This is no address conflict if the record in etcd has changed: the probe then found the node that has just won the election.
             if (await lease.ReadAsync(cancellationToken) != record)
                 return Interval;
             Report(problem);
@@ -287,7 +288,7 @@ public sealed class VirtualIPController(
         }
         catch (EtcdException e) when (e.IsNoSpace && record == record.For(node))
         {
-            // etcd is full, and users need the virtual IP to fix that. A read suffices: to take over, a node must first write and wait.
+            // etcd is full, and users need the virtual IP to fix that. Renew by a read: a takeover must first change the record, then wait.
             return await lease.ReadAsync(cancellationToken) == record ? record : null;
         }
     }

@@ -22,13 +22,13 @@ internal static class VirtualIPElection
     public static readonly TimeSpan KernelDelay = TimeSpan.FromSeconds(1.25);
 
     /// <summary>
-    /// The age at which other nodes challenge the virtual IP's record in etcd. That does not harm a live holder, whose next renewal clears
-    /// the challenge.
+    /// How long the virtual IP's record may go unrenewed before other nodes mark it for takeover (a challenge). A live holder's next
+    /// renewal clears the mark.
     /// </summary>
     public static readonly TimeSpan ChallengeAfter = TimeSpan.FromSeconds(1.5);
 
     /// <summary>
-    /// How long a challenge must stand before another node takes the virtual IP. By then the old holder's kernel has removed the address.
+    /// How long after marking the record (a challenge) a node may take the virtual IP. By then the old holder's kernel has removed it.
     /// </summary>
     public static readonly TimeSpan TakeOverAfter = Term + KernelDelay;
 
@@ -63,9 +63,9 @@ internal static class VirtualIPElection
     }
 
     /// <summary>
-    /// The virtual IP's remaining lifetime, in the whole seconds that the kernel takes; zero or less when the renewal came too late.
+    /// The virtual IP's remaining lifetime, in whole seconds as the kernel requires; zero or less if the renewal came too late.
     /// </summary>
-    /// <param name="elapsed">Since the renewal began.</param>
+    /// <param name="elapsed">The time since the renewal began.</param>
     public static TimeSpan Lifetime(TimeSpan elapsed) => TimeSpan.FromSeconds(Math.Floor((Term - KernelCall - elapsed).TotalSeconds));
 }
 

@@ -151,7 +151,8 @@ internal sealed class WorkerAgentApi : IAgentApi
         catch (KubernetesApiException e) when (e.IsNotFound || e.Status == HttpStatusCode.Forbidden)
         {
             await _client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
-            // On NotFound, stop waiting for a NodePool's registry settings: the node has no pool. Forbidden does not prove that.
+            // On NotFound, stop waiting for a NodePool's registry settings: a node without an object has no pool. After Forbidden, it may
+            // have one.
             if (e.IsNotFound)
                 UpdatePoolRegistries(_poolRegistries);
         }
@@ -225,7 +226,8 @@ internal sealed class WorkerAgentApi : IAgentApi
         _renderedFor = _capabilities();
         var last = Staged(_memory.State.Desired) ?? (_memory.State.Desired is null ? null : _latest) ?? Staged(_memory.State.LastGood);
 
-        // Don't render the worker's files yet: a rebuilt state lacks the pool's settings until a status patch is answered.
+        // Don't render the worker's files yet if the agent's state was rebuilt: it lacks the pool's settings until a status patch is
+        // answered.
         if (last is not null && (!IsProven(controlPlane) || (_memory.State.IsRebuilt == true && Assigned is null)))
             return;
 

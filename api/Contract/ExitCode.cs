@@ -18,6 +18,6 @@ public enum ExitCode
     /// <summary>The cluster or a node did not answer.</summary>
     Unreachable = 4,
 
-    /// <summary>A restore wrote every object, but one differs from the backup without an explanation, or lacks its pods.</summary>
+    /// <summary>A restore wrote every object, but an object differs unexpectedly from the backup, or its pods were not created.</summary>
     Differs = 5,
 }

@@ -4,8 +4,8 @@ using System.Diagnostics;
 namespace Cpctl.Api.Contract;
 
 /// <summary>
-/// Finds and starts other programs. A bare name is looked up in PATH only, as by Go's exec.LookPath; .NET would first try the folder of
-/// this executable and the current directory, where anybody may have left a file of that name.
+/// Finds and starts other programs. Like Go's exec.LookPath, it looks up a bare name only in PATH. .NET would first try this executable's
+/// directory and the current directory, where anybody could have put a file with that name.
 /// </summary>
 public static class ExternalPrograms
 {

@@ -1,8 +1,8 @@
 namespace Cpctl.Api.Contract;
 
 /// <summary>
-/// The fixed flow-control window for cpctl's HTTP/2 clients (Go also uses a fixed one). Cpctl.Cli.csproj turns off .NET's dynamic sizing,
-/// which pings each receiving connection every two seconds. A client that does not set this window therefore gets only 64 KiB.
+/// The fixed flow-control window that cpctl's HTTP/2 clients must set; without it they get only 64 KiB. Cpctl.Cli.csproj turns off .NET's
+/// dynamic window sizing, because that pings each receiving connection every two seconds. Go also uses a fixed window.
 /// </summary>
 public static class Http2Window
 {

@@ -7,8 +7,8 @@ public sealed record BootstrapArguments(string? Config, string? NodeName, string
     public string? Image { get; init; }
 
     /// <summary>
-    /// Whether only the preflight checks run, without an installation. The checks then report a missing cpctl image; it does not throw.
-    /// The user also need not repeat the file arguments of an unfinished installation.
+    /// Whether to run only the preflight checks, without installing. A missing cpctl image is then a finding instead of an exception, and
+    /// the user need not repeat the file arguments of an unfinished installation.
     /// </summary>
     public bool ChecksOnly { get; init; }
 

@@ -111,7 +111,7 @@ public sealed class BootstrapRequestResolver(IHost host, ICri cri, NodePaths pat
         var version = await KubeletVersion.ReadAsync(host, cancellationToken);
         var standard = new ControlPlane { Metadata = { Name = ControlPlane.OnlyName }, Spec = { Version = version ?? "" } };
 
-        // Skip validation if no kubelet is installed to tell the Kubernetes version. Preflight reports that and stops the installation.
+        // Skip validation if there is no kubelet to read the Kubernetes version from. Preflight reports that and stops the installation.
         return version is null ? standard : ConfigFile.RequireRunnable(standard, "the standard configuration");
     }
 

@@ -69,7 +69,7 @@ public sealed class BootstrapSequence(NodeServices services, ICri cri)
         if (request.IsResumed)
             return;
 
-        // Look for another cluster at the API endpoint, unless it is a virtual IP that no machine holds: connecting takes seconds to fail.
+        // Look for another cluster at the API endpoint. Skip that for an unclaimed virtual IP, where connecting takes seconds to fail.
         var spec = request.Record.ControlPlane.Spec;
         var taken = BootstrapVirtualIPHolder.RefuseTakenAsync(request.Record, services.Time, cancellationToken);
         await taken.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -42,7 +42,7 @@ public static class ConfigFile
     public static async Task<ControlPlane> ReadForeignClusterAsync(string file, CancellationToken cancellationToken) =>
         (await ReadAsync(file, spec => [.. RunProblems(spec), .. ForeignClusterProblems(spec)], cancellationToken)).ControlPlane;
 
-    /// <summary>Like <see cref="ReadForeignClusterAsync"/>, for a spec that is in no file.</summary>
+    /// <summary>Like <see cref="ReadForeignClusterAsync"/>, but validates an in-memory spec instead of a file.</summary>
     /// <param name="source">Names the spec in the error.</param>
     /// <exception cref="CpctlException">Exit code 2: the spec is invalid.</exception>
     public static ControlPlane ForeignCluster(JsonObject spec, string source) =>
@@ -129,7 +129,7 @@ public static class ConfigFile
 
     /// <summary>
     /// Rejects extraFilesFrom in the configuration for a cluster imported from another tool. That field names Secrets and ConfigMaps, which
-    /// no API serves yet when the first components start.
+    /// can't be read when the first components start, because no API server runs yet.
     /// </summary>
     internal static IReadOnlyList<ConfigProblem> ForeignClusterProblems(ControlPlaneSpec spec) =>
         [

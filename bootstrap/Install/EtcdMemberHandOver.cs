@@ -4,8 +4,8 @@ using Cpctl.NodeLocal.Host;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>
-/// Tracks whether a new cluster has moved from bootstrap's temporary etcd to the node's permanent member. A file with the temporary etcd's
-/// URL is written before that etcd starts. It is the first thing removed after the temporary member has left.
+/// Tracks whether a new cluster has moved from bootstrap's temporary etcd to the node's permanent member. The marker is a file with the
+/// temporary etcd's URL: it is written before that etcd starts, and deleted as the first cleanup step after that member has left.
 /// </summary>
 internal static class EtcdMemberHandOver
 {

@@ -46,7 +46,7 @@ public sealed class FirstNodeFiles
     public Revision Revision { get; }
 
     /// <param name="restored">Set for a restored cluster, whose revision numbers continue from the backup's.</param>
-    /// <param name="sourced">Files from Secrets and ConfigMaps, which no API serves yet.</param>
+    /// <param name="sourced">The components' extra files from Secrets and ConfigMaps, passed in because no API server runs yet.</param>
     /// <param name="keys">The keys held by a KMS, which API servers reach through its plugin; null when there are none.</param>
     public static FirstNodeFiles Of(
         ControlPlaneSpec spec,

@@ -176,7 +176,7 @@ internal sealed class InitialClusterObjects(Installation installation, ApiStartu
 
     /// <summary>
     /// Creates a cpctl custom resource unless it exists. It uses server-side apply, because the API server delays a create request by two
-    /// seconds while the CRD is new. That delay lets other API servers catch up, and a new cluster has none.
+    /// seconds while the CRD is new. That delay is meant for other API servers to catch up, but a new cluster has only one.
     /// </summary>
     private Task<bool> EnsureOwnAsync<T>(ResourceType<T> type, T own, CancellationToken cancellationToken)
         where T : class, IKubeObject =>

@@ -43,7 +43,7 @@ public sealed class Installation(SavedBootstrapSettings record, Journal journal,
     /// <summary>Credentials for registries that the user gave; null when there are none.</summary>
     public DockerConfigCredentials? RegistryCredentials { get; init; }
 
-    /// <summary>The extra files of components from Secrets and ConfigMaps, kept in memory because no API serves those yet.</summary>
+    /// <summary>The components' extra files from Secrets and ConfigMaps, kept in memory because no API server runs yet.</summary>
     public IReadOnlyList<RevisionFile> SourcedFiles { get; init; } = [];
 
     public ControlPlaneSpec Spec => Record.ControlPlane.Spec;

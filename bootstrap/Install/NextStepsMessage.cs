@@ -59,7 +59,7 @@ public static class NextStepsMessage
             .SelectMany(file => ManifestParser.Read(file.Key, file.Value))
             .ToList();
 
-        // Report missing add-ons only if all of spec.manifests is known: a ConfigMap that is created later could contain any add-on.
+        // Report missing add-ons only if bootstrap has every ConfigMap of spec.manifests: one that is created later could hold any add-on.
         var isKnown = !isRestored && spec.Manifests.Count <= manifests.Count;
         var isConfigured = CniConfiguration.Files(paths).Any();
         if (isKnown && spec.PodNetwork is null && !isConfigured && !objects.Exists(MayBeNetworkPlugin))

@@ -3,10 +3,10 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>A restored cluster's origin: its backup, its last revision number and its epoch (a count of restores).</summary>
+/// <summary>A restored cluster's origin: its backup, its last static pod revision number and its epoch.</summary>
 /// <param name="Backup">A description that identifies the backup uniquely.</param>
-/// <param name="LastRevision">The highest revision number in the backup, or in the cluster that is taken over.</param>
-/// <param name="Epoch">The restored cluster's epoch: one more than the highest that is known.</param>
+/// <param name="LastRevision">The highest revision number in the backup, or in the running cluster that the restore replaces.</param>
+/// <param name="Epoch">The new count of bootstraps, restores and recoveries: one more than the highest that is known.</param>
 public sealed record RestoreOrigin(string Backup, long LastRevision, long Epoch)
 {
     /// <summary>The running cluster that the restored one replaces; null when there is none.</summary>
@@ -15,7 +15,7 @@ public sealed record RestoreOrigin(string Backup, long LastRevision, long Epoch)
     /// <summary>The highest etcd revision that the cluster is known to have reached; 0 if an older cpctl saved this record.</summary>
     public long HighestEtcdRevision { get; init; }
 
-    /// <summary>What --patch changes in the backup's spec, as a JSON merge patch; null without one.</summary>
+    /// <summary>The changes that --patch makes to the backup's spec, as a JSON merge patch; null without --patch.</summary>
     public string? Patch { get; init; }
 
     /// <summary>

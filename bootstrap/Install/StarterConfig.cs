@@ -6,7 +6,7 @@ using Cpctl.Etcd.Versions;
 
 namespace Cpctl.Bootstrap.Install;
 
-/// <summary>Generates, without I/O, the file of <c>cpctl config init</c>. That file enables features that are off by default.</summary>
+/// <summary>Generates the config file for <c>cpctl config init</c>, which enables features that are off by default. No I/O.</summary>
 /// <param name="Version">The version of Kubernetes; null until it is known.</param>
 /// <param name="Recipients">The public keys to which backups are encrypted.</param>
 public sealed record StarterConfig(string? Version, IReadOnlyList<string> Recipients)
@@ -55,7 +55,7 @@ public sealed record StarterConfig(string? Version, IReadOnlyList<string> Recipi
     /// <summary>The spec of the Hosts object, which lists the machines for <c>cpctl apply</c>; null for an install by hand.</summary>
     public JsonObject? Hosts { get; init; }
 
-    /// <summary>Whether the user has given an address that leads to all control-plane nodes.</summary>
+    /// <summary>Whether the user has given a shared API endpoint for all control-plane nodes: a load balancer or a virtual IP.</summary>
     public bool HasEndpoint =>
         (Endpoint ?? VirtualAddress) is not null || (Patch?.Fields["controlPlaneEndpoint"] ?? Patch?.Fields["virtualIP"]) is not null;
 

@@ -52,7 +52,7 @@ internal static class TemporaryEtcd
             $"--initial-cluster={MembershipRequests.BootstrapName}={peer}",
             "--initial-cluster-state=new",
             $"--initial-cluster-token={InitialClusterToken.Create()}",
-            // Disable this check, or etcd would refuse to remove the temporary member during its first five seconds with the permanent one.
+            // Disable this check, or etcd would refuse to remove the temporary member until five seconds after the permanent one connects.
             "--strict-reconfig-check=false",
             "--client-cert-auth=true",
             $"--trusted-ca-file={pki}/ca.crt",

@@ -27,7 +27,7 @@ public sealed record JoinInput(string Host, int Port, BootstrapToken Token, Auth
     /// <summary>Whether the machine is already a running kubeadm worker of this cluster, whose pods must keep running.</summary>
     public bool IsAdoption { get; init; }
 
-    /// <summary>The settings of an adopted worker's pool, which its kubelet needs from its first start; null for none.</summary>
+    /// <summary>The kubelet settings of an adopted worker's NodePool, needed from the kubelet's first start; null for none.</summary>
     public string? PoolKubelet { get; init; }
 
     public Uri Url => new($"https://{Endpoint}");

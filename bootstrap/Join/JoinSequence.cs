@@ -26,7 +26,7 @@ public sealed class JoinSequence(JoinContext joining)
         }
         catch (CpctlException e) when (e.Code == ExitCode.BadInput && !JoinJournal.IsUnfinished(joining.Paths))
         {
-            // Delete the keys of a rejected node. After other errors they stay, because the join token may now work only with them.
+            // Delete a rejected node's keys. After other errors, keep them: the cluster may already have bound the join token to them.
             joining.Staging.RemoveTraces();
             throw;
         }

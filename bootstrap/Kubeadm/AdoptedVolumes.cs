@@ -22,7 +22,7 @@ internal sealed class AdoptedVolumes(ComponentPod pod)
         if (pod.MountOf(file) is not { } mount)
             return null;
 
-        // A PKI volume need not be kept: cpctl mounts the whole PKI directory if a flag names a file in it, except for etcd.
+        // Don't keep a PKI volume: cpctl mounts the whole PKI directory into any pod, except etcd's, whose flags name a file in it.
         if (IsPki(mount))
             return pod.Component == ComponentNames.Etcd ? null : file;
 
@@ -48,7 +48,7 @@ internal sealed class AdoptedVolumes(ComponentPod pod)
             yield return TranslatedKubeadmSetting.Of($"the volumes of {pod.Component}", volumes, field, "extraVolumes");
     }
 
-    /// <summary>Whether a volume already shows the files of one inside it. A spec can't have both, because they overlap.</summary>
+    /// <summary>Whether the outer volume already exposes the inner volume's files. A spec can't have both, because they overlap.</summary>
     private static bool Shows(ExtraVolume outer, ExtraVolume inner) =>
         MountPath(inner).StartsWith($"{MountPath(outer)}/", StringComparison.Ordinal)
         && inner.HostPath == outer.HostPath + MountPath(inner)[MountPath(outer).Length..]

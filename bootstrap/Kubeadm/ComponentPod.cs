@@ -25,7 +25,7 @@ public sealed record ComponentPod
 
     public bool IsReady { get; init; }
 
-    /// <summary>Whether the component is a service, which sees the host's files without volumes.</summary>
+    /// <summary>Whether the component runs as a systemd service instead of a pod, and so sees the host's files without volumes.</summary>
     public bool IsOnHost { get; init; }
 
     public string Image { get; init; } = "";

@@ -10,13 +10,13 @@ namespace Cpctl.Bootstrap.Kubeadm;
 
 /// <summary>An etcd member that runs as a systemd service on a control-plane node, as Kubespray and KubeKey install it.</summary>
 /// <param name="Unit">The unit's full name, such as etcd.service.</param>
-/// <param name="Version">The program's version, such as 3.5.21; empty if the program does not tell it.</param>
+/// <param name="Version">The etcd binary's version, such as 3.5.21; empty if it can't be determined.</param>
 /// <param name="User">The user that the unit runs as.</param>
 public sealed record EtcdService(string Unit, string Version, string User)
 {
     private const string Prefix = "ETCD_";
 
-    /// <summary>Flags that say nothing about a static pod: cpctl issues its certificates, and Kubernetes needs no v2 API.</summary>
+    /// <summary>The service's flags that a static pod omits: cpctl issues the certificates, and Kubernetes needs no v2 API.</summary>
     private static readonly string[] OfService =
     [
         "cert-file",
@@ -35,7 +35,10 @@ public sealed record EtcdService(string Unit, string Version, string User)
     /// <summary>The certificate that the unit's environment names for etcdctl; null for none.</summary>
     internal string? EtcdctlCertificate { get; private init; }
 
-    /// <summary>A service has no image. Makes a derived spec prefer one on the node whose tag is the plain version.</summary>
+    /// <summary>
+    /// If etcd runs as a service, and so has no image, makes the spec use the image etcd:X.Y.Z (without the usual "-0" suffix) if the node
+    /// already has that image.
+    /// </summary>
     public static async Task<JsonObject> WithLoadedImageAsync(
         KubeadmNode node,
         JsonObject fields,
@@ -55,12 +58,12 @@ public sealed record EtcdService(string Unit, string Version, string User)
         }
         catch (CriException)
         {
-            // A backup must work without a container runtime.
+            // Leave the spec unchanged if the container runtime does not answer, because a backup must work without it.
             return fields;
         }
     }
 
-    /// <summary>The member as kubeadm would run it, with the image tag that Kubernetes' registry gives to its version.</summary>
+    /// <summary>Converts the etcd service to the static pod that kubeadm would run, with registry.k8s.io's tag format: VERSION-0.</summary>
     internal ComponentPod AsStaticPod(string repository) =>
         Pod with
         {
@@ -70,7 +73,7 @@ public sealed record EtcdService(string Unit, string Version, string User)
                 .ToLookup(flag => flag.Key, flag => flag.Last(), StringComparer.Ordinal),
         };
 
-    /// <summary>Finds the service on this machine, running or stopped, that serves one of the API server's URLs for etcd.</summary>
+    /// <summary>Finds this machine's etcd systemd service, running or stopped, that serves one of the API server's etcd URLs.</summary>
     internal static EtcdService? Find(NodePaths paths, IHost host, IReadOnlyList<string> servers)
     {
         var processes = host.FindProcesses("etcd");
@@ -103,7 +106,7 @@ public sealed record EtcdService(string Unit, string Version, string User)
         return null;
     }
 
-    /// <summary>Merges the sources as etcd does: flags win over variables, and a configuration file replaces both.</summary>
+    /// <summary>Computes etcd's effective flags: command-line flags override ETCD_* variables, and a config file replaces both.</summary>
     private static ILookup<string, string> Flags(
         NodePaths paths,
         IReadOnlyList<string> command,
@@ -125,7 +128,7 @@ public sealed record EtcdService(string Unit, string Version, string User)
         return flags.ToLookup(flag => flag.Key, flag => flag.Value, StringComparer.Ordinal);
     }
 
-    /// <summary>Translates etcd's configuration file, whose keys are the flags' names except in the two blocks for TLS.</summary>
+    /// <summary>Converts etcd's configuration file to flags. Its keys are the flags' names, except in its two TLS sections.</summary>
     private static Dictionary<string, string> Configured(string text)
     {
         var flags = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -135,7 +138,7 @@ public sealed record EtcdService(string Unit, string Version, string User)
         }
         catch (YamlFormatException)
         {
-            // etcd can't start with this file, so it has no flags.
+            // Treat a malformed configuration file as setting no flags; etcd can't start with it either.
         }
 
         return flags;
@@ -154,7 +157,7 @@ public sealed record EtcdService(string Unit, string Version, string User)
         }
     }
 
-    /// <summary>Whether the member answers at a URL. Another etcd on the machine, such as one for Events, has another port.</summary>
+    /// <summary>Whether this etcd member serves the URL. The port tells it apart from a second etcd here, such as one for Events.</summary>
     private static bool Serves(ComponentPod pod, string server, IHost host) =>
         Uri.TryCreate(server, UriKind.Absolute, out var url)
         && $"{pod.Flag("advertise-client-urls")},{pod.Flag("listen-client-urls")}"
@@ -169,7 +172,7 @@ public sealed record EtcdService(string Unit, string Version, string User)
                 )
             );
 
-    /// <summary>Asks the program, unless it is a script: Kubespray's script for Docker would start a second container.</summary>
+    /// <summary>Runs <c>etcd --version</c>, unless etcd is a script: Kubespray's Docker wrapper would start a second container.</summary>
     private static string VersionOf(NodePaths paths, IHost host, string program)
     {
         if (StaticPodManifestFile.IsConfiguration(paths.At(program)))

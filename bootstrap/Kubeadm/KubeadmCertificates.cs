@@ -24,7 +24,7 @@ public static class KubeadmCertificates
             Kubelet(node.Paths.KubeletKubeconfig, cluster),
         ];
 
-        // An etcd that kubeadm does not run has only the files that flags name, and may serve without TLS.
+        // If etcd is not a kubeadm static pod, list only the certificates that flags name: such an etcd may serve without TLS.
         var hasPod = node is { HasExternalEtcd: false, EtcdService: null };
         if (!hasPod && server?.Flag("etcd-cafile") is null)
             files.RemoveAll(file => file.Name is "etcd-ca" or "apiserver-etcd-client" && !File.Exists(file.Path));

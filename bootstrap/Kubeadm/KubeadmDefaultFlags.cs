@@ -36,7 +36,7 @@ public static class KubeadmDefaultFlags
         service-account-private-key-file=/sa.key use-service-account-credentials=true
         """;
 
-    /// <summary>The flags that installers add, and that say what the component or cpctl does anyway.</summary>
+    /// <summary>Flags that other installers add and that can be dropped, because the component or cpctl behaves that way anyway.</summary>
     private const string Harmless = """
         anonymous-auth=true apiserver-count authorization-mode=RBAC,Node endpoint-reconciler-type=lease insecure-bind-address
         service-account-lookup=true auto-tls=false enable-v2=false force-new-cluster=false initial-cluster-token peer-auto-tls=false
@@ -53,7 +53,7 @@ public static class KubeadmDefaultFlags
 
     public static bool Has(string component, string flag, string value) => Matches(ByComponent[component], flag, value);
 
-    /// <summary>Whether a spec needs no setting for a flag. An API server listens on all addresses with either wildcard.</summary>
+    /// <summary>Whether a flag can be left out of the spec. For the API server's --bind-address, 0.0.0.0 and :: are equivalent.</summary>
     internal static bool IsHarmless(string component, string flag, string value) =>
         Has(component, flag, value)
         || Matches(Words(Harmless), flag, value)

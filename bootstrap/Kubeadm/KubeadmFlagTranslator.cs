@@ -173,8 +173,8 @@ internal sealed class KubeadmFlagTranslator(KubeadmNode node, ComponentPod pod, 
     }
 
     /// <summary>
-    /// Keeps the identity providers. cpctl writes the block for anonymous requests itself, so that block is a loss only if it forbids them
-    /// altogether or lets them reach a path that cpctl does not.
+    /// Translates an AuthenticationConfiguration, keeping its JWT authenticators. cpctl writes the <c>anonymous</c> section itself, and
+    /// reports the original as lost only if it forbids anonymous requests or allows paths other than the health endpoints.
     /// </summary>
     private TranslatedKubeadmSetting[] Authentication(string source, JsonObject configuration)
     {
@@ -189,7 +189,7 @@ internal sealed class KubeadmFlagTranslator(KubeadmNode node, ComponentPod pod, 
             : lost;
     }
 
-    /// <summary>Translates each block of the scheduler's file by itself, so that one that cpctl refuses does not drop the others.</summary>
+    /// <summary>Translates each top-level scheduler config field separately, so that cpctl can reject one and keep the others.</summary>
     private TranslatedKubeadmSetting[] Scheduling(string source, JsonObject configuration)
     {
         (configuration["clientConnection"] as JsonObject)?.Remove("kubeconfig");

@@ -25,8 +25,8 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
     public EtcdService? EtcdService { get; init; }
 
     /// <summary>
-    /// The files of etcd's CA. The key, which may be absent, is ca.key beside ca.crt, or ca-key.pem beside ca.pem. The API server may
-    /// have only a copy of the certificate, so the member's own file is tried too.
+    /// The paths of etcd's CA certificate and key. The key, which may be absent, is ca.key beside ca.crt, or ca-key.pem beside ca.pem. It
+    /// is also looked for beside the etcd member's CA file, because the API server's CA file may be a copy without the key.
     /// </summary>
     public (string Certificate, string Key) EtcdAuthority
     {
@@ -68,7 +68,7 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
     public string PkiDirectory => Path.GetDirectoryName(FileOf(ApiServer, "service-account-signing-key-file", "sa.key"))!;
 
     /// <summary>Reads the cluster's CAs and service-account keys.</summary>
-    /// <param name="keepsEtcd">Whether the running members must trust the result. If not, a new etcd CA may replace a keyless one.</param>
+    /// <param name="keepsEtcd">Whether the running etcd members stay. If false, an etcd CA whose key is missing may be replaced.</param>
     public ImportedClusterKeys ReadKeys(bool keepsEtcd, TimeProvider time) =>
         keepsEtcd || File.Exists(EtcdAuthority.Key) || (EtcdService is null && !HasExternalEtcd)
             ? KubeadmPkiReader.Read(PkiDirectory, EtcdAuthority, time.GetUtcNow())
@@ -82,7 +82,7 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
     public bool HasExternalEtcd =>
         Etcd is null && !EtcdServers.Any(server => Uri.TryCreate(server, UriKind.Absolute, out var url) && url.IsLoopback);
 
-    /// <summary>The API server's credentials for etcd. While its manifest is moved away, those of an etcd service stand in.</summary>
+    /// <summary>The API server's credentials for etcd; if its manifest is absent, the credentials of the etcd systemd service.</summary>
     public EtcdCredentialFiles EtcdClient =>
         new(
             ClientFile("etcd-cafile", "trusted-ca-file", "etcd/ca.crt"),
@@ -101,7 +101,7 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
     /// <returns>Null if not run as root, if cpctl manages the node, or if it has no control-plane pod and no apiserver.crt.</returns>
     public static KubeadmNode? TryRead(NodePaths paths, IHost host)
     {
-        // Skip a node that cpctl manages. Both of its marker files are checked, because the node may have lost one.
+        // Skip a node that cpctl manages. Check both its identity file and its file of CA keys, because the node may have lost one.
         if (!host.IsRoot || File.Exists(paths.NodeIdentityFile) || File.Exists(paths.SignersFile))
             return null;
 

@@ -6,9 +6,9 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Bootstrap.Kubeadm;
 
 /// <summary>
-/// The kubelet's flags that set a field of its configuration (AddKubeletConfigFlags in the kubelet's options). An entry is the field's
-/// path, preceded by "flag=" unless the flag is the same name with dashes. --image-service-endpoint stays a flag, because kubelets before
-/// 1.27 lack its field, and because it names a program that a restored machine lacks.
+/// Maps kubelet flags to KubeletConfiguration fields (see AddKubeletConfigFlags in the kubelet's options). Each table entry is
+/// "flag=field.path", or only the field if the flag is its name with dashes. --image-service-endpoint is not mapped, because kubelets
+/// before 1.27 lack its field, and because it points to a service that a restored machine lacks.
 /// </summary>
 public static class KubeletFlagFields
 {
@@ -54,7 +54,7 @@ public static class KubeletFlagFields
 
     public static bool Has(string flag) => Fields.ContainsKey(Key(flag));
 
-    /// <summary>Returns the configuration with the flags' values. A flag replaces its field, except that feature gates add up.</summary>
+    /// <summary>Applies kubelet flags to the configuration. A flag overrides its field, except that feature gates are merged.</summary>
     public static JsonObject Apply(JsonObject configuration, ILookup<string, string> flags)
     {
         foreach (var flag in flags.Where(flag => Has(flag.Key)))

@@ -37,7 +37,7 @@ public static class KubeletSettings
         "pod-infra-container-image",
     ];
 
-    /// <summary>The fields and flags that installers spell out although they are the kubelet's defaults.</summary>
+    /// <summary>Fields and flags with the kubelet's default values. Some installers set them explicitly; the spec omits them.</summary>
     private static readonly string[] Defaults =
     [
         "address=0.0.0.0",
@@ -48,16 +48,17 @@ public static class KubeletSettings
         "root-dir=/var/lib/kubelet",
     ];
 
-    /// <summary>Whether a field's value describes one machine, so that no other node may get it.</summary>
+    /// <summary>Whether a kubelet field is specific to one machine, such as providerID, and so must not be copied to other nodes.</summary>
     public static bool IsOfOneNode(string field, JsonNode? value) =>
         field is "providerID" or "podCIDR" or "registerWithTaints" || (field is "address" && value?.ToString() is not ("0.0.0.0" or "::"));
 
-    /// <summary>Returns a kubelet's configuration as cpctl keeps it.</summary>
+    /// <summary>Adapts a kubelet configuration for cpctl: serves /healthz on loopback, and drops "uninitialized" taints.</summary>
     public static JsonObject? AsKept(JsonObject? fields)
     {
         var kept = WithLocalHealth(fields)?.DeepClone().AsObject();
 
-        // Nobody would remove Cluster API's taint from a Node that registers again. The kubelet adds the cloud provider's by itself.
+        // Drop both "uninitialized" taints: nothing would remove Cluster API's from a Node that registers again, and the kubelet adds the
+        // cloud provider's by itself.
         if (kept?["registerWithTaints"] is JsonArray taints && taints.RemoveAll(IsUninitialized) > 0 && taints.Count == 0)
             kept.Remove("registerWithTaints");
         return kept;
@@ -67,15 +68,15 @@ public static class KubeletSettings
     }
 
     /// <summary>
-    /// Returns a configuration whose health endpoint answers at 127.0.0.1, where the agent asks. A kubelet has one address for it, so the
-    /// wildcard replaces an address of the node.
+    /// Makes the kubelet's health endpoint reachable at 127.0.0.1, where the agent probes it. healthzBindAddress takes only one address, so
+    /// a node address is replaced with 0.0.0.0, which serves both.
     /// </summary>
     private static JsonObject? WithLocalHealth(JsonObject? fields) =>
         IPAddress.TryParse(fields?["healthzBindAddress"]?.ToString(), out var address) && !address.Equals(IPAddress.IPv6Any)
             ? SpecPatch.Merge(fields, new JsonObject { ["healthzBindAddress"] = IPAddress.IsLoopback(address) ? "127.0.0.1" : "0.0.0.0" })
             : fields;
 
-    /// <summary>Returns all settings with which this node's kubelet would run as it does now, under the field kubelet.</summary>
+    /// <summary>Returns a spec whose kubelet field has all the settings that keep this node's kubelet running as it does now.</summary>
     /// <param name="cluster">The cluster's spec, against whose version and network the settings are validated.</param>
     public static SpecFromKubeadmNode InPlace(KubeadmNode node, JsonObject cluster) =>
         SpecFromKubeadmNode.Accepted(
@@ -83,7 +84,7 @@ public static class KubeletSettings
             [.. Of(node, inPlace: true), .. OfOneNode(node).Select(field => Field(field.Key, field.Value!.DeepClone()))]
         );
 
-    /// <summary>Translates the settings that other nodes may share.</summary>
+    /// <summary>Translates the kubelet settings that are not specific to this node.</summary>
     /// <param name="inPlace">Whether the kubelet stays on its machine and keeps its pods.</param>
     internal static IEnumerable<TranslatedKubeadmSetting> Of(KubeadmNode node, bool inPlace) =>
         AsKept(node.Kubelet?.Configuration) is not { } fields
@@ -116,7 +117,7 @@ public static class KubeletSettings
                 let source = $"--{flag.Key} of the kubelet"
                 where !StandardFlags.Contains(flag.Key, StringComparer.Ordinal) && !KubeletFlagFields.Has(flag.Key)
                 where !Defaults.Contains($"{flag.Key}={flag.Last()}", StringComparer.Ordinal)
-                // A registered Node keeps its labels without the flag.
+                // Drop --node-labels if the kubelet stays on its machine: its Node is already registered, and keeps the labels.
                 where !inPlace || flag.Key != "node-labels"
                 select inPlace
                     ? TranslatedKubeadmSetting.Of(source, flag.Last(), "kubelet", "extraArgs", flag.Key)

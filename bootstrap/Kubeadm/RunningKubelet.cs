@@ -7,10 +7,9 @@ using Cpctl.NodeLocal.Kubelets;
 
 namespace Cpctl.Bootstrap.Kubeadm;
 
-/// <summary>The settings with which this machine's kubelet runs, wherever its installer keeps them.</summary>
-/// <param name="Configuration">
-/// The file of --config, merged with those of --config-dir and with the flags that are fields; null if a file can't be read.
-/// </param>
+/// <summary>The effective settings of this machine's kubelet, wherever its installer stores them.</summary>
+/// <param name="Configuration">The --config file, merged with the --config-dir files and with the flags that set configuration fields; null
+/// if a file can't be read.</param>
 /// <param name="ConfigFiles">The files that make up the configuration, in the order in which the kubelet reads them.</param>
 public sealed record RunningKubelet(ILookup<string, string> Flags, JsonObject? Configuration, IReadOnlyList<string> ConfigFiles)
 {
@@ -19,12 +18,12 @@ public sealed record RunningKubelet(ILookup<string, string> Flags, JsonObject? C
         {"authentication": {"anonymous": {"enabled": true}}, "authorization": {"mode": "AlwaysAllow"}, "readOnlyPort": 10255}
         """;
 
-    /// <summary>The kubelet's default thresholds. The kubelet fills them in before it merges the files of --config-dir.</summary>
+    /// <summary>The kubelet's default evictionHard thresholds, which it fills in before it merges the files of --config-dir.</summary>
     private const string Thresholds = """
         {"memory.available": "100Mi", "nodefs.available": "10%", "nodefs.inodesFree": "5%", "imagefs.available": "15%"}
         """;
 
-    /// <summary>Reads the command line of the kubelet's process, or else of its unit, or else from kubeadm's files.</summary>
+    /// <summary>Reads the kubelet's settings. Its flags come from its process, or else its systemd unit, or else kubeadm's files.</summary>
     /// <returns>Null if the machine has none of these.</returns>
     public static RunningKubelet? TryRead(NodePaths paths, IHost host)
     {

@@ -65,7 +65,7 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
         var (spec, known) = (basis, ConfigFile.ForeignClusterProblems(basis));
         List<TranslatedKubeadmSetting> open = [.. settings.Where(setting => setting.Fields is not null)];
 
-        // Retry rejected settings until none is added: one may be valid only with a later one, like etcd's heartbeat and election timeout.
+        // Retry rejected settings until no more are accepted: some are valid only together, like etcd's heartbeat and election timeout.
         while (open.RemoveAll(TryAdd) > 0) { }
 
         return new(
@@ -163,7 +163,7 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
         var own = node.ApiUrl?.IdnHost;
         var isShared = endpoint is { IsLoopback: false } && (inPlace || endpoint.IdnHost != own);
 
-        // In place, an endpoint on localhost is no loss: the port answers there as before, and the workers keep their proxies.
+        // If the nodes stay in place, don't report a localhost endpoint as lost: it still answers, and workers keep their local proxies.
         if (isShared)
         {
             yield return TranslatedKubeadmSetting.Of("the endpoint", $"{endpoint!.Host}:{endpoint.Port}", "controlPlaneEndpoint");
@@ -177,7 +177,8 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
             );
         }
 
-        // Installers that add localhost also list every node in every certificate, so the other nodes need this node's names.
+        // If the certificate lists localhost, keep this node's name and address in certSANs: such installers put every node into every
+        // certificate, so the other nodes need them too.
         string?[] listed = inPlace && names.Contains("localhost", StringComparer.Ordinal) ? [node.Name, own] : [];
 
         // Unless the endpoint is carried over, keep the old node's address in certSANs: users may route that address to the new machine.
@@ -204,7 +205,7 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
         if (manager.Flag("cluster-name") is { } cluster)
             yield return TranslatedKubeadmSetting.Of("the cluster's name", cluster, "clusterName");
 
-        // Without a podSubnet, kubeadm leaves the addresses of pods to the network plugin.
+        // Keep node CIDR allocation off if the flag is absent: without a podSubnet, kubeadm leaves pod addresses to the network plugin.
         if (manager.Flag("allocate-node-cidrs") is null)
         {
             yield return TranslatedKubeadmSetting.Of(

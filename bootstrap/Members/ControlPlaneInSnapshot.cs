@@ -32,7 +32,10 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
     /// </summary>
     public ControlPlaneSpec WrittenSpec { get; init; } = ControlPlane.Spec;
 
-    /// <summary>Whether a rehearsal held an edit of spec.version. Both specs then have the version that ran.</summary>
+    /// <summary>
+    /// Whether a new spec.version was still blocked by its rehearsal (a test on copied data). If so, ControlPlane.Spec and WrittenSpec both
+    /// have the old version, which the nodes ran.
+    /// </summary>
     public bool WasHeld { get; init; }
 
     /// <summary>The number of current etcd keys in the snapshot, and the total size of their keys and values.</summary>
@@ -55,7 +58,7 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
     public static ControlPlaneInSnapshot Read(IByteSource snapshot, CancellationToken cancellationToken) =>
         Read(snapshot, null, cancellationToken);
 
-    /// <param name="also">Receives each key too, which saves a second pass over the snapshot.</param>
+    /// <param name="also">An extra visitor for each etcd key, so that the caller needs no second pass over the snapshot.</param>
     public static ControlPlaneInSnapshot Read(IByteSource snapshot, KeyVisitor? also, CancellationToken cancellationToken)
     {
         var seen = new Seen();
@@ -74,7 +77,10 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
         return seen.ToFacts();
     }
 
-    /// <summary>Reopens a trial whose commit had not reached every node, as in the backup for which a commit waits.</summary>
+    /// <summary>
+    /// Sets a trial (a reversible minor upgrade) back to Running if its commit, which makes the upgrade final, had not reached every node.
+    /// The backup that cpctl takes just before rolling out a commit is in this state.
+    /// </summary>
     private static ControlPlane BeforeCommit(ControlPlane stored) =>
         stored.Status is { Upgrade: { Trial: { Phase: TrialPhases.Committing } trial } upgrade } status && status.Version == trial.From
             ? stored with
@@ -83,7 +89,10 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
             }
             : stored;
 
-    /// <summary>Takes back an edit of spec.version that a rehearsal held, so that no node has run it; null if there is none.</summary>
+    /// <summary>
+    /// Reverts a new spec.version that no node has run, because it was still blocked by its rehearsal (a test on copied data). Returns null
+    /// if there is no such change.
+    /// </summary>
     private static ControlPlane? BeforeHeldEdit(ControlPlane stored)
     {
         var spec = stored.Spec;

@@ -5,8 +5,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Bootstrap.NodeImages;
 
 /// <summary>
-/// The packages and the kubelet that an archive of images carries for hosts without package sources. They are in its folder host/, which
-/// containerd ignores.
+/// The OS packages and the kubelet binary that an image archive can include for hosts without package repositories. They are in the
+/// archive's host/ directory, which containerd ignores.
 /// </summary>
 public static class AirGapHostPackages
 {

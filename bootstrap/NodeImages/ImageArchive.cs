@@ -72,7 +72,7 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
         var images = ImagesIn(file);
         await CtrAsync(["images", "import", file], $"{file} can't be loaded", cancellationToken);
 
-        // Also name each image by digest, as a pull does and an import does not, because pods may refer to the digest. Skip a tag that has
+        // Also tag each image with its digest, because pods may refer to it; a pull does this, but an import does not. Skip a tag that has
         // several digests in the archive, because containerd keeps only one of those images.
         foreach (var named in images.GroupBy(image => image.Name, StringComparer.Ordinal))
         {
@@ -86,7 +86,7 @@ public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
         return [.. images.Select(image => image.Name)];
     }
 
-    /// <exception cref="CpctlException">Bad input (2): the file can't be read, or is no archive of images that have names.</exception>
+    /// <exception cref="CpctlException">Bad input (2): the file can't be read, or is not an archive of named images.</exception>
     public static IReadOnlyList<(string Name, string? Digest)> ImagesIn(string file)
     {
         try

@@ -7,8 +7,8 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Bootstrap.NodeImages;
 
 /// <summary>
-/// Reads a running cluster's ControlPlane, so that its images can be listed. If the spec leaves open whether cpctl manages kube-proxy, the
-/// result fills that in according to whether cpctl deployed the cluster's kube-proxy.
+/// Reads a running cluster's ControlPlane, so that its images can be listed. If spec.kubeProxy.enabled is unset, the result sets it
+/// according to whether cpctl deployed the cluster's kube-proxy.
 /// </summary>
 public static class LiveClusterConfig
 {

@@ -12,7 +12,7 @@ namespace Cpctl.Bootstrap.Nodes;
 /// </summary>
 public sealed class NewClusterDefaults(ICri cri)
 {
-    /// <summary>Whether it is an error that no image for the agent and the operator is found. When false, the image stays unset.</summary>
+    /// <summary>Whether to throw if no image for the agent and the operator is found. When false, the image stays unset.</summary>
     public bool RequiresImage { get; init; } = true;
 
     /// <summary>

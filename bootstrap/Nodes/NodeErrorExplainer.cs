@@ -12,7 +12,7 @@ namespace Cpctl.Bootstrap.Nodes;
 /// </summary>
 public static class NodeErrorExplainer
 {
-    /// <returns>The error for a person; null for any other exception.</returns>
+    /// <returns>The error to show to the user; null if the exception is of none of the known kinds.</returns>
     public static CpctlException? Explain(Exception exception) =>
         exception switch
         {

@@ -23,7 +23,7 @@ public sealed record PreflightInput
     /// </summary>
     public bool IsResumed { get; init; }
 
-    /// <summary>Whether the cluster is restored from a backup, which decides its minor version and address ranges.</summary>
+    /// <summary>Whether the cluster is being restored, in which case the backup determines its minor version and address ranges.</summary>
     public bool IsRestore { get; init; }
 
     /// <summary>The Kubernetes version to install, like v1.20.2; null in a join, where it is not known yet.</summary>
@@ -35,7 +35,7 @@ public sealed record PreflightInput
     /// <summary>The pods' ranges, separated by commas, that a firewall must allow; null if they are not known.</summary>
     public string? PodSubnet { get; init; }
 
-    /// <summary>Whether a firewall must allow the VXLAN of spec.podNetwork.</summary>
+    /// <summary>Whether a firewall must allow the VXLAN traffic of cpctl's pod network (spec.podNetwork).</summary>
     public bool HasVxlan { get; init; }
 
     /// <summary>Images the node is going to need, as far as known.</summary>

@@ -23,7 +23,7 @@ public sealed class PreflightRunner
     public static PreflightRunner OfAdoption(IHost host, ICri cri, TimeProvider time) =>
         new(new(host, cri, time), PreflightCatalog.All.Where(check => check.IsForAdoption));
 
-    /// <summary>Selects the checks of <c>cpctl doctor</c>: those that are quick, write nothing, and expect no empty machine.</summary>
+    /// <summary>Selects the checks of <c>cpctl doctor</c>: those that are quick, write nothing, and apply to an installed node.</summary>
     public static PreflightRunner OfRunningNode(IHost host, ICri cri, TimeProvider time) =>
         Standard(host, cri, time)
             .Only([

@@ -30,7 +30,7 @@ public sealed class HostRepair
     {
         var problems = IsCommandRunning() || File.Exists(_paths.LeftMarker) ? [] : await RepairAsync(cancellationToken);
 
-        // With systemd, write the report file: its modification time tells the agent that the unit that runs this repair works.
+        // With systemd, write the report file. The agent uses its modification time to tell that the repair unit still runs.
         if (_services.Host.HasSystemd && File.Exists(_paths.NodeIdentityFile))
         {
             AtomicFile.Write(_paths.RepairReportFile, string.Join('\n', problems), FileModes.Secret);

@@ -15,7 +15,7 @@ internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
         var identity = NodeIdentity.TryLoad(paths);
         var traces = CpctlNodeFiles.Of(paths).Any(Path.Exists);
 
-        // Don't query etcd on a worker, a node that has left, or a clone of another node, whose member and objects are the original's.
+        // Don't query etcd on a worker, a node that has left, or a clone of a node: the etcd member and objects belong to the original.
         if (identity is not { Role: NodeRole.ControlPlane } || LeftClusterMarker.Exists(paths) || File.Exists(paths.FirstMachineFile))
             return new ResetObservations(identity, traces, IsMember: false, 0, 0, null);
         try

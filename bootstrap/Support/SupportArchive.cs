@@ -44,7 +44,7 @@ internal sealed class SupportArchive : IAsyncDisposable
     public Task TryAddAsync(string path, Func<Task<string>> make, CancellationToken cancellationToken) =>
         TryAddAsync(path, async redact => redact(await make()), cancellationToken);
 
-    /// <param name="make">Builds the text and calls the given redaction itself: redacting the whole file would break its format.</param>
+    /// <param name="make">Builds the text and redacts its values with the given function; redacting the whole file would break it.</param>
     public async Task TryAddAsync(string path, Func<Func<string, string>, Task<string>> make, CancellationToken cancellationToken)
     {
         string text;

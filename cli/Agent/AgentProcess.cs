@@ -77,14 +77,14 @@ internal static class AgentProcess
 
             async Task<IReadOnlyList<RehearsalFinding>> RehearseAsync(ControlPlaneSpec spec, CancellationToken token)
             {
-                // The agent's own role may not read the ConfigMaps that the spec names.
+                // Read the ConfigMaps that the spec names as an administrator, because the agent's own RBAC role does not allow that.
                 RehearsalRequest? request = null;
                 await AdministrateAsync(async api => request = await new UpgradeRehearseHandler(services).RequestAsync(api, spec, token));
                 return (await UpgradeRehearsal.RunAsync(request!, _ => { }, token)).Findings;
             }
         }
 
-        // Whether the agent can access a host directory: in a pod only if it is mounted, and otherwise always.
+        // Whether the agent can access a host directory. In a pod, the directory must be mounted; outside a pod, it always can.
         bool Reaches(string directory) => podName is null || HostMounts.Reach(directory);
     }
 

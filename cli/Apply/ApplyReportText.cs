@@ -32,7 +32,7 @@ internal static class ApplyReportText
             console.Out.WriteLine("Nothing was changed.");
         foreach (var error in report.Errors)
         {
-            // Drop "Nothing was changed" from the error if this run did change something: it is true only of the step that failed.
+            // Drop "Nothing was changed" from the error if this run did change something: that sentence refers only to the failed step.
             var remedy = hasChanged ? error.Remedy.Replace(" Nothing was changed.", "", StringComparison.Ordinal) : error.Remedy;
             ErrorText.Write(console.Error, new CpctlException(error.Code, error.What, error.Why, remedy));
         }

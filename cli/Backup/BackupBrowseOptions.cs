@@ -23,7 +23,7 @@ internal sealed class BackupBrowseOptions
 
     private readonly Option<string?>? _from;
 
-    /// <param name="findsMoment">Whether the command finds the moment itself. It then takes the location as --from, and no --at.</param>
+    /// <param name="findsMoment">Whether the command picks the point in time itself, and so takes --from LOCATION and no --at.</param>
     public BackupBrowseOptions(Command command, bool findsMoment = false)
     {
         _pin.Validators.Add(result =>

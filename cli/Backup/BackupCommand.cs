@@ -62,7 +62,7 @@ internal static class BackupCommand
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                // Use this node's admin.conf: $KUBECONFIG may name another cluster, and the backup would be encrypted to its keys.
+                // Use this node's admin.conf. If $KUBECONFIG named another cluster, the backup would be encrypted to that cluster's keys.
                 var backup = new BackupCreateCommand(services, services.Console.Error, BackupBrowseOptions.Live(services))
                 {
                     Compress = parsed.GetValue(compress),

@@ -9,8 +9,8 @@ namespace Cpctl.Cli.Backup;
 /// <summary><c>cpctl backup prune</c>: removes the backup files that no retention rule keeps.</summary>
 internal sealed class BackupPruneHandler(CliServices services)
 {
-    /// <param name="place">The directory or bucket; null uses spec.backup's, and looks for a directory on this node.</param>
-    /// <param name="rules">Null for the retention rules in spec.backup.</param>
+    /// <param name="place">The directory or bucket; null for the destination in spec.backup. A directory means one on this node.</param>
+    /// <param name="rules">The retention rules; null for those in spec.backup.</param>
     public async Task<int> RunAsync(
         string? place,
         BackupRetention? rules,

@@ -16,7 +16,7 @@ internal sealed class DoctorHandler(CliServices services)
     /// <summary>Whether only this machine is examined, without its cluster.</summary>
     public bool IsMachineOnly { get; init; }
 
-    /// <summary>Whether the machines of the other nodes are left out.</summary>
+    /// <summary>Whether to skip the machine checks on the other nodes.</summary>
     public bool IsLocal { get; init; }
 
     public async Task<int> RunAsync(IReadOnlyCollection<string> ignored, OutputFormat format, CancellationToken cancellationToken)

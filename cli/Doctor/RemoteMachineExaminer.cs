@@ -8,10 +8,10 @@ using Cpctl.Workstation.Runner;
 
 namespace Cpctl.Cli.Doctor;
 
-/// <summary>Runs <c>cpctl doctor --machine</c> on another node through the runner, which removes its pod and files afterwards.</summary>
+/// <summary>Runs <c>cpctl doctor --machine</c> on another node in a temporary pod. The pod and its files are removed afterwards.</summary>
 internal sealed class RemoteMachineExaminer(TimeProvider time)
 {
-    /// <exception cref="InvalidDataException">The node's cpctl gave no report, as an earlier release does.</exception>
+    /// <exception cref="InvalidDataException">The node's cpctl printed no report, for example because it is an older release.</exception>
     public async Task<IReadOnlyList<Finding>> ExamineAsync(KubernetesClient api, string node, CancellationToken cancellationToken)
     {
         await using var output = new StringWriter(CultureInfo.InvariantCulture);
@@ -22,7 +22,7 @@ internal sealed class RemoteMachineExaminer(TimeProvider time)
         var report = output.ToString();
         if (!report.StartsWith('{') || StrictJson.Parse(report)?["findings"] is not JsonArray findings)
         {
-            // The first line is the runner's, and names the node.
+            // Skip the first line of stderr: RemoteCommandRunner prints it, and it only names the node.
             var said = error.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries).Skip(1);
             throw new InvalidDataException($"its cpctl, which may be older, gave no report: {string.Join(' ', said)}");
         }

@@ -20,7 +20,7 @@ internal sealed class DetailedHelp(HelpAction standard) : SynchronousCommandLine
             return 0;
         }
 
-        // The standard help would show the parent's arguments, which no subcommand takes: `cpctl restore [<file>] objects`.
+        // Hide the parent command's arguments, which no subcommand takes. The help would otherwise show `cpctl restore [<file>] objects`.
         foreach (var argument in command.Parents.OfType<Command>().SelectMany(parent => parent.Arguments))
             argument.Hidden = true;
         var code = standard.Invoke(parseResult);

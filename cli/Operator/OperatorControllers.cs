@@ -45,7 +45,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cli.Operator;
 
 /// <summary>Creates the operator's controllers, which each feature's project defines, and gives each the caches it reads.</summary>
-/// <param name="administrate">Runs work with a short-lived admin client. Its string argument names the user in audit logs.</param>
+/// <param name="administrate">Runs work with a short-lived admin client. The string is part of the user name in audit logs.</param>
 internal sealed class OperatorControllers(
     IKubernetesClient client,
     Func<string, Func<KubernetesClient, Task>, Task> administrate,
@@ -169,7 +169,7 @@ internal sealed class OperatorControllers(
         ];
     }
 
-    /// <summary>Composes the controllers for revisions, rollouts, status, updates, manifests, nodes and the Service kubernetes.</summary>
+    /// <summary>Creates the controllers for revisions, rollouts, status, updates, manifests, nodes and the "kubernetes" Service.</summary>
     private IController[] ComposeCluster(
         ClusterCaches caches,
         EventRecorder recorder,

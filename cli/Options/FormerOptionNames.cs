@@ -43,7 +43,7 @@ internal static class FormerOptionNames
     /// <summary>Translates an option to its former name when forwarding a command, because the node's cpctl may be older.</summary>
     public static string ForNode(ParseResult parsed, System.CommandLine.Parsing.Token token) =>
         Of(parsed.CommandResult.Command)
-            // Every release knows --version, and none knows its alias.
+            // Forward --version unchanged: every cpctl release accepts that name, and no older one accepts its alias --kubernetes.
             .Where(former => former.Option.Name != "--version")
             .Where(former => token.Type == TokenType.Option && former.Option.Aliases.Append(former.Option.Name).Contains(token.Value))
             .Select(former => former.Alias)

@@ -64,7 +64,7 @@ internal sealed class LiveProgress : IPhaseProgress
                 display.UpdateTarget(render());
             });
 
-        // Start the result or error that follows on a new line.
+        // End the progress display's line, so that the command's result or error starts on a new one.
         console.WriteLine();
     }
 

@@ -152,7 +152,7 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
         int IndexOf(Word token) => words.FindIndex(word => ReferenceEquals(word, token));
     }
 
-    /// <summary>Lists the nodes of etcd's healthy followers; none in a cluster of kubeadm, or if the API does not tell.</summary>
+    /// <summary>Lists the nodes whose etcd member is a healthy follower; empty in a kubeadm cluster, or if the request fails.</summary>
     private static async Task<IReadOnlyList<string>> FollowersAsync(KubernetesClient api, CancellationToken cancellationToken)
     {
         try
@@ -167,9 +167,8 @@ internal sealed class ForwardedCommand(CliServices services, ParseResult parsed,
     }
 
     /// <summary>Asks the cluster for its default backup location, and for the nodes whose backup directory has a backup.</summary>
-    /// <returns>
-    /// The backup, or else the error. It is not thrown yet, because a command that already runs on the node does not need the backup.
-    /// </returns>
+    /// <returns>The backup's location, or the error. The error is returned instead of thrown, because the backup is not needed if the
+    /// command is already running on the node.</returns>
     private async Task<(BackupLocation? Backup, CpctlException? Failure)> FindBackupAsync(
         BackupOpenDependencies? access,
         CancellationToken cancellationToken

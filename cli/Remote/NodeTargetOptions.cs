@@ -90,8 +90,8 @@ internal sealed class NodeTargetOptions
         var (node, file, given) = (parsed.GetValue(_node), parsed.GetValue(_file), _kubeconfig.Of(parsed));
         var namesCluster = !_usesKubeconfig && (file is not null || !given.IsDefault);
 
-        // Use the cluster file that the environment names only if this machine is not a node and the user selected no kubeconfig or
-        // context. Otherwise the file's hosts could be combined with another cluster's kubeconfig.
+        // Use the cluster file named in the environment only if this machine is not a node and the user selected no kubeconfig or context.
+        // Otherwise the file's hosts could be combined with another cluster's kubeconfig.
         var isOnNode = Directory.Exists(paths.StateDirectory) || File.Exists(paths.KubeletKubeconfig) || File.Exists(paths.AdminKubeconfig);
         if (file is null && given.IsDefault && !isOnNode)
             file = FileOfVariable(parsed.CommandResult.Command);
@@ -124,8 +124,8 @@ internal sealed class NodeTargetOptions
         [.. Choices.Concat(_ssh!.All).Where(parsed.CommandResult.Command.Options.Contains).Select(one => one.Name)];
 
     /// <summary>
-    /// Runs <c>certs renew --kubeadm</c> over ssh on one control-plane host after the other. A second pass waits for the API servers that
-    /// were down, because etcd needs most hosts to be renewed first. Only a host that fails after its renewal stops the others.
+    /// Runs <c>certs renew --kubeadm</c> over ssh on each control-plane host in turn. API servers that were down are awaited in a second
+    /// pass, because etcd has no quorum until most hosts are renewed. The run stops early only if a host fails after its renewal.
     /// </summary>
     private async Task<int> RenewOnEachHostAsync(ParseResult parsed, string file, ClusterChoice? cluster, CancellationToken token)
     {
@@ -161,7 +161,7 @@ internal sealed class NodeTargetOptions
         }
     }
 
-    /// <exception cref="CpctlException">Bad input (2): the command writes, and $KUBECONFIG is not the cluster file's.</exception>
+    /// <exception cref="CpctlException">Bad input (2): the command writes, and $KUBECONFIG and the cluster file disagree.</exception>
     private string? FileOfVariable(Command command)
     {
         if (_services.Host.Variable(FileVariable) is not { Length: > 0 } file)

@@ -16,7 +16,7 @@ internal sealed class ParsedCommandLine(ParseResult parsed)
 
     public string? Value(string? name) => Tokens(name) is [var first, ..] ? first.Value : null;
 
-    /// <summary>Returns the command line without these options and their values. It drops "--", so options can be appended.</summary>
+    /// <summary>Returns the command line without the given options and their values. Drops "--", so options can be appended.</summary>
     public List<Word> Without(IReadOnlyList<string?> options)
     {
         var values = options.SelectMany(Tokens).ToList();

@@ -4,10 +4,10 @@ namespace Cpctl.Cli.Remote;
 /// <param name="Reason">Why the command runs there. It completes a sentence whose subject is the command.</param>
 internal sealed record Placement(CommandLocation Place, string Reason)
 {
-    /// <summary>If set, <see cref="Place"/> applies only when the user gives Flag; without it, the command runs at Otherwise.</summary>
+    /// <summary>If set, the command runs at <see cref="Place"/> when the user passes <c>Flag</c>, else at <c>Otherwise</c>.</summary>
     public (string Flag, CommandLocation Otherwise)? OnlyWith { get; init; }
 
-    /// <summary>If set, the first input is optional, and the command runs at this location when the user gives it.</summary>
+    /// <summary>Where the command runs when the user passes its optional first input file; null if that makes no difference.</summary>
     public CommandLocation? WithInput { get; init; }
 
     /// <summary>Whether the command continues on the node when the connection is lost.</summary>
@@ -25,10 +25,10 @@ internal sealed record Placement(CommandLocation Place, string Reason)
     /// <summary>Whether the command's output file, or else its standard output, is a kubeconfig.</summary>
     public bool ReturnsKubeconfig { get; init; }
 
-    /// <summary>Whether the command starts an API server for a backup on the node, to which this machine forwards a local port.</summary>
+    /// <summary>Whether the command serves a backup from an API server on the node, and needs a local port forwarded to it.</summary>
     public bool HasTunnel { get; init; }
 
-    /// <summary>Whether the command loads its node, and so prefers one that is not etcd's leader.</summary>
+    /// <summary>Whether the command puts load on its node, and so prefers a node that does not run etcd's leader.</summary>
     public bool AvoidsEtcdLeader { get; init; }
 
     public bool HasHost { get; init; }

@@ -5,7 +5,7 @@ using Cpctl.Recovery.Restore.Foreign;
 
 namespace Cpctl.Cli.Restore;
 
-/// <summary>The options of <c>cpctl restore</c> for a cluster that cpctl did not make.</summary>
+/// <summary>The options of <c>cpctl restore</c> for an etcd snapshot of a cluster that cpctl did not create.</summary>
 internal sealed class KubeadmImportOptions
 {
     private readonly Option<string?> _pki;
@@ -38,7 +38,7 @@ internal sealed class KubeadmImportOptions
 
     public bool AreGiven(CommandResult parsed) => parsed.GetValue(_pki) is not null;
 
-    /// <returns>Null without --pki, that is, when a bundle is restored.</returns>
+    /// <returns>The options' values; null without --pki, which means that a cpctl backup is restored.</returns>
     public ForeignRestoreArguments? Read(ParseResult parsed) =>
         parsed.GetValue(_pki) is { } pki && parsed.GetValue(_config) is { } config
             ? new ForeignRestoreArguments(pki, config, parsed.GetValue(_encryption))

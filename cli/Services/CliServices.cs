@@ -18,10 +18,10 @@ internal sealed record CliServices(CliConsole Console, TimeProvider Time, IHost 
     /// <summary>Starts returning the process's unused memory to the system, until the result is disposed.</summary>
     public Func<TimeProvider, IDisposable?> TrimMemory { get; init; } = time => new MemoryTrimmer(time);
 
-    /// <summary>Chooses what updates and trials ask of the outside, such as the checks of <c>cpctl verify</c>.</summary>
+    /// <summary>A hook that can replace the dependencies of automatic updates and upgrade trials, such as <c>cpctl verify</c>.</summary>
     public Func<UpdateDependencies, UpdateDependencies> Updates { get; init; } = usual => usual;
 
-    /// <summary>Opens backups for a command that has no --kubeconfig option. It never uses ~/.kube/config.</summary>
+    /// <summary>The dependencies for opening backups in a command that has no --kubeconfig option. They never use ~/.kube/config.</summary>
     public BackupOpenDependencies Backups => BackupsOf(ClusterChoice.WithoutHome);
 
     public BackupOpenDependencies BackupsOf(ClusterChoice cluster) =>

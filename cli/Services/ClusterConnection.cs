@@ -25,7 +25,7 @@ internal static class ClusterConnection
     public static KubernetesClient Open(CliServices services, ClusterChoice cluster) =>
         OpenWith(services, cluster, AccessOf(services, cluster));
 
-    /// <summary>Runs the work with a client of the cluster, and translates its API errors.</summary>
+    /// <summary>Runs the work with an API client for the cluster, and translates API errors into messages for the user.</summary>
     public static async Task<T> UseAsync<T>(CliServices services, ClusterChoice cluster, Func<KubernetesClient, Task<T>> work)
     {
         using var api = Open(services, cluster);

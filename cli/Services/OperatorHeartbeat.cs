@@ -11,7 +11,7 @@ namespace Cpctl.Cli.Services;
 /// <param name="By">The operator's node.</param>
 internal sealed record OperatorHeartbeat(string Subject, DateTimeOffset? At, string? By)
 {
-    /// <summary>The maximum age, by the local clock, at which the operator's last status update shows that the operator is alive.</summary>
+    /// <summary>The operator counts as alive while its last status update is younger than this, by the local clock.</summary>
     private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(17);
 
     public string Text =>
@@ -23,7 +23,7 @@ internal sealed record OperatorHeartbeat(string Subject, DateTimeOffset? At, str
         new("the status", controlPlane.Status?.RenewedAt, controlPlane.Status?.RenewedBy);
 
     /// <summary>
-    /// The last renewal of the operators' Lease. holderIdentity is the node's name, "_" and a random suffix; empty after a release.
+    /// Reads the last renewal of the operators' Lease. Its holderIdentity is NODE_SUFFIX, or empty if the Lease was released.
     /// </summary>
     public static OperatorHeartbeat OfLease(LeaseSpec? lease) =>
         lease is { HolderIdentity: { Length: > 0 } holder }

@@ -34,7 +34,7 @@ internal sealed class StatusHandler(CliServices services, ClusterChoice kubeconf
         return (int)(report.Health == Health.Healthy ? ExitCode.Done : ExitCode.Failed);
     }
 
-    /// <summary>Reads from etcd itself what fills it, because a full database rejects the operator's report.</summary>
+    /// <summary>Describes a full etcd database and its largest writer. Reads etcd itself, as the operator can't write a status.</summary>
     private async Task<string> WriterAsync(CancellationToken cancellationToken)
     {
         const string full = "etcd's database has reached its quota";

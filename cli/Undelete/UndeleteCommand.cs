@@ -14,7 +14,7 @@ using Cpctl.Recovery.ObjectRestore;
 
 namespace Cpctl.Cli.Undelete;
 
-/// <summary><c>cpctl undelete</c>: restores a deleted object with all that its deletion took along, or lists recent deletions.</summary>
+/// <summary><c>cpctl undelete</c>: restores a deleted object and everything deleted along with it, or lists recent deletions.</summary>
 internal static class UndeleteCommand
 {
     private const string Usage = "Write KIND NAME or KIND/NAME, such as `cpctl undelete namespace shop`.";

@@ -4,7 +4,7 @@ using Cpctl.Cli.Services;
 
 namespace Cpctl.Cli.Upgrade;
 
-/// <summary>The commands that rehearse an upgrade, and that overrule a rehearsal.</summary>
+/// <summary>The commands that rehearse an upgrade on a copy of the cluster's data, and that approve it despite the result.</summary>
 internal static class RehearsalCommands
 {
     public static CommandWithLongHelp Rehearse(CliServices services)

@@ -5,7 +5,7 @@ using Cpctl.Cli.Services;
 
 namespace Cpctl.Cli.Upgrade;
 
-/// <summary>The commands that end the trial of a minor version.</summary>
+/// <summary>The commands that commit or undo an upgrade trial, in which a new minor version emulates the previous one.</summary>
 internal static class TrialCommands
 {
     public static CommandWithLongHelp Commit(CliServices services) =>

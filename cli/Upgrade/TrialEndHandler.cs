@@ -10,10 +10,10 @@ using Cpctl.StaticPods.Validation;
 
 namespace Cpctl.Cli.Upgrade;
 
-/// <summary><c>cpctl upgrade commit</c> and <c>undo</c>: ask the operator to end the trial, and follow the rollout.</summary>
+/// <summary><c>cpctl upgrade commit</c> and <c>undo</c>: ask the operator to end the upgrade trial, and watch the rollout.</summary>
 internal sealed class TrialEndHandler(IKubernetesClient api, CliConsole console, TimeProvider time)
 {
-    /// <summary>How long the operator may take to answer. It first finishes a verification that is under way.</summary>
+    /// <summary>How long the operator may take to act on the request. It first finishes any cluster verification in progress.</summary>
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromMinutes(15);
 
     /// <param name="action"><see cref="TrialRequest.Commit"/> or <see cref="TrialRequest.Undo"/>.</param>
@@ -38,7 +38,7 @@ internal sealed class TrialEndHandler(IKubernetesClient api, CliConsole console,
         if (!wait)
             return (int)ExitCode.Done;
 
-        // Until the next revision exists, the rollout's report is about the trial's own revision.
+        // Wait for the operator to create the next revision. Until then, the rollout status describes the one that started the trial.
         var end = isCommit ? TrialPhases.Committed : TrialPhases.Undone;
         if (trial.IsOpen && !PauseAnnotation.IsRolloutPaused(stored))
             await UntilAsync(status => status.LatestRevision > stored.Status!.LatestRevision || HasEnded(status), cancellationToken);
@@ -50,7 +50,7 @@ internal sealed class TrialEndHandler(IKubernetesClient api, CliConsole console,
         bool HasEnded(ControlPlaneStatus status) => status.Upgrade?.Trial?.Phase == end;
     }
 
-    /// <exception cref="CpctlException">There is no trial, it has ended the other way, or the spec is invalid.</exception>
+    /// <exception cref="CpctlException">There is no trial, it already ended with the opposite action, or the spec is invalid.</exception>
     private static TrialStatus TrialToEnd(ControlPlane stored, bool isCommit) =>
         stored.Status?.Upgrade?.Trial switch
         {
@@ -79,8 +79,8 @@ internal sealed class TrialEndHandler(IKubernetesClient api, CliConsole console,
     private static CpctlException Refusal(string what, string why, string remedy) => new(ExitCode.Refused, what, why, remedy);
 
     /// <summary>
-    /// Builds the patch of the request. An undo also takes spec.version back, unless other fields may name the new release: the operator
-    /// then keeps the old one in spite of the spec.
+    /// Builds the patch that requests the commit or undo. An undo also reverts spec.version, unless other fields, such as images, may refer
+    /// to the new release. In that case the spec stays as it is, and the operator runs the old release anyway.
     /// </summary>
     private static JsonObject Request(ControlPlane stored, string action, TrialStatus trial)
     {

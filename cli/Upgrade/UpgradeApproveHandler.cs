@@ -6,7 +6,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cli.Upgrade;
 
-/// <summary><c>cpctl upgrade approve</c>: lets the upgrade that a rehearsal holds go on.</summary>
+/// <summary><c>cpctl upgrade approve</c>: unblocks an upgrade that is waiting for a successful rehearsal (a run on copied data).</summary>
 internal static class UpgradeApproveHandler
 {
     public static async Task<int> RunAsync(IKubernetesClient api, TextWriter output, bool dryRun, CancellationToken cancellationToken)

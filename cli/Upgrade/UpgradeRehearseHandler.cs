@@ -13,7 +13,7 @@ using Cpctl.StaticPods.Validation;
 
 namespace Cpctl.Cli.Upgrade;
 
-/// <summary><c>cpctl upgrade rehearse</c> on a control-plane node. In a cluster of cpctl, it keeps the result in the status.</summary>
+/// <summary><c>cpctl upgrade rehearse</c> on a control-plane node. If cpctl manages the cluster, the status records the result.</summary>
 internal sealed class UpgradeRehearseHandler(CliServices services)
 {
     public async Task<int> RunAsync(string version, OutputFormat format, CancellationToken cancellationToken)
@@ -27,7 +27,7 @@ internal sealed class UpgradeRehearseHandler(CliServices services)
         return (int)(report.IsHarmful ? ExitCode.Failed : ExitCode.Done);
     }
 
-    /// <summary>Refuses a version that no spec may step to. The rehearsal itself shows whether flags and gates work.</summary>
+    /// <summary>Rejects an invalid upgrade step of spec.version. Flags and feature gates are left for the rehearsal to test.</summary>
     internal static void CheckStep(string? from, string version)
     {
         var (before, after) = (new ControlPlaneSpec { Version = from ?? version }, new ControlPlaneSpec { Version = version });
@@ -36,13 +36,13 @@ internal sealed class UpgradeRehearseHandler(CliServices services)
             throw new CpctlException(ExitCode.Refused, $"the upgrade is refused: {problem.What}", problem.Why, problem.Remedy);
     }
 
-    /// <summary>Returns the warning that validation refuses the rehearsed spec; null if the spec itself is valid.</summary>
+    /// <summary>Returns a warning if the rehearsed spec would fail validation in a real upgrade; null if the spec is valid.</summary>
     internal static string? RefusalWarning(ControlPlaneSpec candidate) =>
         SpecRules.Check(candidate, [], []) is [var problem, ..]
             ? $"warning: the upgrade to {candidate.Version} would be refused: {problem}"
             : null;
 
-    /// <summary>Returns the request for a spec, with the files that it takes from Secrets and ConfigMaps.</summary>
+    /// <summary>Builds the rehearsal request for a spec, including the files that the spec references in Secrets and ConfigMaps.</summary>
     internal async Task<RehearsalRequest> RequestAsync(IKubernetesClient api, ControlPlaneSpec spec, CancellationToken cancellationToken)
     {
         var files = await FileSourceReader.ReadAsync(api, spec, cancellationToken);
@@ -56,13 +56,13 @@ internal sealed class UpgradeRehearseHandler(CliServices services)
         var (error, time) = (services.Console.Error, services.Time);
         if (ClusterConnection.ThisNode(services.Paths) is not { Role: NodeRole.ControlPlane } node)
         {
-            // This is a node of kubeadm, or else the rehearsal explains why it can't run here.
+            // Not a cpctl control-plane node, so assume a kubeadm node. If it is neither, the rehearsal fails with an explanation.
             var image = KubeadmNode.TryRead(services.Paths, services.Host)?.ApiServer?.Image;
             CheckStep(image is null ? null : ImageTag.Of(image), version);
             return await UpgradeRehearsal.RunAsync(new RehearsalRequest(services, version), error.WriteLine, cancellationToken);
         }
 
-        // Ignore $KUBECONFIG, which may lead to another cluster than the one whose data this node has.
+        // Ignore $KUBECONFIG, which may point to a different cluster from the one whose data is on this node.
         using var api = ClusterConnection.Open(services, new ClusterChoice(services.Paths.AdminKubeconfig));
         var controlPlane = await new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken);
         var from = controlPlane.Status?.Version ?? controlPlane.Spec.Version;

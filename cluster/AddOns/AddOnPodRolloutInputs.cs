@@ -6,7 +6,7 @@ namespace Cpctl.Cluster.AddOns;
 /// <summary>Converts an add-on's pods to the input of <see cref="BatchRolloutPlan"/>. A ready pod counts as working.</summary>
 internal static class AddOnPodRolloutInputs
 {
-    /// <summary>The restart count at which an unready pod counts as failed. Fewer restarts may not be the rollout's fault.</summary>
+    /// <summary>The restart count at which an unready pod counts as failed. A lower count may have causes other than the rollout.</summary>
     private const int MostRestarts = 3;
 
     private static readonly string[] Hopeless = ["ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError"];
@@ -59,7 +59,7 @@ internal static class AddOnPodRolloutInputs
             let failure = now - node.Value >= limit ? "its pod is not created or not scheduled; the DaemonSet's events say why" : null
             select new BatchRolloutNode(node.Key, IsControlPlane: false, wanted, null, IsReady: false, Answers: true, failure);
 
-        // Until the new template works on some node, a node that went offline after starting it blocks the rollout; later it is ignored.
+        // An offline node that started the new template blocks the rollout until the template has worked elsewhere; then it is ignored.
         var isProved = Array.Exists(members, member => member.Has(wanted));
         return [.. members.Where(member => member.Answers || !isProved), .. waiting];
     }

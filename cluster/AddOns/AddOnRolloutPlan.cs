@@ -13,8 +13,8 @@ namespace Cpctl.Cluster.AddOns;
 internal static class AddOnRolloutPlan
 {
     /// <param name="wanted">The state that is rendered from the spec.</param>
-    /// <param name="live">The workload; null if there is none.</param>
-    /// <param name="members">The pods; only read while the wanted template is being rolled out.</param>
+    /// <param name="live">The DaemonSet or Deployment in the cluster; null if there is none.</param>
+    /// <param name="members">The rollout state of each pod; only read while the wanted template is being rolled out.</param>
     public static (AddOnRolloutState State, BatchRolloutStep Step) Next(
         AddOnDefinition addOn,
         ControlPlane cluster,

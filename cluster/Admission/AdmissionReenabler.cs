@@ -18,8 +18,8 @@ public sealed class AdmissionReenabler(IKubernetesClient client, Func<Func<IKube
 
     /// <summary>
     /// How long a relaxed webhook must keep answering before it is enforced again. Kubelets and kube-proxy can take two minutes to notice a
-    /// restore, so an earlier answer may come from a pod that is not in the restored data and is about to go. A relaxed policy binding
-    /// waits equally long, so that the node can register and start its pods.
+    /// restore, so an earlier answer may come from a pod that is not in the restored data and will soon be stopped. A relaxed policy
+    /// binding waits equally long, so that the node can register and start its pods.
     /// </summary>
     private static readonly TimeSpan Hold = TimeSpan.FromMinutes(2);
 

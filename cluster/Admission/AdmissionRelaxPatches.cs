@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Cluster.Admission;
 
 /// <summary>
-/// Builds the merge patches that make a webhook fail open or a policy's binding only warn, and those that undo it. The same patch stores
-/// the former values in the object, so no interruption loses them. Pure.
+/// Builds the merge patches that make a webhook fail open or a policy binding only warn, and the patches that undo this. The original
+/// values are saved in the object by the same patch, so an interruption can't lose them. Pure.
 /// </summary>
 internal static class AdmissionRelaxPatches
 {
@@ -23,7 +23,7 @@ internal static class AdmissionRelaxPatches
 
     public static bool IsRelaxed(AdmissionWebhookOrPolicy stored) => stored.Metadata.Labels?.ContainsKey(Key) == true;
 
-    /// <param name="isInTheWay">Whether a webhook, or a binding with this spec, can keep the cluster from starting.</param>
+    /// <param name="isInTheWay">Tells whether a given webhook or binding spec could block the cluster's start.</param>
     /// <returns>The merge patch that makes the webhook or binding fail open; null if nothing has to change.</returns>
     public static JsonObject? Relax(AdmissionWebhookOrPolicy stored, Func<JsonNode, bool> isInTheWay)
     {
@@ -69,8 +69,8 @@ internal static class AdmissionRelaxPatches
         (stored.Webhooks ?? []).OfType<JsonNode>().Where(webhook => Former(stored)?[(string)webhook["name"]!] is not null);
 
     /// <summary>
-    /// The value that a webhook's field gets to make the webhook fail open. The timeout is the minimum, because every write waits for a
-    /// webhook that is gone. With the default of ten seconds, no component could renew its Lease.
+    /// The value that a webhook's field gets to make the webhook fail open. The timeout is set to the minimum, because every write still
+    /// waits that long for a dead webhook. With the default of ten seconds, no component could renew its Lease.
     /// </summary>
     private static JsonNode? Relaxed(string field, JsonNode value) =>
         StrictJson.Parse(

@@ -96,8 +96,8 @@ internal sealed class StartupWriteMatcher(IReadOnlyList<Namespace> namespaces, J
             _ => value is null,
         };
 
-    /// <param name="backend">The namespace of a webhook's Service; null for none.</param>
-    /// <param name="filters">The objects whose namespaceSelector and objectSelector a request must pass.</param>
+    /// <param name="backend">The namespace of a webhook's Service; null if there is no Service.</param>
+    /// <param name="filters">The objects, such as a webhook, whose namespaceSelector and objectSelector a request must match.</param>
     private bool Reach(JsonNode? rules, string? backend, JsonNode?[] filters)
     {
         var withPods = Items(daemonSets["items"])

@@ -29,7 +29,7 @@ internal static class DnsCapacityCheck
         CancellationToken cancellationToken
     )
     {
-        // Don't wait for capacity if DNS would be down meanwhile: no pod is available, or a CA rotation will cut the old pods off the API.
+        // Don't wait for capacity if DNS would be down meanwhile: no pod is available, or the old pods lose API access in a CA rotation.
         if (WorkloadPodCounts.Of(live)!.Available == 0 || (Authorities(live) is { } trusted && trusted != Authorities(wanted)))
             return null;
 

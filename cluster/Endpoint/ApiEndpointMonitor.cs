@@ -19,8 +19,8 @@ public sealed class ApiEndpointMonitor(
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long the API endpoint's probes must keep failing before that is reported; a virtual IP has failed over by then. The time runs
-    /// from one probe's start to another's, and is just under twice <see cref="Interval"/>, because a timer may fire early.
+    /// How long the API endpoint's probes must keep failing before that is reported; a virtual IP has failed over by then. It is measured
+    /// between the starts of probes, and is just under twice <see cref="Interval"/>, because a timer may fire early.
     /// </summary>
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(9);
 

@@ -48,7 +48,7 @@ public sealed class ClusterEventPublisher : IController
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        // Forget the last rollout step: the previous leading operator was responsible for reporting earlier decisions.
+        // Forget the last rollout step that this process saw: decisions made since then were reported by another leading operator.
         _lastStep = null;
         _leads = true;
         try

@@ -22,7 +22,7 @@ internal static class AddOnCheck
     private const int RepeatedWarning = 3;
 
     /// <summary>Finds the add-ons (kube-proxy, DNS) that the spec asks for, but whose DaemonSet or Deployment does not exist.</summary>
-    /// <param name="seen">The add-ons whose workload has existed before. The others are not reported while rollouts are paused.</param>
+    /// <param name="seen">The add-ons whose workload has existed before. Only these are reported while rollouts are paused.</param>
     public static IEnumerable<TimedFinding> Missing(
         ObservedCluster cluster,
         IReadOnlyList<ObservedAddOn> addOns,
@@ -77,8 +77,8 @@ internal static class AddOnCheck
     }
 
     /// <summary>
-    /// Whether an add-on's pod should be ready now. A pod that is unscheduled or on an unready node need not be, because the fault is then
-    /// the node's. The exception is a workload that has no other pod.
+    /// Whether an add-on's pod should be ready now. An unscheduled pod, or one on an unready node, is not expected to be ready, because the
+    /// fault is the node's. It is expected anyway if the workload has no other pod.
     /// </summary>
     private static bool IsExpected(Pod pod, ObservedCluster cluster, bool isNeeded)
     {

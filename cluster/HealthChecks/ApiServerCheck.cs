@@ -5,8 +5,8 @@ using Cpctl.Cluster.Endpoint;
 namespace Cpctl.Cluster.HealthChecks;
 
 /// <summary>
-/// Finds API servers that other control-plane nodes can't reach. A server that its node's agent reports as unready is left to another
-/// status rule, except while cpctl is changing that node. It does no I/O.
+/// Finds API servers that other control-plane nodes can't reach. Skips a server that its own agent reports as unready, because another
+/// status rule reports it, unless cpctl is changing that node. Does no I/O.
 /// </summary>
 internal static class ApiServerCheck
 {

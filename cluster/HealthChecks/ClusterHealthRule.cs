@@ -113,8 +113,8 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
     {
         var reported = string.Join('\n', (controlPlane.Status?.Conditions ?? []).Select(condition => condition.Message));
 
-        // Remember whether the cluster ever had a network plugin: only then is a missing one a fault. A newly elected operator also infers
-        // that from a status message that already reports the loss.
+        // Remember whether the cluster ever had a network plugin: only then is a missing plugin a fault. For a newly elected operator, a
+        // status message that already reports the plugin's loss also counts as proof.
         _hadNetwork |= kubeNodes.Any(node => node.IsReady()) || reported.Contains(NodeHealthCheck.NetworkRemedy, StringComparison.Ordinal);
         var cluster = new ObservedCluster(controlPlane, nodes, kubeNodes, time.GetUtcNow())
         {

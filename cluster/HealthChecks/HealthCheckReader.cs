@@ -44,7 +44,7 @@ internal sealed class HealthCheckReader(IKubernetesClient client, Action reapply
         findings.AddRange(AddOnCheck.Missing(cluster, addOns, _seen));
         findings.AddRange(addOns.SelectMany(addOn => AddOnCheck.Of(cluster, addOn)));
 
-        // Do not blame the controller manager for DaemonSets whose pods are rejected: older Kubernetes writes no status for them.
+        // Skip DaemonSets whose pods are rejected: older Kubernetes writes no status for them, though the controller manager works.
         foreach (var addOn in addOns.Where(addOn => addOn is { IsDaemonSet: true, Workload.IsUnobserved: true, Refusal: null }))
             findings.AddRange(StuckComponentCheck.OfControllers(cluster, ResourceTypes.DaemonSets.Kind, addOn.Workload));
         if (await _deployments.NextAsync(cancellationToken) is { } lagging)
@@ -95,7 +95,7 @@ internal sealed class HealthCheckReader(IKubernetesClient client, Action reapply
         return addOns;
     }
 
-    /// <param name="unexplained">How many pods of a large DaemonSet are unavailable on Ready nodes; null for other workloads.</param>
+    /// <param name="unexplained">For a large DaemonSet, the number of its unavailable pods on Ready nodes; otherwise null.</param>
     private async Task<ObservedAddOn> WithPodsAsync(
         ObservedAddOn addOn,
         int? unexplained,
@@ -108,7 +108,7 @@ internal sealed class HealthCheckReader(IKubernetesClient client, Action reapply
 
         var selection = Cached with { LabelSelector = string.Join(',', labels.Select(label => $"{label.Key}={label.Value}")) };
 
-        // A pod starts after each reboot. If those on the drained nodes are all that is unavailable, the others need not be listed.
+        // Pods restart after a node's reboot. If pods on drained nodes account for all unavailable ones, skip listing the other pods.
         List<Pod> drained = [];
         var nodes = cluster.KubeNodes.Where(node => unexplained > 0 && node.IsReady() && ObservedCluster.IsDrained(node));
         foreach (var node in nodes.Take(ShortList))

@@ -13,7 +13,7 @@ internal sealed record ObservedAddOn(string Set, Workload Workload, IReadOnlyLis
     /// <summary>The warning Events in the workload's namespace; fetched only while a pod is missing or not ready.</summary>
     public IReadOnlyList<KubeEvent> Warnings { get; init; } = [];
 
-    /// <summary>Whether <see cref="Pods"/> holds only those of drained nodes, because the others look healthy.</summary>
+    /// <summary>Whether <see cref="Pods"/> holds only the pods on drained nodes, because all other pods look healthy.</summary>
     public bool IsPartial { get; init; }
 
     public string Name => $"{Workload.Kind} {Namespace}/{Workload.Metadata.Name}";

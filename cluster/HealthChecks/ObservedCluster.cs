@@ -8,8 +8,8 @@ namespace Cpctl.Cluster.HealthChecks;
 internal sealed class ObservedCluster
 {
     /// <summary>
-    /// The longest time for which a control-plane node counts as under maintenance after it was allowed to go down (only one at a time is).
-    /// A worker that cpctl has drained may send no heartbeat for equally long.
+    /// How long a control-plane node counts as under maintenance after it got permission to go down, which only one node has at a time. A
+    /// worker that cpctl has drained may also stay silent for this long.
     /// </summary>
     private static readonly TimeSpan LongestDisruption = TimeSpan.FromMinutes(10);
 
@@ -69,8 +69,8 @@ internal sealed class ObservedCluster
     public IReadOnlyList<KubeNode> KubeNodes { get; }
 
     /// <summary>
-    /// The Nodes outside the control plane that are expected to take pods: those that are not cordoned, and those that should have returned
-    /// from a drain by cpctl.
+    /// The worker Nodes that are expected to run pods: those that are not cordoned, and those that cpctl drained and that are overdue to
+    /// come back.
     /// </summary>
     public IEnumerable<KubeNode> Workers =>
         KubeNodes.Where(node => !_controlPlane.Contains(node.Metadata.Name!) && (node.Spec?.Unschedulable != true || HasNotReturned(node)));
@@ -103,7 +103,7 @@ internal sealed class ObservedCluster
     /// <summary>The extra time before a fault of this node is reported, because a change restarts its components.</summary>
     public TimeSpan GraceOf(string? node) => IsChanging(node) ? TimeSpan.FromSeconds(10) : TimeSpan.Zero;
 
-    /// <summary>Whether cpctl has cordoned the Node for a reboot or another change, and the Node has not come back from it yet.</summary>
+    /// <summary>Whether cpctl has cordoned the Node for a reboot or another change, and its agent has been silent for too long.</summary>
     public bool HasNotReturned(KubeNode node) => IsDrained(node) && _longSilent.Contains(node.Metadata.Name!);
 
     public static bool IsDrained(KubeNode node) => node.Metadata.Annotations?.ContainsKey(DrainController.CordonedFor) == true;

@@ -7,9 +7,9 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.Cluster.HealthChecks;
 
 /// <summary>
-/// Finds a scheduler or controller manager that answers its probes but does no work. Each finding's key is a value that a working component
-/// soon changes, such as the next pod to schedule, so only a stuck component keeps one finding long enough to be reported. This needs no
-/// comparison of different machines' clocks, and no I/O.
+/// Finds a scheduler or controller manager that answers its probes but does no work. Each finding is keyed by a value that a working
+/// component soon changes, such as the next pod to schedule. A finding therefore lasts long enough to be reported only if the component is
+/// stuck. No clocks of different machines are compared, and no I/O is done.
 /// </summary>
 internal static class StuckComponentCheck
 {

@@ -37,7 +37,7 @@ internal static class CurrentActivities
             };
         }
 
-        // Add the operation that may disrupt a node now. Skip rollouts, reboots and removals, which are read from ControlPlaneNodes.
+        // Add the operation that holds the permission to disrupt a node. Rollouts, reboots and removals come from ControlPlaneNodes.
         if (status.Gate?.Holder is { Operation: not (DisruptionKinds.Rollout or DisruptionKinds.Reboot or DisruptionKinds.Removal) } holder)
             yield return new($"gate/{holder.Node}/{holder.Operation}", ActivityKinds.Maintenance, holder.Reason, holder.Node);
     }

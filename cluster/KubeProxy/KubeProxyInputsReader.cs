@@ -44,10 +44,8 @@ public sealed class KubeProxyInputsReader
         nodes.Subscribe(OnNodeChanged, routineToo: true);
     }
 
-    /// <returns>
-    /// kube-proxy's manifests, as from <see cref="KubeProxyManifests.Render"/>. Null (change nothing) also results from an invalid spec,
-    /// if a kube-proxy exists or is requested.
-    /// </returns>
+    /// <returns>kube-proxy's manifests, as from <see cref="KubeProxyManifests.Render"/>. The result is also null (change nothing) if the
+    /// spec is invalid while a kube-proxy exists or is requested.</returns>
     /// <exception cref="KubernetesApiException">The API server refuses the request for the running kube-proxy.</exception>
     public async Task<ManifestSet?> ReadAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {

@@ -6,8 +6,9 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Cluster.KubeProxy;
 
 /// <summary>
-/// The period for which a node's agent has reported having no local endpoint. kube-proxy has one configuration for all nodes, and a change
-/// restarts it everywhere, so a brief gap on one node (such as an agent restart) must not change it. Pure.
+/// The period for which a node's agent has reported that its local endpoint (the loopback API proxy) is down. kube-proxy has one
+/// configuration for all nodes, and a change restarts it everywhere, so a brief outage on one node, such as an agent restart, must not
+/// change it. Pure.
 /// </summary>
 /// <param name="Since">The time of the first such report.</param>
 /// <param name="Last">The time of the latest such report, on the same clock.</param>
@@ -17,7 +18,7 @@ internal sealed record LocalEndpointOutage(DateTimeOffset Since, DateTimeOffset 
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
     /// <param name="before">The node's outage so far; null if its local endpoint was working.</param>
-    /// <param name="node">The current node, with its heartbeat converted by <see cref="NodeClocks"/>.</param>
+    /// <param name="node">The node, with its heartbeat converted to this process's clock by <see cref="NodeClocks"/>.</param>
     /// <returns>The updated outage; null if the node's local endpoint works, or the node is leaving, or has never reported.</returns>
     public static LocalEndpointOutage? Next(LocalEndpointOutage? before, ControlPlaneNode node) =>
         !AgentCapabilities.LacksLocalEndpoint(node) || node.Status?.LastHeartbeat is not { } heartbeat ? null

@@ -8,8 +8,8 @@ using Cpctl.StaticPods.NodeObjects;
 namespace Cpctl.Cluster.KubernetesService;
 
 /// <summary>
-/// Tells silent workers where an API server is: they may have been off while every control-plane node was replaced. The leading operator
-/// sends each an empty UDP datagram, and the worker takes the sender's address as that of an API server.
+/// Sends an API server's address to workers that have stopped reporting: they may have been off while all control-plane nodes were
+/// replaced. The leading operator sends each an empty UDP datagram, whose source address the worker uses as an API server's.
 /// </summary>
 /// <param name="nodes">Lists all ControlPlaneNodes of the cluster.</param>
 /// <param name="port">The port on which <c>ApiServerDiscovery</c> listens.</param>

@@ -2,7 +2,7 @@ namespace Cpctl.Cluster.KubernetesService;
 
 /// <summary>
 /// Tracks the API servers to which clients may be routed. A server is added after one successful probe and removed after two consecutive
-/// failures, so that one lost response does not move every client. The list never becomes empty: an address that may work beats none.
+/// failures, so that one lost response does not move every client. The last address is kept, as it may still work.
 /// </summary>
 internal sealed class ReadyApiServerTracker
 {

@@ -22,8 +22,8 @@ internal static class BuiltInManifestSets
         controlPlane.Metadata.Annotations?.ContainsKey(WellKnownNames.EjectingAnnotation) == true;
 
     /// <summary>
-    /// The versions of the running API servers. Returns none while the cluster's CA keys are missing or the spec is invalid, because
-    /// callers leave the manifests of kube-proxy and DNS unchanged while the versions are unknown.
+    /// The versions of the running API servers. Returns an empty list while the cluster's CA keys are missing or the spec is invalid, which
+    /// makes callers leave the manifests of kube-proxy and DNS unchanged.
     /// </summary>
     public static IReadOnlyList<string> ApiServerVersions(
         ControlPlaneSpec spec,
@@ -57,7 +57,7 @@ internal static class BuiltInManifestSets
             _ => [new(name, set, null)],
         };
 
-    /// <summary>Whether a node's change may alter the manifests of kube-proxy or DNS, which a new last good revision can.</summary>
+    /// <summary>Whether a node's last good revision changed, which may alter the manifests of kube-proxy or DNS.</summary>
     public static bool DependOn(InformerChange<ControlPlaneNode> change) =>
         change.Previous?.Status?.LastGoodRevision != change.Object.Status?.LastGoodRevision;
 

@@ -152,7 +152,7 @@ internal sealed class ManifestApplyPass(IKubernetesClient client, IDynamicClient
         }
         catch (KubernetesTransportException e) when (!_isSilent)
         {
-            // Tolerate one unanswered apply, which a hung webhook can cause. A second in a row points to the API server and ends the run.
+            // Tolerate one apply without an answer, which a hung webhook can cause. Two in a row suggest a dead API server and end the run.
             _isSilent = true;
             Refused($"the API server did not answer in time: {e.Message}");
         }
@@ -179,7 +179,7 @@ internal sealed class ManifestApplyPass(IKubernetesClient client, IDynamicClient
             if (isOwn || ManifestApplyPreparer.TakesOver(stored, obj))
                 return await admin.ApplyAsync(path, obj, ManifestApplyPreparer.FieldManager, force: true, cancellationToken);
 
-            // Leave a webhook or policy binding alone that a recovery has made fail open. The operator undoes that change later.
+            // Tolerate the conflict if a recovery has made this webhook or policy binding fail open. The operator reverts that later.
             if (stored?["metadata"]?["labels"]?[AdmissionRelaxPatches.Key] is not null)
                 return stored;
             throw;

@@ -104,7 +104,7 @@ public sealed partial class ManifestsController : ControlPlaneController
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
-        // Report before the slow first apply, because status.rollouts stays empty until every controller has reported its progress.
+        // Publish progress before the slow first apply, because status.rollouts stays empty until every controller has published.
         if (_report is null)
             Publish(controlPlane);
         if (IsBeingInstalled())
@@ -149,7 +149,7 @@ public sealed partial class ManifestsController : ControlPlaneController
                 };
                 report = await run.RunAsync(sets, inventory, cancellationToken);
                 report = report with { Stopped = _stopped.Observe(run.Workloads) };
-                // Poll while workloads lack pods, or while disabled DNS is kept until a user deletes its ConfigMap, which is not watched.
+                // Poll while workloads lack pods, or while DNS is disabled but kept until a user deletes its (unwatched) ConfigMap.
                 waits =
                     run.Workloads.Values.Any(pods => !pods.AreComplete)
                     || report.KeptSets.Any(set => BuiltInManifestSets.Contains(set.Name));
@@ -178,7 +178,7 @@ public sealed partial class ManifestsController : ControlPlaneController
     private void Publish(ControlPlane controlPlane) =>
         _board.Publish(BatchRolloutSource.Manifests, ManifestsRollout.Lines(controlPlane, _report));
 
-    /// <summary>Returns its argument. If that is true, resets the retry back-off, so that earlier failures do not delay a fix.</summary>
+    /// <summary>A watch filter that returns its argument. If true, it resets the back-off, so old failures do not delay a fix.</summary>
     private bool ResetBackoffIf(bool isIt)
     {
         if (isIt)

@@ -4,7 +4,7 @@ using Cpctl.KubeClient;
 namespace Cpctl.Cluster.Manifests;
 
 /// <summary>
-/// Decides whether an object that is in no manifest set any more may be deleted. It may be missing only by accident: through an outdated
+/// Decides whether an object that is no longer in any manifest set may be deleted. It could be missing by accident, through an outdated
 /// file, a failed download or a replacement that the API server rejected. So the user's intent must be clear: the object's set lacks it and
 /// has no problems, or the set and its ConfigMap were both removed, or (for kube-proxy) spec.kubeProxy.enabled is false.
 /// </summary>
@@ -58,7 +58,7 @@ internal sealed class PruneIntentCheck
         if (_kept.Exists(kept => kept.Name == set))
             return RemovalIntent.SetKept;
 
-        // Keep the object while any set is unreadable or the object's set has a problem. If that set was removed, all sets count.
+        // Keep the object while any set is unreadable or its own set has a problem. If its set was removed, any set's problem keeps it.
         var isRemoved = IsRemoved(set);
         var troubled = _plan.Problems.Select(problem => problem.Set).Concat(refused.Select(one => one.Set));
         if (_sets.Any(one => one.Problem is not null) || troubled.Any(other => isRemoved || other == set))

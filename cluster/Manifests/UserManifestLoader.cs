@@ -20,10 +20,8 @@ internal static class UserManifestLoader
     }
 
     /// <param name="entry">The set's entry in spec.manifests.</param>
-    /// <param name="map">
-    /// The set's ConfigMap; null if it does not exist. An empty one is treated as a mistake, because it would delete all objects of the
-    /// set.
-    /// </param>
+    /// <param name="map">The set's ConfigMap; null if it does not exist. An empty ConfigMap counts as a mistake, because applying it would
+    /// prune all objects of the set.</param>
     internal static LoadedManifestSet Read(ManifestsReference entry, ConfigMap? map) =>
         Parse(entry, map) with
         {

@@ -2,7 +2,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cluster.Monitoring;
 
-/// <summary>Measures a rollout's duration, from its first step (even one that only waits) until it completes or stops.</summary>
+/// <summary>Measures a rollout's duration, from its first step (even a wait step) until it completes or stops.</summary>
 internal sealed class RolloutTimer(TimeProvider time)
 {
     private readonly Lock _gate = new();

@@ -162,7 +162,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
         if (WorkerRemovalPlan.UntilGone(worker, isRegistered, Time.GetUtcNow()) is not { } left)
             return ReconcileResult.Done;
 
-        // Requeue for when the worker counts as gone. Cap the delay, as a worker with a wrong clock may date its heartbeat years ahead.
+        // Requeue for the time at which the worker will count as gone. Cap the delay: a wrong clock may date a heartbeat years ahead.
         if (left > TimeSpan.Zero)
             return ReconcileResult.After(left < LongestWait ? left : LongestWait);
 

@@ -18,7 +18,7 @@ internal static class NodeRemovalPlan
     /// </summary>
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(45);
 
-    /// <param name="isRegistered">Its Kubernetes Node exists.</param>
+    /// <param name="isRegistered">Whether the node's Kubernetes Node object exists.</param>
     /// <param name="others">All control-plane nodes.</param>
     /// <param name="view">The observed etcd cluster.</param>
     /// <param name="now">The time at which etcd was observed.</param>
@@ -50,7 +50,7 @@ internal static class NodeRemovalPlan
 
     /// <summary>
     /// Decides the next step for a control-plane node whose Node object is missing. If its agent has answered since the deletion, the node
-    /// is never removed automatically: the deletion may be a mistake, and the machine would look dead during its next reboot.
+    /// is never removed automatically: the deletion may be a mistake, and a later reboot would be mistaken for a dead machine.
     /// </summary>
     private static NodeRemovalStep Unregistered(ControlPlaneNode node, ObservedMember? member, DateTimeOffset now) =>
         node.Spec.RegisterNode is { } asked && node.Status?.RegisteredNode == asked ? new NodeRemovalStep.Stays()

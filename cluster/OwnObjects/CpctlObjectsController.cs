@@ -16,7 +16,7 @@ namespace Cpctl.Cluster.OwnObjects;
 /// </summary>
 /// <param name="client">A client with the operator's permissions, used for reads.</param>
 /// <param name="administrate">Runs work with a short-lived administrator client.</param>
-/// <param name="cluster">The other objects that this node can recreate.</param>
+/// <param name="cluster">Recreates cpctl's other objects, such as cluster-info, from this node's disk.</param>
 /// <param name="status">Returns this operator's current status.</param>
 /// <param name="version">The version of this cpctl.</param>
 public sealed partial class CpctlObjectsController(
@@ -29,7 +29,7 @@ public sealed partial class CpctlObjectsController(
     ILogger logger
 ) : IController
 {
-    /// <summary>How often an operator looks at its own status. The leading operator checks the CRDs and roles every second time.</summary>
+    /// <summary>How often an operator checks its own status. The leader also checks the CRDs and roles on every second pass.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(20);
 
     private static readonly TimeSpan RoundLimit = TimeSpan.FromMinutes(2);
@@ -110,7 +110,7 @@ public sealed partial class CpctlObjectsController(
             await EnsureRightsAsync(cancellationToken);
     }
 
-    /// <summary>Reports why cpctl's namespace is stuck. A standby operator checks only if it has a problem, like a lost Lease.</summary>
+    /// <summary>Reports why cpctl's namespace is stuck in Terminating. A standby operator checks only if it has a problem.</summary>
     private async Task CheckNamespaceAsync(OperatorStatus now, CancellationToken cancellationToken)
     {
         var stored = now is { Leads: false, Problem: null }
@@ -143,7 +143,8 @@ public sealed partial class CpctlObjectsController(
     }
 
     /// <summary>
-    /// Adds this node's encrypted copy of the cluster's keys to their recreated Secret, as only this node has the key to encrypt it with.
+    /// Adds this node's encrypted copy of the cluster's keys to the Secret that stores them, if the Secret was recreated without it. Each
+    /// node must do so itself, because no other node has its encryption key.
     /// </summary>
     internal async Task EnsureOwnBoxAsync(CancellationToken cancellationToken)
     {
@@ -163,7 +164,7 @@ public sealed partial class CpctlObjectsController(
     {
         var server = await TryReadAsync<JsonObject>(async () => await client.GetObjectAsync("/version", cancellationToken));
 
-        // The CRDs' CEL rules depend on the server's version. Ask again as admin, because a just-started API server refuses the operator.
+        // The CRDs' CEL rules depend on the server's version. Retry as admin, as a just-started API server denies the operator's request.
         if (server is null)
             await administrate(async admin => server = await admin.GetObjectAsync("/version", cancellationToken));
         var release = ReleaseVersion.TryParse(server?["gitVersion"]?.ToString());
@@ -298,7 +299,7 @@ public sealed partial class CpctlObjectsController(
         LogFlowControl(logger, string.Join(", ", missing.Select(NameOf)), (string)missing[0]["apiVersion"]!);
     }
 
-    /// <summary>Strips a manifest to its kind and metadata, so that content which key rotations change is not checked for drift.</summary>
+    /// <summary>Strips a manifest to its kind and metadata, so that the drift check ignores content that key rotations change.</summary>
     private static JsonObject Existence(JsonObject manifest) =>
         new()
         {

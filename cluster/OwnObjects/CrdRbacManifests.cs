@@ -31,8 +31,8 @@ public static class CrdRbacManifests
         ObjectManifestBuilder.Of(ResourceTypes.Definitions.ApiVersion, "CustomResourceDefinition", name);
 
     /// <summary>
-    /// The ConfigMap that tells the operator which CRDs and roles the installer has applied. It records version 0.0.0, because an operator
-    /// leaves those of a newer cpctl alone, and the operator's image may be older than the installer.
+    /// The ConfigMap that tells the operator which CRDs and roles the installer has applied. It records version 0.0.0, because the
+    /// operator's image may be older than the installer, and an operator never updates CRDs and roles that a newer cpctl wrote.
     /// </summary>
     public static JsonObject BootstrapRecord(ReleaseVersion server) => VersionOf("0.0.0", For(server)).ToManifest();
 

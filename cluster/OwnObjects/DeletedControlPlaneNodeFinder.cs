@@ -9,7 +9,7 @@ namespace Cpctl.Cluster.OwnObjects;
 /// </summary>
 internal static class DeletedControlPlaneNodeFinder
 {
-    /// <param name="status">Lists etcd's members. A node that still votes was not removed on purpose: removals start in etcd.</param>
+    /// <param name="status">Lists etcd's members. A voting member's node was not removed on purpose, as removals start in etcd.</param>
     /// <param name="nodes">The ControlPlaneNodes that exist.</param>
     internal static IReadOnlyList<ControlPlaneNode> Of(ControlPlaneStatus? status, IReadOnlyList<ControlPlaneNode> nodes)
     {

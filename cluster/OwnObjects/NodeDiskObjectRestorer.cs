@@ -15,8 +15,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cluster.OwnObjects;
 
 /// <summary>
-/// The objects other than CRDs and shared roles that a node can recreate from its disk: cluster-info, each agent's roles, and the cluster's
-/// CA and signing keys encrypted to this node.
+/// Recreates from a node's disk cpctl's objects other than CRDs and shared roles: cluster-info, each agent's roles, and this node's
+/// encrypted copy of the cluster's CA and signing keys.
 /// </summary>
 public sealed class NodeDiskObjectRestorer(NodePaths paths, NodeIdentity node)
 {

@@ -15,7 +15,7 @@ internal static class StuckNamespaceReporter
         $"Remove the finalizers of the objects that are left in it, or repair the API that fails: `kubectl describe namespace "
         + $"{WellKnownNames.SystemNamespace}` shows both. cpctl creates the namespace again once it is gone.";
 
-    /// <summary>Shows in the node's status what blocks the namespace's deletion, the first time it is seen, or clears that.</summary>
+    /// <summary>Reports at once in the node's status what blocks the namespace's deletion, or clears the report if nothing does.</summary>
     public static void Report(JsonObject? stored)
     {
         if (Problem(stored) is { } problem)

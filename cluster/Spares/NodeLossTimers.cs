@@ -8,7 +8,7 @@ namespace Cpctl.Cluster.Spares;
 /// </summary>
 internal sealed class NodeLossTimers
 {
-    /// <summary>How long an operator may take to notice a lost node, including a new election if the leading operator was on it.</summary>
+    /// <summary>How long a node's loss may go unnoticed, including a leader election if the leading operator ran on that node.</summary>
     private static readonly TimeSpan Unnoticed = TimeSpan.FromSeconds(30);
 
     /// <summary>The longest loss of quorum, as during an etcd election, that does not restart the timers for lost nodes.</summary>
@@ -18,7 +18,7 @@ internal sealed class NodeLossTimers
     private Dictionary<string, DateTimeOffset> _down = new(StringComparer.Ordinal);
     private Dictionary<string, DateTimeOffset> _promoting = new(StringComparer.Ordinal);
 
-    /// <summary>Adds to the state how long each node has been lost (at most the age of its last heartbeat) or in promotion.</summary>
+    /// <summary>Returns the state with each node's time as lost (capped at the age of its last heartbeat) and time in promotion.</summary>
     public RoleChangePlannerInputs Observe(RoleChangePlannerInputs state)
     {
         var (now, counts) = (state.Now, state.View.IsLinearizable && !state.MostLookLost);

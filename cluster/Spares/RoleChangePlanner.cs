@@ -6,16 +6,16 @@ using Cpctl.StaticPods.NodeObjects;
 namespace Cpctl.Cluster.Spares;
 
 /// <summary>
-/// Decides the next change of a node's role. Invariants: no node changes its role without a quorum of etcd; a voter leaves only if the
-/// others keep the quorum, and one at a time; the operator by itself promotes only healthy workers of the spare pool, one at a time, and
-/// changes nothing while most nodes look lost. Pure.
+/// Decides the next change of a node's role. Invariants: no role changes without an etcd quorum; voters leave one at a time, and only if
+/// the others keep the quorum; automatic promotions take only healthy workers from the spare pool, one at a time; nothing changes
+/// automatically while most nodes look unreachable. Pure.
 /// </summary>
 internal static class RoleChangePlanner
 {
     /// <summary>Automatic replacements pause once this many nodes were lost, or this many promotions failed, within 24 hours.</summary>
     public const int DailyLimit = 3;
 
-    /// <summary>How long a promotion may take, apart from the time in which its etcd member catches up.</summary>
+    /// <summary>The time limit of a worker's promotion. It is not enforced while the node's etcd learner is still catching up.</summary>
     public static readonly TimeSpan PromotionLimit = TimeSpan.FromMinutes(15);
 
     public static RoleChangeStep Next(RoleChangePlannerInputs state)
@@ -29,7 +29,7 @@ internal static class RoleChangePlanner
         if (state.Members.FirstOrDefault(node => node.Spec is { Role: NodeRoles.ControlPlane, Leave: true }) is { } leaving)
             return new RoleChangeStep.Wait($"{leaving.Metadata.Name} is leaving etcd");
 
-        // Prefer any step that can act over one that waits: a promotion may be waiting for the removal of a lost etcd member.
+        // Prefer a step that acts over a step that waits: a promotion may be waiting for the removal of a lost etcd member.
         RoleChangeStep?[] steps = [Requested(state), Hold(state) ?? Failed(state) ?? Automatic(state), Promoting(state)];
         return Array.Find(steps, step => step is not (null or RoleChangeStep.Wait))
             ?? Array.Find(steps, step => step is not null)

@@ -26,7 +26,7 @@ internal sealed record RoleChangePlannerInputs
     /// <summary>The nodes that the operator abandoned in the last 24 hours, because they were lost or their promotion failed.</summary>
     public IReadOnlyList<ReplacedNode> Replaced { get; init; } = [];
 
-    /// <summary>How long neither the agent nor the etcd member of each node has answered, by <see cref="NodeLossTimers"/>.</summary>
+    /// <summary>For each node, how long both its agent and its etcd member have been silent, from <see cref="NodeLossTimers"/>.</summary>
     public IReadOnlyDictionary<string, TimeSpan> LostFor { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
 
     public IReadOnlyDictionary<string, TimeSpan> PromotingFor { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
@@ -38,8 +38,8 @@ internal sealed record RoleChangePlannerInputs
         [.. Nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane || IsPromoting(node))];
 
     /// <summary>
-    /// The spares that could be promoted now. Only spec.pool, which a node can't write, makes a worker a spare. So a worker can rule itself
-    /// out through the status that it reports, but can't make itself a candidate.
+    /// The spares (standby workers) that could be promoted now. A worker becomes a spare only through spec.pool, which nodes can't write.
+    /// The status that a worker reports can therefore exclude it, but never make it a candidate.
     /// </summary>
     public IReadOnlyList<ControlPlaneNode> Spares =>
         [
@@ -95,7 +95,7 @@ internal sealed record RoleChangePlannerInputs
         : registered.Spec?.Unschedulable == true ? "its Node is cordoned"
         : null;
 
-    /// <summary>Whether the cluster's endpoint is the node's own address, so that clients would lose the API with its demotion.</summary>
+    /// <summary>Whether the cluster's endpoint is the node's own address, so that demoting it would cut clients off the API.</summary>
     public static bool IsEndpoint(ControlPlaneNode node, ControlPlane cluster) =>
         Uri.TryCreate($"https://{cluster.Endpoint}", UriKind.Absolute, out var endpoint)
         && (endpoint.IdnHost == node.Spec.Ip || endpoint.IdnHost == node.Metadata.Name);

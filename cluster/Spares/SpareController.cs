@@ -35,7 +35,7 @@ public sealed partial class SpareController : ControlPlaneController
     private readonly ObserveEtcd _observe;
     private NodeLossTimers _timers = new();
 
-    /// <summary>The last ControlPlaneNode that this controller patched. It decides nothing until the cache shows that patch.</summary>
+    /// <summary>The last ControlPlaneNode that this controller patched. The controller waits until the cache shows that patch.</summary>
     private ControlPlaneNode? _written;
 
     /// <summary>

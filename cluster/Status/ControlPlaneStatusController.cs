@@ -104,7 +104,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         var isNew = controlPlane.Status is not { } before || !JsonNode.DeepEquals(Own(before), patch);
         var now = Time.GetUtcNow();
 
-        // Count from the last write. A whole interval from now could leave the status unrenewed for two, and it would look outdated.
+        // Requeue one interval after the last write. Counting from now could leave a gap of two intervals, and the status would look stale.
         if (!isNew && !StatusHeartbeatPolicy.IsDue(controlPlane.Status, _operatorState.Node, now))
             return ReconcileResult.After(controlPlane.Status!.RenewedAt!.Value + PollInterval - now);
 

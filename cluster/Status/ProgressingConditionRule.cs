@@ -5,8 +5,8 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Cluster.Status;
 
 /// <summary>
-/// Decides the Progressing condition from the step that the rollout controller chose last. The spec, revisions and nodes may have changed
-/// since then, so the rule reports that step only if they still agree with it.
+/// Decides the Progressing condition from the rollout controller's last step. The step is reported only if it is still consistent with the
+/// spec, revisions and nodes, which may have changed since it was chosen.
 /// </summary>
 internal static class ProgressingConditionRule
 {

@@ -11,7 +11,7 @@ internal static class RolloutsCompleteRule
 
     /// <param name="lines">The value of status.rollouts.</param>
     /// <param name="generation">The current generation of the spec.</param>
-    /// <param name="isHeld">Whether an upgrade waits for its rehearsal or an approval.</param>
+    /// <param name="isHeld">Whether an upgrade waits for its rehearsal (a test on a copy of the data) or for an approval.</param>
     public static ConditionResult Decide(IReadOnlyList<BatchRolloutSummary>? lines, long? generation, bool isHeld = false)
     {
         if (lines is null)

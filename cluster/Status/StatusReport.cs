@@ -40,7 +40,7 @@ public sealed record StatusReport
     /// <summary>The CA rotation that is in progress; null if there is none.</summary>
     public KeyRotationStatus? Rotation { get; init; }
 
-    /// <summary>The latest rehearsal and trial of an upgrade; null before the first.</summary>
+    /// <summary>The latest upgrade rehearsal (a test on copied data) and trial (a reversible upgrade); null if neither has run.</summary>
     public UpgradeStatus? Upgrade { get; init; }
 
     /// <summary>The node that has the virtual IP. If several claim it, as a dead node still may, the newest heartbeat wins.</summary>

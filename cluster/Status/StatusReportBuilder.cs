@@ -13,8 +13,8 @@ namespace Cpctl.Cluster.Status;
 public static class StatusReportBuilder
 {
     /// <summary>
-    /// How long the API endpoint must be reported as unreachable before the status shows a problem. The delay hides outdated failures that
-    /// nodes report after a short API outage, until their next probe. After a long outage, the agents withhold such failures themselves.
+    /// How long the API endpoint must be reported as unreachable before the status shows a problem. After a short API outage, nodes report
+    /// outdated failures until their next probe, and this delay hides them. After a long outage, agents omit such failures themselves.
     /// </summary>
     private static readonly TimeSpan EndpointGrace = TimeSpan.FromSeconds(15);
 
@@ -174,7 +174,7 @@ public static class StatusReportBuilder
             _ => null,
         };
 
-        // Never treat an OperatorSilent condition as stale: an agent writes it precisely when no operator renews the status.
+        // Label stale conditions as such, except OperatorSilent: an agent writes that one precisely when no operator renews the status.
         return told is not null && isStale && condition.Reason != ConditionReasons.OperatorSilent
             ? $"at the last renewal of the status: {told}"
             : told;

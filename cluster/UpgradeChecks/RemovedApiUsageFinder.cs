@@ -101,7 +101,7 @@ public sealed class RemovedApiUsageFinder(IKubernetesClient api)
             ];
 }
 
-/// <summary>An API that the wanted version no longer serves, and who uses it.</summary>
+/// <summary>An API that the upgrade's target version no longer serves, and how much it is still used.</summary>
 public sealed record RemovedApiReportEntry(
     string ApiVersion,
     string Resource,

@@ -19,7 +19,7 @@ public sealed partial class EtcdMemberClient
         var options = new CallOptions(new Metadata { { "hasleader", "true" } }, cancellationToken: cancellationToken);
         using var call = new Watch.WatchClient(_channel).Watch(options);
 
-        // Start at `after`, not `after + 1`: a watch that starts at the compacted revision may miss its deletions (etcd#18089).
+        // Start at `after`, not `after + 1`, which may be the compacted revision: a watch from there may miss deletions (etcd#18089).
         var request = new WatchCreateRequest
         {
             Key = ByteString.CopyFrom(0),

@@ -5,7 +5,7 @@ namespace Cpctl.Etcd.Client;
 
 public sealed partial class EtcdMemberClient
 {
-    /// <summary>Reads the quota with which the member runs; null if it has none or does not tell.</summary>
+    /// <summary>Reads the running member's database quota from its metrics; null if it has no quota or does not report one.</summary>
     public async Task<long?> QuotaAsync(CancellationToken cancellationToken) =>
         (await MetricsAsync(["etcd_server_quota_backend_bytes"], cancellationToken)).Values.FirstOrDefault() is > 0 and var bytes
             ? (long)bytes

@@ -21,7 +21,7 @@ public sealed partial class EtcdMemberClient
             cancellationToken
         );
 
-    /// <param name="receive">Takes the next part, and returns whether it wants more.</param>
+    /// <param name="receive">Called with each chunk of the snapshot; returns false to stop the transfer.</param>
     internal async Task ReadSnapshotAsync(Func<ReadOnlyMemory<byte>, ValueTask<bool>> receive, CancellationToken cancellationToken)
     {
         using var silence = new TimeoutToken(_timeouts.Silence, cancellationToken);

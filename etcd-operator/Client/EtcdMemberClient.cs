@@ -105,7 +105,7 @@ public sealed partial class EtcdMemberClient : IDisposable
     {
         cancellationToken.ThrowIfCancellationRequested();
 
-        // gRPC compares deadlines with the clock of connections, so no other clock can be used.
+        // Use the network layer's clock for the deadline, because gRPC compares the deadline with that clock.
         var deadline = Network.Current.Time.GetUtcNow().UtcDateTime + timeout;
         try
         {

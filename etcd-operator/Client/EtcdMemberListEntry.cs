@@ -1,7 +1,7 @@
 namespace Cpctl.Etcd.Client;
 
 /// <summary>One entry of etcd's member list.</summary>
-/// <param name="Id">Random per addition: a member that was removed and added again has another.</param>
+/// <param name="Id">The member's random id. A member that is removed and added again gets a new id.</param>
 /// <param name="Name">Empty until the member has started for the first time.</param>
 /// <param name="PeerUrls">The URLs at which other members reach this one.</param>
 /// <param name="ClientUrls">Empty until the member has started for the first time.</param>

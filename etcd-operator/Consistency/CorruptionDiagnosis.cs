@@ -13,8 +13,8 @@ public sealed record CorruptionDiagnosis(MajorityAgreement Side, string Reason)
 {
     /// <param name="voters">The number of voters, including the member that failed etcd's initial corruption check.</param>
     /// <param name="told">The hash that the member logged for itself, with its revision; null when it logged none.</param>
-    /// <param name="then">The other voters' hashes of that revision; those that have compacted it since give none.</param>
-    /// <param name="now">The other voters' hashes of one present revision; those that do not answer give none.</param>
+    /// <param name="then">The other voters' hashes at the logged revision, except from voters that have compacted it.</param>
+    /// <param name="now">The other voters' hashes at a common current revision, except from voters that do not answer.</param>
     internal static CorruptionDiagnosis Of(
         int voters,
         EtcdHash? told,

@@ -1,10 +1,9 @@
 namespace Cpctl.Etcd.Consistency;
 
 /// <summary>The result of comparing the members' content hashes.</summary>
-/// <param name="Revision">All keys up to this one were hashed.</param>
-/// <param name="Differing">
-/// The members that differ from the majority, or all hashed members when there is no majority; empty when all hashes are equal.
-/// </param>
+/// <param name="Revision">The etcd revision up to which all keys were hashed.</param>
+/// <param name="Differing">The members that differ from the majority, or all hashed members when there is no majority; empty when all
+/// hashes are equal.</param>
 internal sealed record MemberHashComparison(long Revision, IReadOnlyList<string> Differing)
 {
     /// <summary>Names of the voters that were hashed.</summary>

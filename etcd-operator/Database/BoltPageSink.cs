@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace Cpctl.Etcd.Database;
 
-/// <summary>Numbers bbolt pages and writes them in order. A second thread writes, as that takes as long as building the pages.</summary>
+/// <summary>Numbers bbolt pages and writes them in order, on a second thread, because writing takes as long as building them.</summary>
 /// <param name="pageSize">In bytes.</param>
 internal sealed class BoltPageSink(Stream output, int pageSize)
 {

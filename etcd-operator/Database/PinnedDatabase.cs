@@ -3,25 +3,25 @@ using Cpctl.Etcd.Client;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// The database of a running member as one read transaction sees it. The file's meta pages change with every write, so they come from the
-/// start of a snapshot. All other pages come from the file: bbolt reuses none of them while that snapshot's transaction is open.
+/// A running etcd member's database as one read transaction sees it. The file's meta pages change with every write, so they are taken from
+/// the start of a snapshot stream. All other pages are read from the file: bbolt reuses none while the snapshot's transaction is open.
 /// </summary>
 /// <param name="start">The first bytes of the snapshot, at least both meta pages.</param>
 public sealed class PinnedDatabase(ReadOnlyMemory<byte> start, IByteSource file) : IByteSource
 {
-    /// <summary>A smaller snapshot might fit into the connection's buffers, so that its transaction ends too early.</summary>
+    /// <summary>The minimum database size. A smaller snapshot could fit in the socket buffers and end its transaction early.</summary>
     public const long SmallestBytes = 64 << 20;
 
-    /// <summary>Two of the largest pages that Linux has.</summary>
+    /// <summary>Enough bytes for both meta pages at the largest page size on Linux, 64 KiB.</summary>
     private const int MetaPagesBytes = 128 << 10;
 
     public long Length => file.Length;
 
     /// <summary>
-    /// Reads a consistent state from a member's own file, without a copy. It starts a snapshot and stops receiving it, which keeps the
-    /// member's read transaction open. The database must have at least <see cref="SmallestBytes"/>.
+    /// Reads a consistent state from a member's database file without copying it. Starts a snapshot and pauses the download, which keeps
+    /// the member's read transaction open. The database's size must be at least <see cref="SmallestBytes"/>.
     /// </summary>
-    /// <returns>Null if the snapshot ended before its meta pages.</returns>
+    /// <returns>The result of reading; null if the snapshot stream ended before both meta pages arrived.</returns>
     /// <exception cref="IOException">The file can't be opened.</exception>
     public static async Task<T?> ReadAsync<T>(
         EtcdMemberClient member,
@@ -40,7 +40,7 @@ public sealed class PinnedDatabase(ReadOnlyMemory<byte> start, IByteSource file)
                 if (received.Length < MetaPagesBytes)
                     return true;
 
-                // Opened only now, because a defragmentation replaces the file, but not while a transaction is open.
+                // Open the file only after the snapshot has begun: defragmentation replaces the file, but not during a transaction.
                 using var database = new FileByteSource(path);
                 result = read(new PinnedDatabase(received.ToArray(), database));
                 return false;

@@ -8,8 +8,8 @@ internal static class RequiredBuckets
 {
     private static readonly string[] Names = [DatabaseInspector.KeyBucket, "members", "meta"];
 
-    /// <param name="met">Names of the buckets that are there.</param>
-    /// <returns>A sentence for each that is missing.</returns>
+    /// <param name="met">The names of the buckets that the database has.</param>
+    /// <returns>A message for each missing bucket.</returns>
     public static IEnumerable<string> Missing(IEnumerable<string> met) =>
         Names.Except(met, StringComparer.Ordinal).Select(name => $"etcd's bucket \"{name}\" is missing");
 }

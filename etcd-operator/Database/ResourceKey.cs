@@ -17,7 +17,7 @@ public readonly record struct ResourceKey(string Type, string? Namespace)
 
     /// <summary>
     /// Whether the key's resource type and namespace follow from the path before its last slash, so that they can be cached by that path.
-    /// That holds for keys with at least three segments, or four under "services", where the third ("specs" or "endpoints") names the type.
+    /// The key needs at least three segments, or four under "services", whose third segment ("specs" or "endpoints") names the type.
     /// </summary>
     public static bool IsDecidedByParent(ReadOnlySpan<byte> key) =>
         key.Length <= LongestKey

@@ -1,8 +1,8 @@
 namespace Cpctl.Etcd.Database;
 
 /// <summary>
-/// The end of a stopped member's write-ahead log, which shows who has the newest data: the member with the highest LastTerm, then the
-/// highest LastIndex. Entries after RecordedCommit count too, as clients may get a reply before the commit index is recorded.
+/// The end of a stopped member's write-ahead log. The member with the highest LastTerm, then the highest LastIndex, has the newest data.
+/// Entries after RecordedCommit count too, because clients may get a reply before the commit index is recorded.
 /// </summary>
 /// <param name="Term">raft's current term.</param>
 /// <param name="Vote">The member that this one voted for in the current term; zero for none.</param>

@@ -47,8 +47,8 @@ public static class EtcdLauncher
         );
     }
 
-    /// <summary>Reads membership.json, checks that the data directory is this member's, and stamps it.</summary>
-    /// <returns>Null when etcd must not start; <paramref name="exitCode"/> and the log then say why.</returns>
+    /// <summary>Reads membership.json, checks that the data directory is this member's, and records the member as its owner.</summary>
+    /// <returns>The member's identity; null when etcd must not start, with the reason in <paramref name="exitCode"/> and the log.</returns>
     internal static MemberIdentity? Prepare(EtcdLaunchOptions options, TextWriter log, out int exitCode)
     {
         MemberIdentity identity;

@@ -57,7 +57,7 @@ internal sealed class PreviousEtcdWaiter(TimeProvider time, TextWriter log)
         }
         catch (IOException e) when (e.InnerException is Win32Exception { NativeErrorCode: Eacces })
         {
-            // Keep waiting: an adoption gives the data to root only after the etcd of another user has stopped.
+            // Keep waiting: when cpctl adopts a cluster whose etcd runs as another user, it chowns the data only after that etcd stops.
             return $"{database} can't be opened: its directories and files must belong to root";
         }
     }

@@ -21,7 +21,7 @@ public static class Defragmentation
     /// Builds the request for permission to disrupt an etcd member, which a defragmentation or leadership transfer needs before it runs.
     /// Null for other maintenance steps.
     /// </summary>
-    /// <param name="claimant">Names the requester (operator or CLI command), so that neither uses the other's permission.</param>
+    /// <param name="claimant">Names the requester, so that the operator and a CLI command never share one permission.</param>
     public static DisruptionRequest? ClaimOf(MaintenanceStep step, ClusterView view, string claimant) =>
         step switch
         {

@@ -6,24 +6,24 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
-/// Decides when members take a temporary quota (the room) and when they give it back. etcd reads its quota only at start, and each member
-/// raises NOSPACE by its own, so every member must restart. Different quotas can't make members diverge: a member applies a write that
-/// exceeds its quota, and only the replicated alarm makes all reject writes.
+/// Decides when etcd members switch to a larger temporary quota (the "room") and back. Every member must restart for that, because etcd
+/// reads its quota only at start and each member raises NOSPACE based on its own quota. Different quotas can't make the data diverge: a
+/// member still applies a write that exceeds its quota, and writes are rejected only once the replicated alarm is raised.
 /// </summary>
-/// <param name="View">The cluster, with a quorum.</param>
-/// <param name="Requests">The stored requests. The largest counts, and of equal ones the latest.</param>
+/// <param name="View">The observed cluster, which must have a quorum.</param>
+/// <param name="Requests">The stored requests. The one with the largest quota applies, or the one that ends last in a tie.</param>
 /// <param name="Quotas">The quota with which each healthy member runs.</param>
 public sealed record EtcdRoom(ClusterView View, IReadOnlyList<RoomRequest> Requests, IReadOnlyDictionary<ulong, long> Quotas)
 {
-    /// <summary>The room goes back when the data is below this percentage of the real quota.</summary>
+    /// <summary>Data below this percentage of the configured quota is small enough to end the temporary quota.</summary>
     public const int DataPercent = 75;
 
-    /// <summary>The same limit for a database file, which is a little larger than its data even after a defragmentation.</summary>
+    /// <summary>Like DataPercent, but for the database file, which is a little larger than its data even when defragmented.</summary>
     private const int FilePercent = 80;
 
     private const long LeastGrowth = 256L << 20;
 
-    /// <summary>How long after a request's end the operator still waits for restarts. An agent may never restart its member.</summary>
+    /// <summary>How long after a request expires the operator still waits for members to restart, as an agent may never do so.</summary>
     private static readonly TimeSpan RestartTimeout = TimeSpan.FromMinutes(15);
 
     public RoomRequest? Request => Requests.MaxBy(request => (request.QuotaBytes, request.Until));
@@ -32,8 +32,8 @@ public sealed record EtcdRoom(ClusterView View, IReadOnlyList<RoomRequest> Reque
 
     private long LargestFile => View.Members.Max(member => member.Status?.DbSize ?? 0);
 
-    /// <param name="always">Whether to read the members' quotas even without a request.</param>
-    /// <returns>Null if there is nothing to decide, or if a member did not answer. The caller observes again.</returns>
+    /// <param name="always">Whether to read the members' quotas even if no temporary quota is requested.</param>
+    /// <returns>The requests and quotas; null if there is nothing to decide or a member did not answer. The caller retries later.</returns>
     public static async Task<EtcdRoom?> ObserveAsync(
         EtcdClientPool pool,
         ClusterView view,
@@ -63,15 +63,18 @@ public sealed record EtcdRoom(ClusterView View, IReadOnlyList<RoomRequest> Reque
         }
         catch (EtcdException)
         {
-            // Members restart while the room comes and goes.
+            // Errors are expected here, because members restart whenever the temporary quota is applied or removed.
             return null;
         }
     }
 
-    /// <summary>The room with which a restored member starts. It exceeds the real quota only if the file is too large to go back.</summary>
+    /// <summary>A restored member's temporary quota. It exceeds the configured quota only if the file is too large for that one.</summary>
     public static long ForRestored(long fileBytes) => fileBytes * 100 / FilePercent;
 
-    /// <summary>The quota to request: a quarter more, or the requested one while it is not used up. Null if no room is needed.</summary>
+    /// <summary>
+    /// The temporary quota to request: the current request's unless it is nearly used up, and otherwise the current quota or file size plus
+    /// at least a quarter. Null if no temporary quota is needed.
+    /// </summary>
     public long? QuotaToRequest()
     {
         if (Request is { } request && IsBelow(LargestFile, request.QuotaBytes, MaintenanceRules.EnoughRoomPercent))
@@ -83,7 +86,10 @@ public sealed record EtcdRoom(ClusterView View, IReadOnlyList<RoomRequest> Reque
         return size + Math.Max(size / 4, LeastGrowth);
     }
 
-    /// <summary>The request that a member with a room must store, because a restore drops roles; null if none is missing.</summary>
+    /// <summary>
+    /// The request that a restored member with a temporary quota must store, so that joining members use that quota too. A restore drops
+    /// all stored requests. Null if no request is missing.
+    /// </summary>
     public RoomRequest? MissingRequest(ulong member, long ownQuota, DateTimeOffset now) =>
         Request is null
         && View.Voters.Count() == 1
@@ -93,24 +99,24 @@ public sealed record EtcdRoom(ClusterView View, IReadOnlyList<RoomRequest> Reque
             ? new(Quotas[member], now)
             : null;
 
-    /// <summary>The free bytes that a member's disk needs, so that it is not full before the database has reached the quota.</summary>
+    /// <summary>The free disk space in bytes that a member needs for its database to grow to the given quota.</summary>
     public long DiskNeededFor(long quota) => quota - LargestFile + FileSystemSpace.ReserveForEtcd;
 
     /// <summary>
-    /// The room with which a member must restart now: a quota, 0 to give the room back, or null for no restart. Members go in the order of
-    /// their ids, because the disruption gate can't store a grant under the alarm.
+    /// The temporary quota with which a member must restart now; 0 to return to the configured quota, null for no restart. Members restart
+    /// in the order of their ids, because the usual permission to disrupt a node can't be stored in etcd under a NOSPACE alarm.
     /// </summary>
-    /// <param name="ownQuota">The quota in the member's manifest.</param>
+    /// <param name="ownQuota">The configured quota, from the member's manifest.</param>
     public long? RestartWith(ulong member, long ownQuota, bool allowOutage, DateTimeOffset now) =>
         Quotas.Keys.Order().FirstOrDefault(id => Wanted(id, ownQuota, now) is not null) == member
         && QuorumRules.MayRestartForQuota(View, member, allowOutage).IsAllowed
             ? Wanted(member, ownQuota, now)
             : null;
 
-    /// <summary>The operator's step towards giving the room back; null if the ordinary maintenance applies.</summary>
+    /// <summary>The operator's next step towards ending the temporary quota; null if ordinary maintenance applies.</summary>
     internal MaintenanceStep? Next(long specQuota, MaintenanceHistory memory, DateTimeOffset now)
     {
-        // The gate stores no grant under the alarm, so only this wait keeps a defragmentation apart from another member's restart.
+        // Wait, so that no defragmentation overlaps another member's restart. The usual lock can't be stored in etcd under NOSPACE.
         var isRestarting =
             !View.EveryVoterIsHealthy || Quotas.Keys.Any(id => RestartWith(id, specQuota, allowOutage: false, now) is not null);
         if (isRestarting && Request?.Until > (IsFull ? now - RestartTimeout : now))

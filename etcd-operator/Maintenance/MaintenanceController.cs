@@ -7,8 +7,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>
-/// Maintains the etcd members' databases. Of all operator replicas, only the one on the node of etcd's leader acts. A Lease can't elect
-/// that replica, because a full database rejects Lease renewals; etcd's leadership is unique and needs no write.
+/// Maintains the etcd members' databases. Only the operator replica on the node of etcd's leader acts. A Lease can't be used to elect a
+/// replica, because a full database rejects Lease renewals, whereas etcd's leadership is unique and needs no write.
 /// </summary>
 public sealed class MaintenanceController(
     Informer<ControlPlane> controlPlanes,

@@ -21,9 +21,8 @@ internal sealed record MaintenanceHistory(
     /// write, which a NOSPACE alarm blocks (3.5.30 showed no free space after 26 of 60 MB were compacted). Under the alarm only deletions
     /// raise the revision, so a higher compacted revision makes defragmentation worth trying.
     /// </summary>
-    /// <param name="costsLeadership">
-    /// Whether the member must give up leadership first. If so, a deletion must have been observed, or leadership would rotate endlessly.
-    /// </param>
+    /// <param name="costsLeadership">Whether the member must transfer etcd's leadership first. In that case the result is true only after a
+    /// deletion was observed; otherwise leadership would rotate endlessly.</param>
     internal bool MayHaveUncountedHoles(ulong member, bool costsLeadership) =>
         Compacted is { } compacted
         && compacted.Last

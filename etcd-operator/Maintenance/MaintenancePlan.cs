@@ -124,7 +124,7 @@ public abstract record MaintenanceStep
         public override string Text => $"compact the history up to revision {Revision}: the database has reached its quota";
     }
 
-    /// <summary>Deletes the requests of <c>cpctl etcd make-room</c>.</summary>
+    /// <summary>Deletes the requests for a temporary quota that <c>cpctl etcd make-room</c> stored.</summary>
     public sealed record EndRoom(IReadOnlyList<RoomRequest> Requests) : MaintenanceStep
     {
         public override string Text => "end the temporary quota: every member runs with spec.etcd.quotaBackendBytes again";

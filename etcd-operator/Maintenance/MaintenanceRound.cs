@@ -27,7 +27,7 @@ internal sealed class MaintenanceRound(
     private readonly EtcdRoomPoller _rooms = new(pool, time);
     private readonly MemberLatencyMonitor _latency = new(
         (member, token) => pool.At(member.Info.ClientUrl!).MetricsAsync(LatencyMeter.Prefixes, token),
-        // Measure the member's response delays with the clock of connections, because gRPC's deadlines use it too.
+        // Measure the member's response delays with the network layer's clock, which gRPC's deadlines use too.
         (member, token) => StallProbe.MeasureAsync(pool.At(member.Info.ClientUrl!).StatusAsync, Network.Current.Time, token),
         reporter.MeasuredAsync,
         time
@@ -101,7 +101,7 @@ internal sealed class MaintenanceRound(
         return false;
     }
 
-    /// <summary>Asks this node's member whether it leads, and passes its size to the forecast.</summary>
+    /// <summary>Whether this node's member is etcd's leader. Also passes the member's status to the database growth forecast.</summary>
     private async Task<bool> LeadsAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         try

@@ -61,7 +61,7 @@ internal sealed class MemberLatencyMonitor(
             ? SlowMemberRules.Successor(view.WithPublishedStatus(controlPlane.Status?.Etcd), _samples, movedAt, now)
             : null;
 
-        // Record the time of the leadership transfer in advance: afterwards, the operator on the new etcd leader's node takes over.
+        // Record the time before the leadership transfer, because afterwards the operator on the new etcd leader's node takes over.
         _movedAt = successor is null ? _movedAt : now;
         if (successor is not null || SlowMemberRules.IsNews(members, published, now))
         {

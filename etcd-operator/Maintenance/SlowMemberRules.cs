@@ -57,7 +57,7 @@ internal static class SlowMemberRules
     public static IReadOnlyList<int> OwnStalls(IReadOnlyList<TimeSpan> measured) =>
         [.. measured.Select(stall => stall > measured.Min() * Advantage ? (int)stall.TotalMilliseconds : 0)];
 
-    /// <summary>Whether etcd's leader stalled in the latest measurement, but not yet in enough in a row to transfer leadership.</summary>
+    /// <summary>Whether etcd's leader stalled in the latest measurement, but not yet for long enough to transfer leadership.</summary>
     public static bool BeginsToStall(ClusterView view, IReadOnlyList<IReadOnlyList<EtcdMemberLatency>> samples) =>
         view.Leader is { } leader
         && samples

@@ -43,7 +43,7 @@ internal static class StallProbe
             }
             catch (EtcdException)
             {
-                // Count a timed-out request with the time it waited. A member that stays silent is reported as unhealthy.
+                // Count a failed request with the time that it took. A member that keeps failing is reported as unhealthy elsewhere.
             }
 
             return time.GetElapsedTime(started);

@@ -33,8 +33,8 @@ public sealed class BootstrapMemberReplacement(
         while (time.GetElapsedTime(started) < Limit)
         {
             var view = await observer.ObserveAsync(clientUrls, cancellationToken);
-            // etcd persists the commit of a membership change only with the next write, so a power loss could bring the removed member
-            // back. The replication probe makes that write. It is given id 0, which no member has, so that it checks all members.
+            // Make a test write, because etcd persists a membership change's commit only with the next write; until then a power loss could
+            // bring the removed member back. Pass 0 as the leaving member's id, which no member has, so that the probe checks all members.
             var isRemoved = view.IsLinearizable && !view.Members.Any(RemovalPlanner.IsBootstrap);
             if (isRemoved && await TryAsync(() => new ReplicationProbe(pool, time).RunAsync(view, leaving: 0, cancellationToken)))
                 return;

@@ -65,8 +65,8 @@ public static class DisruptionGate
 
     /// <summary>
     /// Whether the running operation's permission to disrupt its node must be left to expire, because more urgent work waits. Rollouts and
-    /// restarts always give way, because agents ask again before they stop etcd. So does a reboot or a machine configuration trial whose
-    /// start was refused; one that may have started gives way only to work on an etcd member that is down.
+    /// restarts always yield, because agents ask again before they stop etcd. A reboot or a test of a machine configuration yields if its
+    /// start was refused. If it may have started, it yields only to work on a node whose etcd member is down.
     /// </summary>
     public static bool MustYield(DisruptionInputs state, DisruptionRequest holder)
     {
@@ -79,8 +79,8 @@ public static class DisruptionGate
 
     /// <summary>
     /// Whether a restart holds the permission to disrupt a node while a rollout to the same node waits. That could deadlock: a restart
-    /// proceeds only on a healthy node, and the rollout may be what repairs the node. A restart that does proceed keeps the permission,
-    /// because its agent renews it.
+    /// proceeds only on a healthy node, and the node may need the rollout to become healthy. A restart that is under way is not affected,
+    /// because its agent renews the permission itself.
     /// </summary>
     private static bool BlocksOwnRevision(DisruptionInputs state, DisruptionRequest holder) =>
         holder.Operation == DisruptionKinds.Restart

@@ -121,9 +121,9 @@ public sealed record DisruptionTicket(DisruptionRequest Claim, DateTimeOffset Si
 }
 
 /// <summary>The inputs for deciding whether a node may be disrupted: the gate's stored state, the etcd members and the time.</summary>
-/// <param name="Record">The record, without expired tickets.</param>
+/// <param name="Record">The operations that disrupt a node or wait to do so, without expired entries.</param>
 /// <param name="View">The members, observed after the record was read.</param>
-/// <param name="Now">The time to write into tickets.</param>
+/// <param name="Now">The time to write into new and renewed entries.</param>
 public sealed record DisruptionInputs(DisruptionGateRecord Record, ClusterView View, DateTimeOffset Now)
 {
     public DisruptionApiInputs Facts { get; init; } = DisruptionApiInputs.None;

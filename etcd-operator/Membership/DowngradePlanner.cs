@@ -20,8 +20,8 @@ internal static class DowngradePlanner
         if (view.DowngradeTo is { } enabled)
         {
             // Cancel a downgrade that is no longer wanted, or that keeps a learner from starting (allowedVersionRange in etcd's
-            // cluster_util.go). In the second case a later round enables the downgrade again. Cancelling does not change the storage
-            // version while a member is down or runs the older release.
+            // cluster_util.go); a later round enables it again once the learner runs. Cancelling does not change the storage version while
+            // a member is down or runs the older release.
             return wanted.IsNewerMinorThan(enabled) ? new MembershipStep.CancelDowngrade(enabled, $"the nodes are to run {wanted}")
                 : view.Learners.Any(learner => learner.IsDown)
                     ? new MembershipStep.CancelDowngrade(enabled, "a new member has to start first")

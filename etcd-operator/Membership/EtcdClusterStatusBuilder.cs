@@ -61,8 +61,8 @@ public static class EtcdClusterStatusBuilder
         };
 
     /// <summary>
-    /// A member goes by the name of the node at its peer URL until it has started under that name. That applies to a new member, and to
-    /// one that an installer has named and that awaits its adoption.
+    /// The member's name for the status. The name of the node with the same peer URL is used for a member that has not started yet, and for
+    /// a member that another installer named and that cpctl has not adopted yet.
     /// </summary>
     private static string NameOf(ObservedMember member, IReadOnlyList<ControlPlaneNode> nodes)
     {

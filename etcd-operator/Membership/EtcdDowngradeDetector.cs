@@ -19,7 +19,7 @@ internal sealed class EtcdDowngradeDetector(EtcdClientPool pool, TimeProvider ti
     /// <returns>The release that etcd is set to downgrade to, or null for none. If etcd can't be queried, the previous result.</returns>
     public async Task<string?> ObserveAsync(ClusterView view, CancellationToken cancellationToken)
     {
-        // Postpone the check while a voter runs 3.6 or later: after the last one is back on 3.5, etcd needs seconds to end the downgrade.
+        // Postpone the check while a voter runs 3.6 or later: once all are back on 3.5, etcd takes some seconds to end the downgrade.
         if (view.Voters.Any(voter => voter.Status?.Storage is not null))
             _last = (null, time.GetTimestamp());
 

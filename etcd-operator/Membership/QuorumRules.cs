@@ -44,7 +44,7 @@ public static class QuorumRules
             : AmongSeveral(view, member, voters, allowOutage);
     }
 
-    /// <summary>Whether a member may restart with another quota. NOSPACE is no obstacle, because the restart is what ends it.</summary>
+    /// <summary>Whether a member may restart to change its quota. Ignores a NOSPACE alarm, because the restart ends it.</summary>
     public static GateDecision MayRestartForQuota(ClusterView view, ulong memberId, bool allowOutage) =>
         MayRestart(view with { Alarms = [.. view.Alarms.Where(alarm => alarm.Kind != EtcdAlarmKind.NoSpace)] }, memberId, allowOutage);
 

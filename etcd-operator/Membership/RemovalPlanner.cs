@@ -31,7 +31,7 @@ internal static class RemovalPlanner
 
     /// <summary>
     /// Returns the step that moves etcd's leadership off the temporary bootstrap member as soon as another voter can lead; otherwise null.
-    /// This early, the API server still writes to the leader itself, which rejects a write at once during the transfer. Later, its writes
+    /// At that stage the API server still writes directly to the leader, so a write during the transfer is rejected at once. Later, a write
     /// could go through a follower, be lost in the transfer, and fail only after seven seconds.
     /// </summary>
     private static MembershipStep.MoveLeader? FromBootstrap(ClusterView view) =>

@@ -4,7 +4,7 @@ namespace Cpctl.Etcd.Membership;
 
 /// <summary>
 /// The next step in removing every etcd member except this node's, so that stopping this member stops all writes to the cluster. The
-/// removed members can't form a quorum without it, because a majority of the members has committed each removal. Pure.
+/// removed members can't form a quorum among themselves, because a majority has committed each removal. Pure.
 /// </summary>
 public abstract record ShrinkToOneStep
 {

@@ -9,8 +9,8 @@ namespace Cpctl.Etcd.Membership;
 /// Describes a restored cluster that has replaced a still running cluster. It is recorded in the old cluster's API, so that the old nodes
 /// find the restored etcd and switch to it; see <see cref="ClusterChoice"/>.
 /// </summary>
-/// <param name="Epoch">The epoch of the new cluster's etcd.</param>
-/// <param name="EtcdEndpoint">Where its first member answers, https://host:port.</param>
+/// <param name="Epoch">The restored cluster's epoch, a counter that each restore or recovery increases.</param>
+/// <param name="EtcdEndpoint">The client URL of its first etcd member, https://host:port.</param>
 /// <param name="ApiEndpoint">host:port of its first API server; the cluster's endpoint may still lead to the old nodes.</param>
 public sealed record Successor(long Epoch, string EtcdEndpoint, string ApiEndpoint)
 {

@@ -89,8 +89,8 @@ public sealed class ClusterObserver(EtcdClientPool pool)
     }
 
     /// <summary>
-    /// Whether the call succeeds within the short wait after which other endpoints are queried too. Uses the system clock, as the calls'
-    /// deadlines do.
+    /// Whether the call succeeds within the short wait after which other endpoints are queried too. Uses the network layer's clock, as the
+    /// calls' deadlines do.
     /// </summary>
     private static async Task<bool> SucceedsSoonAsync(Task call)
     {

@@ -59,7 +59,7 @@ public sealed class PostSnapshotChanges : IDisposable
         _file.Dispose();
     }
 
-    /// <summary>Passes each key's last change to a visitor, as further entries of the bucket "key".</summary>
+    /// <summary>Passes each key's last change to a visitor, as if these were additional entries in etcd's bbolt bucket "key".</summary>
     internal void Replay(IBoltVisitor visitor, CancellationToken cancellationToken)
     {
         using var reader = new BinaryReader(_file, Encoding.UTF8, leaveOpen: true);

@@ -171,9 +171,9 @@ internal sealed class RestoredDbWriter : IBoltVisitor
 /// <param name="OldRevision">The last revision of the source database.</param>
 /// <param name="Revision">The restored cluster's first revision; all earlier history is compacted.</param>
 /// <param name="Keys">Live keys that were restored.</param>
-/// <param name="DroppedKeys">Live keys that the editor dropped.</param>
+/// <param name="DroppedKeys">Live keys that the restore's KeyEditor dropped.</param>
 /// <param name="LeasedKeys">Live keys that were dropped because they had a lease.</param>
-/// <param name="ChangedKeys">Restored keys whose value the editor replaced.</param>
+/// <param name="ChangedKeys">Restored keys whose value the KeyEditor replaced.</param>
 public sealed record RestoredDbSummary(long OldRevision, long Revision, long Keys, long DroppedKeys, long LeasedKeys, long ChangedKeys)
 {
     /// <summary>Describes features of the old etcd that the restore disabled; null when there were none.</summary>

@@ -1,9 +1,9 @@
 namespace Cpctl.Etcd.Usage;
 
-/// <summary>What fills a database. An object's bytes are those of its key and its value. Every list begins with its largest.</summary>
+/// <summary>A report of what uses an etcd database's space. An object's size is its key plus its value. Lists are largest first.</summary>
 public sealed record EtcdUsage
 {
-    /// <summary>The API server compacts every five minutes, up to the revision of five minutes before.</summary>
+    /// <summary>The most history that etcd holds: every five minutes, the API server compacts what is older than five minutes.</summary>
     internal static readonly TimeSpan LongestHistory = TimeSpan.FromMinutes(10);
 
     /// <summary>The member that was read; null for a backup.</summary>
@@ -15,7 +15,7 @@ public sealed record EtcdUsage
 
     public long InUseBytes { get; init; }
 
-    /// <summary>Null for a backup, or if the member does not tell.</summary>
+    /// <summary>The member's database quota; null for a backup, or if the member does not report it.</summary>
     public long? QuotaBytes { get; init; }
 
     /// <summary>Whether the alarm NOSPACE is raised.</summary>
@@ -27,10 +27,10 @@ public sealed record EtcdUsage
 
     public long OldBytes => Resources.Sum(row => row.OldBytes);
 
-    /// <summary>Null if the history since the last compaction is too short.</summary>
+    /// <summary>The database's recent growth; null if the history since the last compaction is too short to measure it.</summary>
     public UsageGrowth? Growth { get; init; }
 
-    /// <summary>Null if the quota or the growth is unknown, or if the database does not grow.</summary>
+    /// <summary>The estimated time until the database is full; null if it does not grow, or if its quota or growth is unknown.</summary>
     public long? SecondsUntilQuota => IsFull ? 0 : (QuotaBytes is { } quota ? Growth?.SecondsToFill(quota - InUseBytes) : null);
 
     public UsageSource? Top { get; init; }
@@ -43,7 +43,7 @@ public sealed record EtcdUsage
 
     public IReadOnlyList<UsageObject> Largest { get; init; } = [];
 
-    /// <summary>Ordered by size times rewrites. These figures outlast a compaction.</summary>
+    /// <summary>The objects with the highest product of size and number of rewrites. A compaction does not reset these figures.</summary>
     public IReadOnlyList<UsageObject> MostRewritten { get; init; } = [];
 }
 
@@ -53,15 +53,18 @@ public sealed record UsageRow(string Name, long Objects, long Bytes, long OldByt
 
 public sealed record UsageObject(string Key, string Writer, long Bytes, long Rewrites);
 
-/// <summary>The bytes of one writer in one resource, with old revisions.</summary>
-/// <param name="Namespace">The namespace that has most of them; "-" for none.</param>
+/// <summary>The space that one writer (field manager) uses in one resource type, including old revisions.</summary>
+/// <param name="Namespace">The namespace with the largest share of that space; "-" for none.</param>
 public sealed record UsageSource(string Writer, string Resource, string Namespace, long Bytes);
 
-/// <summary>The writes since the last compaction.</summary>
-/// <param name="AddedBytes">By how much the objects have grown, which no compaction frees.</param>
+/// <summary>The volume of writes since the last compaction.</summary>
+/// <param name="AddedBytes">The net growth of the live objects, which compaction can't free.</param>
 public sealed record UsageGrowth(long Seconds, long WrittenBytes, long AddedBytes)
 {
-    /// <summary>All writes count if they fill the room before a compaction frees them; otherwise only what they add does.</summary>
+    /// <summary>
+    /// Estimates the seconds until the free space is used up; null if it never is. Uses the rate of all writes if they would fill the space
+    /// before a compaction frees them, and otherwise the rate of net growth.
+    /// </summary>
     internal long? SecondsToFill(long room)
     {
         var untilCompaction = (double)WrittenBytes / Seconds * (EtcdUsage.LongestHistory.TotalSeconds - Seconds);

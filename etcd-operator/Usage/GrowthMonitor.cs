@@ -7,15 +7,15 @@ using Cpctl.KubeClient;
 namespace Cpctl.Etcd.Usage;
 
 /// <summary>
-/// Warns before the database reaches its quota. At rest it only notes the size; while the quota is near, it samples the newest writes to
-/// name their writer. Every operator follows its own member, so the forecast outlasts a change of etcd's leader.
+/// Warns before etcd's database reaches its quota. It normally only records the size. Near the quota, it also samples the newest writes to
+/// find the client that causes the growth. Every operator tracks its node's member, so the forecast survives a change of etcd's leader.
 /// </summary>
 /// <param name="publish">Writes status.etcd.growth; null removes it.</param>
 internal sealed class GrowthMonitor(Func<EtcdGrowthStatus?, CancellationToken, Task> publish, TimeProvider time)
 {
     private const int SampledRevisions = 100;
 
-    /// <summary>How long a warning outlasts its cause, so that it does not come and go with each compaction.</summary>
+    /// <summary>How long a warning stays after its cause is gone, so that it does not flap with each compaction.</summary>
     private static readonly TimeSpan Hold = TimeSpan.FromMinutes(10);
 
     private static readonly TimeSpan SampleLimit = TimeSpan.FromSeconds(3);
@@ -25,10 +25,10 @@ internal sealed class GrowthMonitor(Func<EtcdGrowthStatus?, CancellationToken, T
     private UsageGroups? _writes;
     private long _sampled;
 
-    /// <summary>Runs before the maintenance round, whose compaction under NOSPACE removes the writes that name the writer.</summary>
+    /// <summary>Updates the forecast. Call it before maintenance, which under NOSPACE compacts away the writes to be sampled.</summary>
     public async Task ObserveAsync(EtcdMemberClient member, MemberStatus status, ControlPlane cluster, CancellationToken cancellationToken)
     {
-        // A learner grows by catching up.
+        // Ignore a learner: its database grows only because it is catching up.
         if (status.IsLearner)
             return;
 
@@ -61,14 +61,17 @@ internal sealed class GrowthMonitor(Func<EtcdGrowthStatus?, CancellationToken, T
             Namespace = top is null or { Namespace: "-" } ? "" : top.Namespace,
         };
 
-    /// <summary>A changed time is news only if it has moved by a minute and by a quarter of what is left.</summary>
+    /// <summary>
+    /// Whether the status needs an update. A new predicted time counts only if it moved by over a minute and by over a quarter of the
+    /// remaining time.
+    /// </summary>
     private static bool IsNews(EtcdGrowthStatus? growth, EtcdGrowthStatus? published, DateTimeOffset now) =>
         growth is { FullAt: { } after } && published is { FullAt: { } before }
             ? growth with { FullAt = before } != published
                 || (after - before).Duration().TotalSeconds > Math.Max(60, (after - now).TotalSeconds / 4)
             : growth != published;
 
-    /// <param name="countsRewrites">Whether rewrites fill the database before a compaction frees them.</param>
+    /// <param name="countsRewrites">Whether to count the size of updates too, as they will fill the database before a compaction.</param>
     private async Task SampleAsync(EtcdMemberClient member, long revision, bool countsRewrites, CancellationToken cancellationToken)
     {
         var after = Math.Max(Math.Max(_sampled, 1), revision - SampledRevisions);
@@ -77,7 +80,7 @@ internal sealed class GrowthMonitor(Func<EtcdGrowthStatus?, CancellationToken, T
             after += (revision - after + 1) / 2;
     }
 
-    /// <returns>False if the first of these revisions is compacted.</returns>
+    /// <returns>False if etcd has already compacted the start of the revision range.</returns>
     private async Task<bool> TrySampleAsync(
         EtcdMemberClient member,
         long after,
@@ -103,7 +106,7 @@ internal sealed class GrowthMonitor(Func<EtcdGrowthStatus?, CancellationToken, T
         }
         catch (Exception e) when (e is EtcdException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
         {
-            // The member is slow. The next round samples later revisions.
+            // Give up on this sample, because the member is slow or unavailable. The next round samples later revisions.
         }
 
         return true;

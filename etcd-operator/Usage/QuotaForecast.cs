@@ -3,22 +3,22 @@ namespace Cpctl.Etcd.Usage;
 /// <summary>Predicts from a database's recent sizes whether it reaches its quota within a day.</summary>
 internal sealed class QuotaForecast
 {
-    /// <summary>A window spans several compactions, so its smallest size is free of their saw-tooth.</summary>
+    /// <summary>The period over which the minimum size is taken. It spans several compactions, to hide the swings they cause.</summary>
     private static readonly TimeSpan Window = TimeSpan.FromMinutes(15);
 
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
     private readonly List<(DateTimeOffset At, long Bytes)> _sizes = [];
 
-    /// <summary>Records the bytes in use.</summary>
-    /// <returns>The time until the quota; null if that is more than a day, or the growth is not established.</returns>
+    /// <summary>Records the database's current size in use, and updates the forecast.</summary>
+    /// <returns>The time until the quota is reached; null if that is more than a day, or if there is no steady growth.</returns>
     public TimeSpan? Next(DateTimeOffset now, long inUse, long quota)
     {
         _sizes.RemoveAll(size => size.At > now || now - size.At >= Window * 3);
         _sizes.Add((now, inUse));
         var room = Math.Max(quota - inUse, 0);
 
-        // Until compactions have been seen, a rise may be the first tooth, which the next compaction ends.
+        // Look less far ahead until the samples span a compaction: an early rise may be ordinary history that the next one frees.
         var ahead = now - _sizes[0].At < EtcdUsage.LongestHistory ? EtcdUsage.LongestHistory / 2 : EtcdUsage.LongestHistory;
         return (inUse >= quota / 3 ? Within(ahead, room, Surge(now, inUse)) : null)
             ?? (inUse >= quota / 10 ? Within(TimeSpan.FromDays(1), room, Trend(now)) : null);
@@ -27,7 +27,10 @@ internal sealed class QuotaForecast
     private static TimeSpan? Within(TimeSpan limit, long room, double bytesPerSecond) =>
         bytesPerSecond > 0 && room / bytesPerSecond <= limit.TotalSeconds ? TimeSpan.FromSeconds(room / bytesPerSecond) : null;
 
-    /// <summary>The lesser rate at which the last minute's halves rose above all earlier sizes. A saw-tooth or one step has none.</summary>
+    /// <summary>
+    /// The short-term growth rate in bytes per second: the smaller of the rates at which each half of the last minute exceeded all earlier
+    /// sizes. A single jump, or the rise and fall between compactions, gives no positive rate.
+    /// </summary>
     private double Surge(DateTimeOffset now, long inUse)
     {
         var (first, second) = (Highest(Minute), Highest(Minute / 2));
@@ -36,7 +39,10 @@ internal sealed class QuotaForecast
         long Highest(TimeSpan ago) => _sizes.Where((size, index) => index == 0 || now - size.At >= ago).Max(size => size.Bytes);
     }
 
-    /// <summary>The lesser of the two rises between three windows' smallest sizes. One step, such as an installation, has none.</summary>
+    /// <summary>
+    /// The long-term growth rate in bytes per second: the smaller of the two increases between the minimum sizes of three consecutive
+    /// windows. A single jump, as from installing an application, gives no positive rate.
+    /// </summary>
     private double Trend(DateTimeOffset now)
     {
         long[] floors = [.. _sizes.GroupBy(size => (int)((now - size.At) / Window)).Select(window => window.Min(size => size.Bytes))];

@@ -4,11 +4,12 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Etcd.Usage;
 
 /// <summary>
-/// The writer of a stored object: the field manager with the newest entry, or else an Event's reporting component. It is read in place.
+/// The client that last wrote a stored object: the field manager with the newest managedFields entry, or else an Event's reporting
+/// component. It is parsed from the stored bytes without copying them.
 /// </summary>
 internal readonly ref struct StoredWriter
 {
-    // The field numbers are those of runtime.Unknown, ObjectMeta, ManagedFieldsEntry and core/v1.Event.
+    // Protobuf field numbers in Kubernetes' runtime.Unknown, ObjectMeta, ManagedFieldsEntry and core/v1.Event.
     private const int RawField = 2;
     private const int ManagedFieldsField = 17;
     private const int TimeField = 4;
@@ -82,7 +83,7 @@ internal readonly ref struct StoredWriter
         var reader = new Utf8JsonReader(value, new JsonReaderOptions { MaxDepth = 20_000 });
         while (reader.Read())
         {
-            // Only metadata, its managedFields and an Event's source are entered, so the depth tells which object ends.
+            // The reader descends only into metadata, managedFields and an Event's source, so the depth identifies the object that ends.
             if (reader.TokenType == JsonTokenType.EndObject && reader.CurrentDepth == 1 && !isEvent)
                 break;
             if (reader.TokenType == JsonTokenType.EndObject && reader.CurrentDepth == 3)

@@ -3,7 +3,7 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Etcd.Usage;
 
-/// <summary>Counters for each combination of writer, resource and namespace. Their number is bounded: later ones are merged.</summary>
+/// <summary>Usage counters for each combination of writer, resource and namespace. Past a limit, new ones share counters.</summary>
 internal sealed class UsageGroups
 {
     internal const int MostGroups = 20_000;
@@ -67,7 +67,7 @@ internal sealed class UsageGroups
                 .ThenBy(row => row.Name, StringComparer.Ordinal),
         ];
 
-    /// <summary>Names a key that another program keeps in etcd, such as a network plugin, by its first two directories.</summary>
+    /// <summary>Groups a key of another etcd client, such as a network plugin, under the first two segments of its path.</summary>
     private static ResourceKey Foreign(ReadOnlySpan<byte> key)
     {
         var directories = Encoding.UTF8.GetString(key[..Math.Min(key.Length, LongestName)]).Split('/')[..^1];

@@ -4,12 +4,12 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Etcd.Usage;
 
-/// <summary>Counts what fills a database in one pass over all its revisions. It keeps about 45 bytes for each key, and no value.</summary>
+/// <summary>Sums up an etcd database's usage in one pass over all revisions. Needs about 45 bytes per key, and keeps no values.</summary>
 public sealed class UsageTally : IBoltVisitor
 {
     private const int Listed = 10;
 
-    /// <summary>A shorter history gives no rate, because the writes' times are whole seconds.</summary>
+    /// <summary>The shortest history from which a growth rate is computed, because write times have a resolution of one second.</summary>
     private const int ShortestSeconds = 5;
 
     private readonly ChunkedHashMap<ulong, Present> _present = new();
@@ -70,7 +70,8 @@ public sealed class UsageTally : IBoltVisitor
         var writer = StoredWriter.Of(pair.Key, pair.Value);
         present = new Present(revision.Main, (int)revision.Sub, bytes, _groups.IndexOf(pair.Key, writer.Name), pair.Rewrites);
 
-        // etcd stores no times. The history, which is complete after the compacted revision, is dated by the newest managedFields so far.
+        // etcd stores no timestamps, so date each write by the newest managedFields time seen so far. Start measuring after the compacted
+        // revision, because only from there on is the history complete.
         if (writer.Time > _clock && _since == 0 && revision.Main > _compacted)
             _since = writer.Time;
         _clock = Math.Max(_clock, writer.Time);

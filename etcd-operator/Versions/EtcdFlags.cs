@@ -73,7 +73,7 @@ public static class EtcdFlags
             ? bytes
             : 0;
 
-    /// <summary>The flag to append so that etcd's quota is at least <paramref name="bytes"/>. The last of two equal flags counts.</summary>
+    /// <summary>The flag to append to raise etcd's quota to <paramref name="bytes"/>. etcd uses a repeated flag's last value.</summary>
     internal static IReadOnlyList<string> RaisingQuota(IReadOnlyList<string> command, long? bytes) =>
         bytes > QuotaIn(string.Join(' ', command)) ? [Invariant($"--quota-backend-bytes={bytes}")] : [];
 }

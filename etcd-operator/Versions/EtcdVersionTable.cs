@@ -100,7 +100,7 @@ public static class EtcdVersionTable
 
     /// <summary>
     /// The patch release that etcd's upgrade guide recommends installing before this minor upgrade; null if none is needed. cpctl does not
-    /// enforce it. Before 3.6 that is 3.5.32, which adds checks for data of the v2 API; the fixes that the upgrade needs are all in 3.5.26.
+    /// enforce it. For the upgrade to 3.6 it is 3.5.32, which adds checks for v2 API data; 3.5.26 already has all required fixes.
     /// </summary>
     public static ReleaseVersion? AdvisedBefore(ReleaseVersion from, ReleaseVersion to) =>
         from.Minor == 5 && to.Minor == 6 && from < AdvisedBefore36 ? AdvisedBefore36 : null;

@@ -17,8 +17,9 @@ internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> 
     private const string NameCharacters = "!#$&'*+-.^_`|~";
 
     /// <param name="user">The user entry of a kubeconfig.</param>
-    /// <returns>Null if the user impersonates nobody.</returns>
-    /// <exception cref="FormatException">Groups, a uid or extras are set without a user, which kubectl refuses too.</exception>
+    /// <returns>The identity to impersonate; null if the entry sets none.</returns>
+    /// <exception cref="FormatException">The entry sets as-groups, as-uid or as-user-extra without as; kubectl refuses that
+    /// too.</exception>
     public static Impersonation? FromKubeconfig(JsonObject user)
     {
         (string, string)[] rest =
@@ -44,9 +45,9 @@ internal sealed record Impersonation(IReadOnlyList<(string Name, string Value)> 
     }
 
     /// <summary>
-    /// Adds the impersonation headers to a request. The API server needs one header line for each value, but .NET joins values with commas.
-    /// So this joins them with a line break and the header's name instead, which requires HTTP/1.1. A value from the kubeconfig can't
-    /// inject headers that way, because values with control characters are rejected.
+    /// Adds the impersonation headers to a request. The API server needs one header line per value, but .NET joins values with commas. This
+    /// method therefore separates the values with a line break and the header's name, which requires HTTP/1.1. A kubeconfig can't use line
+    /// breaks to inject other headers, because values with control characters are rejected.
     /// </summary>
     public void AddTo(HttpRequestMessage request)
     {

@@ -35,7 +35,7 @@ internal sealed class KubeconfigReader
         }
     }
 
-    /// <returns>Null when the file is empty.</returns>
+    /// <returns>The kubeconfig's top-level mapping; null if the file is empty.</returns>
     /// <exception cref="FormatException">The text is not YAML.</exception>
     internal static KubeconfigEntry? Parse(string path, string text)
     {

@@ -26,7 +26,7 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
     /// <summary>The system's CAs, for servers outside the cluster. The first call reads them, which takes a tenth of a second.</summary>
     public static TrustAnchors OfSystem() => OfMachine.Value;
 
-    /// <summary>The CAs that a setting names, or the machine's when it names none.</summary>
+    /// <summary>Returns the CAs in the given PEM, or the system's CAs if the PEM is null.</summary>
     /// <exception cref="CryptographicException">The PEM is malformed.</exception>
     public static TrustAnchors FromPemOrSystem(string? pem) => pem is null ? OfSystem() : FromPem(pem);
 
@@ -94,7 +94,7 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
     }
 
     /// <summary>Whether the chain is valid up to one of these CAs; anything above that CA is ignored.</summary>
-    /// <param name="mayBeLeaf">Whether a peer's own certificate counts if it is among the anchors, as it does in Go's TLS.</param>
+    /// <param name="mayBeLeaf">Whether to also trust a peer whose own certificate is one of the trust anchors, as Go's TLS does.</param>
     private bool ReachesAnchor(X509Chain chain, X509ChainStatusFlags forgiven, bool mayBeLeaf)
     {
         for (var index = 0; index < chain.ChainElements.Count; index++)

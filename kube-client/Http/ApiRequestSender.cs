@@ -38,7 +38,7 @@ internal sealed class ApiRequestSender(ApiConnection connection, TimeSpan limit,
                 var json = (JsonTypeInfo<TResult>)serializers.Options.GetTypeInfo(typeof(TResult));
                 using var response = await sent;
 
-                // An object of any kind may hold free-form values, so only typed answers are checked for null in lists.
+                // Skip the check for null in lists if the response is untyped JSON, because an arbitrary object may hold free-form values.
                 if (typeof(TResult) == typeof(JsonObject))
                     return (TResult)(object)StrictJson.ParseObject(await response.Content.ReadAsByteArrayAsync(token));
                 await using var stream = await response.Content.ReadAsStreamAsync(token);

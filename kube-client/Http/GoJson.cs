@@ -8,8 +8,8 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.KubeClient.Http;
 
 /// <summary>
-/// Writes JSON with the escapes that Go uses. Kubernetes stores a ControllerRevision's data as it is sent, and compares it byte by byte:
-/// with other escapes it refuses every later patch, including the one by which a StatefulSet adopts the revision.
+/// Writes JSON with the same escape sequences as Go. Kubernetes stores a ControllerRevision's data as sent and compares it byte by byte.
+/// With other escapes, the API server would reject every later patch, including the one by which a StatefulSet adopts the revision.
 /// </summary>
 internal static partial class GoJson
 {

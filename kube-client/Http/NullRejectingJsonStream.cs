@@ -6,9 +6,9 @@ namespace Cpctl.KubeClient.Http;
 
 /// <summary>
 /// Rejects JSON responses with null in a list, which the deserializer accepts even for non-nullable elements. Real API servers never send
-/// that in a typed field and callers do not expect it, so it is checked here once for all lists.
+/// such a null in a typed field and callers do not expect one, so this stream checks all lists in one place.
 /// </summary>
-/// <param name="answer">JSON in UTF-8. The caller keeps ownership.</param>
+/// <param name="answer">The response body, JSON in UTF-8. The caller keeps ownership.</param>
 internal sealed class NullRejectingJsonStream(Stream answer) : Stream
 {
     private readonly ArrayBufferWriter<byte> _rest = new();

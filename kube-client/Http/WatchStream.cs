@@ -61,7 +61,7 @@ internal sealed class WatchStream<T>(ResourceType<T> type, TimeSpan idleLimit, T
         return true;
     }
 
-    /// <returns>Null if the stream was silent for too long.</returns>
+    /// <returns>The data that was read; null if the stream was silent for too long or the whole watch timed out.</returns>
     private async Task<ReadResult?> TryReadAsync(PipeReader pipe, TimeoutToken overall, CancellationToken cancellationToken)
     {
         using var idle = new TimeoutToken(idleLimit, time, overall.Token);

@@ -14,7 +14,7 @@ public sealed class NoProxyList(IReadOnlyList<string> entries)
 
     /// <summary>Whether connections to the host bypass the proxy. Loopback always does. Names are not resolved.</summary>
     /// <param name="host">A name, or an address without brackets.</param>
-    /// <param name="port">Null stands for all ports, so an entry with a port does not match.</param>
+    /// <param name="port">The destination port; null to ask about all ports, in which case only entries without a port match.</param>
     public bool Excludes(string host, int? port)
     {
         var address = AddressOf(host);

@@ -11,7 +11,7 @@ internal sealed class ProxyHandler : DelegatingHandler
     private readonly ProxyRules _rules;
 
     /// <param name="rules">The rules that choose the proxy for each request.</param>
-    /// <param name="inner">Its redirects are turned off: one could carry the proxy's credentials to a server reached directly.</param>
+    /// <param name="inner">The handler to wrap. Its redirects are disabled, as they could leak the proxy's credentials to a server.</param>
     public ProxyHandler(ProxyRules rules, SocketsHttpHandler inner)
         : base(inner)
     {

@@ -52,10 +52,8 @@ public sealed class ProxyRules : IWebProxy, ICredentials
             ? null
             : new[] { _https, _http }.Select(ProxyServer.TryParse).FirstOrDefault(proxy => proxy?.Address == uri)?.Login;
 
-    /// <summary>
-    /// Rules that send every request through a kubeconfig's proxy-url: NO_PROXY does not apply, and loopback is no exception.
-    /// </summary>
-    /// <exception cref="CpctlException">BadInput: it is not the address of a proxy.</exception>
+    /// <summary>Rules that send every request through a kubeconfig's proxy-url, ignoring NO_PROXY, and even requests to loopback.</summary>
+    /// <exception cref="CpctlException">Bad input (exit code 2): the URL is not a valid proxy address.</exception>
     internal static ProxyRules Always(Uri proxy) =>
         ProxyServer.TryParse(proxy.OriginalString) is not null
             ? new(proxy.OriginalString, proxy.OriginalString, exceptions: null)
@@ -70,10 +68,10 @@ public sealed class ProxyRules : IWebProxy, ICredentials
     internal static string Read(Func<string, string?> variable, string name) =>
         variable(name) is { Length: > 0 } value ? value : variable(name.ToLowerInvariant()) ?? "";
 
-    /// <returns>Null for a direct connection. As in Go, a variable that holds no address is ignored.</returns>
+    /// <returns>The proxy to use; null for a direct connection. As in Go, a proxy variable without a valid address is ignored.</returns>
     internal ProxyServer? For(Uri destination) => ProxyServer.TryParse(SettingFor(destination));
 
-    /// <returns>Empty when no proxy is set for the destination.</returns>
+    /// <returns>The configured proxy address for the destination, unparsed; empty if no proxy applies.</returns>
     internal string SettingFor(Uri destination) =>
         _exceptions?.Excludes(destination.IdnHost, destination.Port) == true ? ""
         : destination.Scheme is "https" or "wss" ? _https

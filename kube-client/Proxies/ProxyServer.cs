@@ -18,7 +18,7 @@ internal sealed record ProxyServer(Uri Address, NetworkCredential? Login)
             : null;
 
     /// <param name="text">[SCHEME://][USER[:PASSWORD]@]HOST[:PORT], with percent escapes in the login. The default scheme is http.</param>
-    /// <returns>Null when the text is not the address of a proxy.</returns>
+    /// <returns>The parsed proxy; null if the text is not a valid proxy address.</returns>
     public static ProxyServer? TryParse(string text)
     {
         var (scheme, rest) = text.Trim().Split("://", 2) is [var given, var behind]

@@ -17,7 +17,7 @@ public sealed class ApiStartupRetry(TimeProvider time)
             KubernetesTransportException => true,
             KubernetesApiException { IsConflict: true } => true,
 
-            // Retry a refusal by an admission policy, because an API server needs a moment to see that a restore has relaxed the policy.
+            // Retry an admission policy's refusal: a restore relaxes the policy, and the API server needs a moment to see that change.
             KubernetesApiException { Cause.Kind: ApiRejectionKind.AdmissionPolicy } => true,
 
             // Retry a 403 (RBAC roles are not loaded yet, or admission does not see the namespace yet) and a 404 (the CRD is not served

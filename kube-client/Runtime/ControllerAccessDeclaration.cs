@@ -31,8 +31,8 @@ public sealed record ControllerWriteScope(IReadOnlyList<string> Kinds, string Na
     public string? Except { get; init; }
 
     /// <summary>
-    /// Says in words which objects are meant when a name can't select them, such as Secrets "of a service account". They are assumed not to
-    /// overlap with other declared objects.
+    /// A description of the objects when no name pattern can select them, such as "of a service account" for Secrets. These objects are
+    /// assumed not to overlap with other declared objects.
     /// </summary>
     public string? Subset { get; init; }
 

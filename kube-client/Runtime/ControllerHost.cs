@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.KubeClient.Runtime;
 
 /// <summary>Runs controllers concurrently. One that throws or returns is restarted with back-off; the others keep running.</summary>
-/// <param name="failures">Records the controllers' failures; they reach it through <see cref="FailureTracker.Current"/>.</param>
+/// <param name="failures">Records the controllers' failures. Controllers access it as <see cref="FailureTracker.Current"/>.</param>
 public sealed partial class ControllerHost(IEnumerable<IController> controllers, FailureTracker failures, TimeProvider time, ILogger logger)
 {
     private static readonly TimeSpan MinBackoff = TimeSpan.FromMilliseconds(500);

@@ -51,7 +51,8 @@ public sealed partial class EventRecorder(IKubernetesClient client, string compo
         {
             LogFailed(logger, progress.Reason, ex.Message);
 
-            // Report even one 400 or 403, as the next Event will get it too. Others are normal in API restarts: report only repeats.
+            // Report a 400 or 403 the first time, because the next Event will fail the same way. Report other errors only if they repeat,
+            // because they are normal while API servers restart.
             var isRefused = ex is KubernetesApiException { Status: HttpStatusCode.Forbidden or HttpStatusCode.BadRequest };
             FailureTracker.Current?.Notice(Activity, ex, isRefused ? null : FailureTracker.ReportAfter);
             return false;

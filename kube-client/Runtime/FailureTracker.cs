@@ -137,8 +137,9 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
             _running[activity] = new Work(time.GetTimestamp(), time.GetUtcNow(), step, limit);
     }
 
-    /// <param name="failure">Null if the attempt succeeded.</param>
-    /// <param name="wasOverdue">Whether the status already shows the attempt as overdue; its failure then replaces that at once.</param>
+    /// <param name="failure">The attempt's error; null if the attempt succeeded.</param>
+    /// <param name="wasOverdue">Whether the status already shows the attempt as overdue. If so, its error is reported without
+    /// delay.</param>
     internal void End(string activity, FailingActivityStatus? failure, bool wasOverdue)
     {
         if (failure is null)

@@ -19,7 +19,7 @@ public sealed partial class Informer<T>(
 ) : IController
     where T : class, IKubeObject
 {
-    // So few objects are cheap to list, and change too seldom to show soon that the cache is current.
+    // Up to this many objects, TryCatchUpAsync gives up at once: they are cheap to list, and their watch events are too rare to wait for.
     private const int Few = 30;
 
     private static readonly TimeSpan CatchUpLimit = TimeSpan.FromSeconds(2);
@@ -85,16 +85,18 @@ public sealed partial class Informer<T>(
     }
 
     /// <summary>
-    /// Waits until the cache holds every write that was made before this call, by anyone. It reads the server's resource version with a
-    /// list of one object, and waits for the watch to pass it. That takes a later event, so it suits kinds that have heartbeats.
+    /// Waits until the cache holds every write that any client made before this call. It gets the server's current resource version by
+    /// listing one object, then waits for the watch to reach that version. Only a new event advances the watch, so use this for kinds with
+    /// heartbeats.
     /// </summary>
-    /// <returns>False if that was not shown soon, or the objects are few. The caller must then list them itself.</returns>
+    /// <returns>False if the watch did not catch up in time, or there are only a few objects. The caller must then list them
+    /// itself.</returns>
     public async Task<bool> TryCatchUpAsync(CancellationToken cancellationToken)
     {
         if (List().Count <= Few || Number(_resourceVersion) is not { } before)
             return false;
 
-        // A server that is behind the cache was restored from a backup, so its versions can't be compared with the cache's.
+        // If the server's resource version is older than the cache's, the server was restored from a backup, and the two can't be compared.
         var page = await client.ListAsync(type, options.Namespace, ListOptionsFor(null) with { Limit = 1 }, cancellationToken);
         if (Number(page.Metadata.ResourceVersion) is not { } current || current < before)
             return false;
@@ -142,7 +144,7 @@ public sealed partial class Informer<T>(
             if (time.GetElapsedTime(started) < Settled && _failures > 0)
                 return "the server ended it at once";
 
-            // Count a watch that ended early as a failure. The first is reopened at once, and a second in a row after a back-off.
+            // Count a watch that ended early as a failure. It is reopened at once; if the next one ends early too, the informer backs off.
             _failures = time.GetElapsedTime(started) < Settled ? 1 : 0;
             return null;
         }

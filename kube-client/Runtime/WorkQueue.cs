@@ -61,7 +61,8 @@ public sealed class WorkQueue<TKey>(TimeProvider time, WorkQueueOptions? options
             _delayed[key] = add;
             add.Timer = time.CreateTimer(_ => OnDue(key, add), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
 
-            // Start the timer only after it is assigned: with a simulated clock it can fire before the call returns.
+            // Start the timer only after it is stored in add.Timer, because with a simulated clock it could fire before CreateTimer
+            // returns.
             add.Timer.Change(delay, Timeout.InfiniteTimeSpan);
         }
     }

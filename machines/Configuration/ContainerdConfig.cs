@@ -23,11 +23,14 @@ internal static class ContainerdConfig
     private const string RuntimeType = "runtime_type";
 
     /// <summary>
-    /// The default config_path of containerd 2.2.0 and 2.2.1. It counts as unset: their image pulls misread it as one directory's name.
+    /// The default config_path of containerd 2.2.0 and 2.2.1. cpctl treats it as unset, because image pulls in those versions misread the
+    /// list as a single directory name.
     /// </summary>
     private const string TwoFolders = "/etc/containerd/certs.d:/etc/docker/certs.d";
 
-    /// <summary>The settings that stay in containerd's plugin <see cref="Cri"/> in version 3 of the configuration format.</summary>
+    /// <summary>
+    /// The settings that remain in the <see cref="Cri"/> plugin's section in version 3 of containerd's configuration format.
+    /// </summary>
     private static readonly string[] ServerSettings =
     [
         "disable_tcp_service",
@@ -100,14 +103,15 @@ internal static class ContainerdConfig
         };
     }
 
-    /// <summary>The paths and patterns that a file imports.</summary>
+    /// <summary>The paths and glob patterns in the `imports` list of a containerd configuration file.</summary>
     public static IEnumerable<string> Imports(string text) =>
         Parse(text).TryGetValue("imports", out var imports) && imports is TomlArray paths ? paths.OfType<string>() : [];
 
-    /// <summary>The first setting of the pool that an imported file overrides; null for none.</summary>
-    /// <param name="imported">The text of that file.</param>
+    /// <summary>The first of the pool's containerd settings that an imported file overrides; null for none.</summary>
+    /// <param name="imported">The text of the imported file.</param>
     /// <param name="spec">The pool's settings.</param>
-    /// <param name="isContainerd1">containerd 1 replaces the whole section of each plugin that an imported file mentions.</param>
+    /// <param name="isContainerd1">Whether containerd is 1.x, where an import replaces the whole section of each plugin that it
+    /// mentions.</param>
     public static string? Overridden(string imported, ContainerdSpec spec, bool isContainerd1)
     {
         var file = Parse(imported);
@@ -215,7 +219,7 @@ internal static class ContainerdConfig
         }
         catch (Exception e) when (e is not TomlException)
         {
-            // Tomlyn also throws other exceptions, for example for a \u at the end of the text.
+            // Wrap the other exception types that the TOML parser (Tomlyn) throws, for example for a \u at the end of the text.
             throw new TomlException($"it can't be read: {e.Message}", e);
         }
     }

@@ -31,11 +31,9 @@ public sealed record MachineConfiguration
 
     /// <param name="pool">The pool's spec.</param>
     /// <param name="kubeletPackage">The version of the kubelet package; null for none.</param>
-    /// <param name="versions">
-    /// Further values to hash into the configuration's id. A Secret contributes its resourceVersion, because a hash of its content would
-    /// let anyone who can read the id check guesses of that content.
-    /// </param>
-    /// <param name="staged">The name of a staged kubelet; null for none.</param>
+    /// <param name="versions">Further values to hash into the configuration's id. A Secret contributes its resourceVersion, because a hash
+    /// of its content would let anyone who can read the id check guesses of that content.</param>
+    /// <param name="staged">The name of the kubelet binary that <c>cpctl apply</c> has copied to the machines; null for none.</param>
     public static MachineConfiguration Of(NodePoolSpec pool, string? kubeletPackage, IEnumerable<string?> versions, string? staged = null)
     {
         if (pool.Machine is null && kubeletPackage is null && staged is null)
@@ -57,7 +55,7 @@ public sealed record MachineConfiguration
     public static (string Settings, string? Update) Split(string id) =>
         id.Split(UpdateMark, 2) is [var settings, var update] ? (settings, update) : (id, null);
 
-    /// <summary>Returns the variant of this configuration that also installs the pending updates with this id.</summary>
+    /// <summary>Returns a copy of this configuration that also installs the set of pending OS updates with the given id.</summary>
     public MachineConfiguration WithUpdate(string update) => this with { Id = $"{Id}{UpdateMark}{update}" };
 
     /// <summary>The updates that the machine installs when it applies this configuration; null for none.</summary>

@@ -4,7 +4,7 @@ using Cpctl.KubeClient.Runtime;
 
 namespace Cpctl.Machines.Configuration;
 
-/// <summary>The Secrets that machines get files from. Each is read again only when it has changed.</summary>
+/// <summary>Reads the Secrets that supply the content of machine files. A Secret is fetched again only when it has changed.</summary>
 /// <param name="cache">Secrets of cpctl's namespace, without their data.</param>
 internal sealed class MachineSecrets(IKubernetesClient client, Informer<Secret> cache)
 {

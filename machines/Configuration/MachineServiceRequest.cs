@@ -45,8 +45,8 @@ public sealed record MachineServiceRequest
 }
 
 /// <param name="Status">The status that the agent reports to the API.</param>
-/// <param name="Trial">The id of a new configuration's running health check, which the agent must confirm; null if none runs.</param>
-/// <param name="SpareProblem">Why the machine service can't write the spare copies of its state files; null if it can.</param>
+/// <param name="Trial">While a new configuration is being verified, the id with which the agent confirms it; otherwise null.</param>
+/// <param name="SpareProblem">Why the machine service can't write the backup copies of its state files; null if it can.</param>
 public sealed record MachineServiceReport(MachineStatus Status, long? Trial = null, string? SpareProblem = null)
 {
     /// <summary>The report for a machine for which no configuration or reboot is requested.</summary>

@@ -15,7 +15,8 @@ internal static class DrainPlan
 
     /// <param name="nodes">All nodes of the cluster.</param>
     /// <param name="reasons">Why a node needs a drain now, by node name.</param>
-    /// <param name="maxUnavailable">Returns how many workers of the named pool may be drained at once; null stands for no pool.</param>
+    /// <param name="maxUnavailable">Maps a pool's name (null for workers without a pool) to how many workers may be drained at
+    /// once.</param>
     /// <param name="now">The operator's clock.</param>
     public static IEnumerable<NodeChange> Next(
         IReadOnlyList<ControlPlaneNode> nodes,
@@ -64,8 +65,8 @@ internal static class DrainPlan
         policy.KubeletUpgrades is DrainSpec.Always or DrainSpec.Minor ? "the machine's own kubelet" : null;
 
     /// <summary>
-    /// Whether the node is shutting down. It then counts as unavailable, whoever requested the shutdown and even if it is cancelled: its
-    /// etcd member looks healthy until the last moment.
+    /// Whether the node is shutting down. Such a node counts as unavailable, whoever requested the shutdown and even if the shutdown is
+    /// later cancelled, because the node's etcd member looks healthy until the last moment.
     /// </summary>
     private static bool IsGoingDown(ControlPlaneNode node, DateTimeOffset now) =>
         AgentPhases.IsShuttingDown(node.Status?.Phase) && !AgentLiveness.IsSilent(node, now);
@@ -74,8 +75,8 @@ internal static class DrainPlan
         node.Spec.Drain?.State == NodeDrain.Done && (MachineConfigProgress.IsUnderWay(node) || IsKubeletChanging(node));
 
     /// <summary>
-    /// Whether the node must stay drained for a pending change of its kubelet. A failed change also keeps it drained, because the change
-    /// may be retried. The exception is a node that was drained for a reboot.
+    /// Whether the node must stay drained for a pending change of its kubelet. A failed change also keeps the node drained, because the
+    /// change may be retried, unless the node was drained for a reboot.
     /// </summary>
     private static bool IsKubeletChanging(ControlPlaneNode node) =>
         PoolKubelet.IsPending(node) && node is not { Spec.Drain.Reason: ForReboot, Status.Phase: AgentPhases.Failed };

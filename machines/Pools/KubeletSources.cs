@@ -26,7 +26,9 @@ public static class KubeletSources
         return source is null && pool is null ? null : (pool ?? new KubeletSpec()) with { Source = source };
     }
 
-    /// <summary>The version of the kubelets that cpctl upgrades: spec.version, unless an automatic update has chosen another.</summary>
+    /// <summary>
+    /// The target version of the kubelets that cpctl manages: spec.version, unless an automatic update has chosen another.
+    /// </summary>
     public static ReleaseVersion? Version(ControlPlaneSpec cluster) =>
         ReleaseVersion.TryParse(cluster.KubeletTag()?.Split('@')[0] ?? cluster.Version);
 
@@ -58,7 +60,7 @@ public static class KubeletSources
     /// <param name="pool">NodePool.spec.kubelet; null for nodes without a pool.</param>
     /// <param name="cluster">The ControlPlane's spec.</param>
     /// <param name="servers">The version that every API server runs; null while it is unknown.</param>
-    /// <param name="isStaged">Whether nodes are about to get a staged kubelet.</param>
+    /// <param name="isStaged">Whether nodes are about to install a kubelet binary that <c>cpctl apply</c> has copied to them.</param>
     public static string? Delay(KubeletSpec? pool, ControlPlaneSpec cluster, string? servers, bool isStaged = false) =>
         (isStaged || Of(pool, cluster) is { Type: not KubeletSourceSpec.NoneType }) && servers != cluster.Version
             ? $"kubelets change when every API server runs {cluster.Version}"

@@ -7,13 +7,14 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Machines.Pools;
 
 /// <summary>
-/// The canary test of a pool's labels and taints on their first Node. It is stored on the ControlPlaneNode before the Node changes, so that
-/// any operator can roll the change back. Pure.
+/// The canary test of a pool's labels and taints on the first Node that gets them. The test's state is stored on the ControlPlaneNode
+/// before the Node changes, so that any operator can roll the change back. Pure.
 /// </summary>
 /// <param name="Id">Identifies the labels and taints under test.</param>
 /// <param name="Since">When the Node got them.</param>
 /// <param name="Previous">The labels and taints to restore if the canary fails.</param>
-/// <param name="FailedAttempt">The value of <see cref="RolloutRetry.LastOf"/> when the canary failed; null while it has not failed.</param>
+/// <param name="FailedAttempt">Null until the canary fails; then the time of the user's last retry
+/// (<see cref="RolloutRetry.LastOf"/>).</param>
 /// <param name="Format">The version of the annotation's format.</param>
 internal sealed record LabelCanary(
     string Id,
@@ -34,7 +35,9 @@ internal sealed record LabelCanary(
     public static LabelCanary? Of(ControlPlaneNode node) =>
         JsonRecordReader.TryRead(Stored(node), LabelCanaryJson.Default.LabelCanary) is { Format: KnownFormat } trial ? trial : null;
 
-    /// <summary>The patch that stores a canary state, or removes it for null. Returns null if the node needs no change.</summary>
+    /// <summary>
+    /// Returns the patch that stores the canary state on the node (a null state removes it); null if nothing would change.
+    /// </summary>
     public static JsonObject? Patch(ControlPlaneNode node, LabelCanary? trial)
     {
         var text = trial is null ? null : JsonSerializer.Serialize(trial, LabelCanaryJson.Default.LabelCanary);

@@ -46,8 +46,8 @@ internal sealed record LabelRollout(BatchRolloutStep Step, IReadOnlySet<string> 
         ).ToArray();
         BatchRolloutNode[] members = [.. observed.Select(one => one.Member)];
 
-        // Suspect the new labels and taints only if some Nodes are Ready but none of those has them. Otherwise a Node that has them and is
-        // not Ready must not block the rollout: the network plugin may need a label on more Nodes before it works.
+        // Blame the new labels and taints only if some Nodes are Ready, but no Ready Node has them. In all other cases, a labelled Node
+        // that is not Ready must not block the rollout: the network plugin may need the label on more Nodes before it works.
         var isSuspect = members.Any(node => node.IsReady) && !members.Any(node => node.IsReady && node.Has(Marked));
         var off = kubeNodes.Where(IsOff).Select(node => node.Metadata.Name!).ToHashSet(StringComparer.Ordinal);
         BatchRolloutNode[] paced =

@@ -124,7 +124,7 @@ internal static partial class MachineSpecValidator
             ? new(Field, "is larger than 256 KiB with its Secrets", "every node's object holds a copy", "Let a unit download large files.")
             : null;
 
-    /// <summary>As in sysctl(8), a slash stands for a dot in the name of an interface.</summary>
+    /// <summary>Matches a sysctl name. As in sysctl(8), a dot in a network interface's name is written as a slash.</summary>
     [GeneratedRegex(@"^[a-z0-9_]+(\.[A-Za-z0-9_-]+(/[A-Za-z0-9_-]+)*)+\z", RegexOptions.ExplicitCapture, RegexTimeout.Milliseconds)]
     private static partial Regex SysctlName();
 

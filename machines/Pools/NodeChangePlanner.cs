@@ -68,7 +68,9 @@ internal static class NodeChangePlanner
         return [.. changes.DistinctBy(change => change.Node.Metadata.Name, StringComparer.Ordinal)];
     }
 
-    /// <summary>The value of status.settingsCanaries that must be stored before these changes are made.</summary>
+    /// <summary>
+    /// Computes status.settingsCanaries, the list of canary nodes. It must be stored before the given changes are applied.
+    /// </summary>
     public static IReadOnlyList<CanaryNodeRecord> Canaries(
         IReadOnlyList<PoolRollouts> pools,
         WorkerSettingsRollout workers,

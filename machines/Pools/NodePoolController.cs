@@ -12,9 +12,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Machines.Pools;
 
 /// <summary>
-/// Assigns pools' and the cluster's settings to nodes, as <see cref="NodeChangePlanner"/>, <see cref="LabelRollout"/> and
-/// <see cref="RegistryRollout"/> decide. Agents read no pools, so a node keeps its settings when its pool is invalid or deleted. Runs in
-/// the leading operator.
+/// Assigns the settings of NodePools and of the ControlPlane to nodes, as <see cref="NodeChangePlanner"/>, <see cref="LabelRollout"/> and
+/// <see cref="RegistryRollout"/> decide. Agents never read NodePools, so a node keeps its settings when its pool is invalid or deleted.
+/// Runs in the leading operator.
 /// </summary>
 public sealed partial class NodePoolController : ControlPlaneController
 {

@@ -13,7 +13,7 @@ namespace Cpctl.Machines.Pools;
 /// permission to disrupt the node, and gets the same reboot and health check. Invariants: each set of packages is verified on one node
 /// first; a batch starts only when the previous one has ended; after a failure, only the failed node may retry. Pure.
 /// </summary>
-/// <param name="Step">The next step; Settled while no update is under way or may begin.</param>
+/// <param name="Step">The next step; Settled if no update is running and none may start.</param>
 /// <param name="Drained">The nodes that stay drained, because their update is under way or has failed.</param>
 /// <param name="Waiting">Which nodes have updates that may not start yet, and why, as a clause; null if there are none.</param>
 internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<string> Drained, string? Waiting = null)
@@ -23,7 +23,8 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
 
     /// <param name="pool">The pool, with the next steps of its other rollouts.</param>
     /// <param name="members">The rollout state of each of the pool's nodes, in the order of <see cref="PoolRollouts.Nodes"/>.</param>
-    /// <param name="trial">Remembers failed OS updates of the pool. This method fills in its list of nodes.</param>
+    /// <param name="trial">The canary tracker that remembers the pool's failed OS updates. This method fills in the tracker's
+    /// nodes.</param>
     public static OsUpdateRollout Of(
         PoolRollouts pool,
         ControlPlane cluster,
@@ -56,7 +57,7 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
         var hold = pool.Problems.Count > 0 ? "the pool is invalid" : BatchRolloutHold.OfPause(cluster)?.Reason;
         if (failed is [var first, ..])
         {
-            // Retry on a failed node once its spec no longer names the update, as after any change of the pool's machine configuration.
+            // Retry a failed update once it is no longer in the node's spec. Any change of the pool's machine configuration removes it.
             return
                 hold is null && running.Count == 0 && failed.Find(machine => machine is { Given: null, Pending: not null }) is { } retried
                 ? new(new BatchRolloutStep.Give([retried.Name]), drained)
@@ -128,7 +129,9 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
         /// <summary>The id of the set of packages that the node was told to install; null for none.</summary>
         public string? Given { get; } = MachineConfiguration.Split(MachineConfigProgress.Given(Node)).Update;
 
-        /// <summary>The id of the updates that the node has found; null until it has checked with the pool's current settings.</summary>
+        /// <summary>
+        /// The id of the node's pending OS updates; null until the node has checked for them with the pool's current settings.
+        /// </summary>
         public string? Pending =>
             MachineConfiguration.Split(MachineConfigProgress.Given(Node)).Settings == Configuration
             && MachineConfigProgress.Phase(Node) == MachinePhases.Applied
@@ -158,7 +161,9 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
                 || (Given is not null && !Member.IsReady)
             );
 
-        /// <summary>Whether this healthy worker has yet to check for updates. Control-plane nodes wait, so that workers go first.</summary>
+        /// <summary>
+        /// Whether this is a healthy worker that has yet to check for updates. Control-plane nodes wait for such workers.
+        /// </summary>
         public bool IsWorkerThatChecks =>
             Member is { IsControlPlane: false, IsReady: true, Answers: true } && Pending is null && Report is { Problem: null };
 

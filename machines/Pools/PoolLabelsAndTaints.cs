@@ -5,8 +5,9 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Machines.Pools;
 
 /// <summary>
-/// Computes the patches that give one Node its pool's labels and taints. The ControlPlaneNode lists each one from before it is added until
-/// after it is removed, so an interrupted operator orphans none. The list is not on the Node, because the kubelet may edit that. Pure.
+/// Computes the patches that give one Node its pool's labels and taints. Each label or taint is recorded on the ControlPlaneNode before it
+/// is added, and until after it is removed, so that an interrupted operator leaves none untracked. The record is not kept on the Node,
+/// because the kubelet may edit its Node. Pure.
 /// </summary>
 /// <param name="Labels">The pool's labels; empty without a pool.</param>
 /// <param name="Taints">The pool's taints; empty if there is no pool, like <paramref name="Labels"/>.</param>
@@ -79,7 +80,9 @@ internal sealed record PoolLabelsAndTaints(IReadOnlyDictionary<string, string> L
         return patch;
     }
 
-    /// <summary>The Node's current labels and taints that <see cref="On"/> may change. Applying them undoes that change.</summary>
+    /// <summary>
+    /// The Node's current labels and taints that the patch from <see cref="On"/> may change. They are saved for a rollback.
+    /// </summary>
     public PoolLabelsAndTaints Replaced(KubeNode node, ControlPlaneNodeSpec noted) =>
         new(
             (node.Metadata.Labels ?? None.Labels)

@@ -32,14 +32,15 @@ public sealed record PoolMachineConfig(MachineConfiguration Configuration, Dicti
 
     /// <summary>
     /// Describes a node to <see cref="BatchRolloutPlan"/> for the rollout of a machine configuration. Control-plane nodes are batched like
-    /// workers, because the rollout of control-plane revisions does not cover machine configuration. Before such a node applies the change,
-    /// it still needs the same permission as for a restart of its etcd member.
+    /// workers, because the rollout of control-plane revisions does not cover machine configuration. A control-plane node still waits for
+    /// permission to disrupt its etcd member, as for an etcd restart, before it applies the change.
     /// </summary>
     /// <param name="node">The node's object.</param>
     /// <param name="kubelet">The same node's state in the rollout of kubelet settings.</param>
     internal static BatchRolloutNode Member(ControlPlaneNode node, BatchRolloutNode kubelet)
     {
-        // A node with an OS update has already verified the pool's settings, so count them as applied. OsUpdateRollout judges the update.
+        // A node gets an OS update only after it has verified the pool's settings, so they count as applied. OsUpdateRollout tracks the
+        // update.
         var (settings, update) = MachineConfiguration.Split(MachineConfigProgress.Given(node));
         return kubelet with
         {

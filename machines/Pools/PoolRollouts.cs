@@ -97,7 +97,7 @@ public sealed record PoolRollouts(
             .Select((member, i) => WorkerSettingsRollout.AfterRetry(member, nodes[i], cluster))
             .Where((_, i) => package is null || !RunsImage(nodes[i]) || machines[i].Has(machine.Configuration.Id));
 
-        // Nodes that have left a pool must revert its kubelet settings. Leave out the nodes without any, so that they can't delay this.
+        // Nodes that have left a pool must revert that pool's kubelet settings. Skip nodes that have none, so they can't delay the others.
         if (pool == Unpooled && kubelet is null)
             kubelets = kubelets.Where(node => !node.Has(null));
 
@@ -140,7 +140,8 @@ public sealed record PoolRollouts(
             ],
         };
 
-        // Builds a rollout's canary tracker. Workers come and go, so losing one fails the settings only until some node has verified them.
+        // Builds a rollout's canary tracker. Workers come and go, so a worker that goes offline counts as a failure of the new settings
+        // only while no node has verified them yet.
         CanaryTracker Trial(string part, string? wanted, BatchRolloutNode[] of, Func<ControlPlaneNode, bool> watchesControlPlane)
         {
             var isProved = of.Any(node => node.Has(wanted));
@@ -151,7 +152,7 @@ public sealed record PoolRollouts(
             };
         }
 
-        // All control-plane nodes are assigned new kubelet settings at once, so only the one that is changing its revision is a canary.
+        // All control-plane nodes are assigned new kubelet settings at once, so only the node that is now applying a revision is a canary.
         static bool IsApplyingRevision(ControlPlaneNode node) =>
             node.Status?.CurrentRevision is { } runs && runs != node.Spec.TargetRevision;
 

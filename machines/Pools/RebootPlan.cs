@@ -21,8 +21,8 @@ internal static class RebootPlan
                 : null;
         }
 
-        // Clear the request if the machine has moved to another configuration, has rejected this one, or was rebooted by someone else. Read
-        // that from its status, not its spec: the machine may still be rebooting for a configuration that the spec no longer has.
+        // Clear the reboot request if the machine has another configuration, has rejected the one that needed the reboot, or was rebooted
+        // by someone else. Use the node's status: the machine may still be rebooting for a configuration that its spec no longer has.
         var isWithdrawn =
             reboot.Configuration is { } id
             && node.Status?.Machine is { } machine

@@ -73,7 +73,7 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
         {
             Members = members,
 
-            // A joining worker, which reports no settings yet, is no canary: it gets the settings outside the rollout's order.
+            // A joining worker, which reports no settings yet, is not a canary: it gets the settings without waiting for its turn.
             IsWatched = node => !isProved && node.Status?.WorkerSettingsId is not null,
         };
         var step = BatchRolloutPlan.Next(wanted, members.Length, trial.Stop ?? Hold(cluster, nodes, now), members);
@@ -104,7 +104,9 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
     internal static bool IsChanging(ControlPlaneNode node) =>
         Given(node) != node.Status?.WorkerSettingsId && PoolRollouts.FailureOf(node) is null;
 
-    /// <summary>Applies <see cref="RolloutRetry.SkipIfOff"/> to a worker whose last report was a failed change.</summary>
+    /// <summary>
+    /// Lets the rollout skip a failed, offline worker once the user has asked for a retry (<see cref="RolloutRetry.SkipIfOff"/>).
+    /// </summary>
     internal static BatchRolloutNode AfterRetry(BatchRolloutNode member, ControlPlaneNode node, ControlPlane cluster) =>
         node.Spec.Role == NodeRoles.Worker && PoolRollouts.FailureOf(node) is not null
             ? RolloutRetry.SkipIfOff(member, node, cluster)
@@ -127,7 +129,7 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
     {
         var answers = !AgentLiveness.IsSilent(node, now);
 
-        // A worker that reports no settings (it is joining, or its agent is older) gets the verified settings outside the rollout's order.
+        // A worker that reports no settings (it is joining, or has an older agent) gets the verified settings without waiting for its turn.
         var isUnpaced = Given(node) is null;
         var given = isUnpaced && answers ? wanted : Given(node);
 

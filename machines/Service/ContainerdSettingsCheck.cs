@@ -11,7 +11,7 @@ internal sealed class ContainerdSettingsCheck(NodePaths paths, HostCommandRunner
 {
     private (string Process, bool IsContainerd1)? _release;
 
-    /// <returns>No changes, ever: cpctl can't fix a setting that containerd ignores, so this method throws instead.</returns>
+    /// <returns>Always an empty list: cpctl can't fix a setting that containerd ignores, so this method throws instead.</returns>
     /// <exception cref="MachineException">A setting has no effect.</exception>
     public async Task<IReadOnlyList<MachineConfigDifference>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {
@@ -66,7 +66,9 @@ internal sealed class ContainerdSettingsCheck(NodePaths paths, HostCommandRunner
         return null;
     }
 
-    /// <summary>The files that an entry of containerd's imports names: relative to the importer, with wildcards in any part.</summary>
+    /// <summary>
+    /// Lists the files that match a containerd import. Its path may be relative to the importing file and contain wildcards.
+    /// </summary>
     private IEnumerable<string> Expand(string importer, string import) =>
         Path.GetFullPath(import, Path.GetDirectoryName(importer)!)
             .Split('/', StringSplitOptions.RemoveEmptyEntries)

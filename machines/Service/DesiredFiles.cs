@@ -53,9 +53,10 @@ internal static class DesiredFiles
     }
 
     /// <summary>
-    /// The part of a file that takes effect only at boot. For containerd that is the cgroup driver; a restart applies the rest.
+    /// Returns a fingerprint of the part of a file that takes effect only at boot. In containerd's configuration, that part is the cgroup
+    /// driver; restarting containerd applies the rest.
     /// </summary>
-    /// <param name="content">Null when it does not exist.</param>
+    /// <param name="content">The file's content; null if the file does not exist.</param>
     public static string BootPart(string path, byte[]? content) =>
         path == ContainerdConfig.Path ? ContainerdConfig.HasSystemdCgroups(Encoding.UTF8.GetString(content ?? [])).ToString()
         : content is null ? "(absent)"

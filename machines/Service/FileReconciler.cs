@@ -52,7 +52,9 @@ internal sealed class FileReconciler(NodePaths paths, MachineChangeLedger ledger
 
     private string? Own(string path) => OwnContent(path) is { } content ? Encoding.UTF8.GetString(content) : null;
 
-    /// <summary>A file's content from before cpctl managed it. A saved symlink is resolved from the directory it came from.</summary>
+    /// <summary>
+    /// A file's content from before cpctl managed it. If it was a symlink, the link is resolved from its original directory.
+    /// </summary>
     private byte[]? OwnContent(string path) =>
         !ledger.Entries.Files.ContainsKey(path) ? Read(paths.At(path))
         : new FileInfo(Original(path)).LinkTarget is { } target ? Read(Path.Combine(Path.GetDirectoryName(paths.At(path))!, target))

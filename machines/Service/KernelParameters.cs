@@ -13,7 +13,7 @@ internal sealed class KernelParameters(NodePaths paths, MachineChangeLedger ledg
         var changes = new List<MachineConfigDifference>();
         foreach (var module in wanted.Spec.KernelModules.Where(name => !Directory.Exists(paths.At($"sys/module/{name.Replace('-', '_')}"))))
         {
-            // Aliases and some built-in modules have no directory. A dry run of modprobe prints nothing if the module is loaded.
+            // Ask modprobe too: aliases and some built-in modules are not in /sys/module. Its dry run prints nothing for a loaded module.
             var dryRun = await programs.TryAsync(["modprobe", "--dry-run", "--verbose", module], cancellationToken);
             if (dryRun is not { ExitCode: 0, Output: "" })
                 changes.Add(new($"module {module} is not loaded", () => programs.RunAsync(["modprobe", module], cancellationToken)));

@@ -63,7 +63,7 @@ internal sealed record KubeletPackageCommands
 
     /// <summary>
     /// Selects the commands of the machine's package manager; null if it has neither apt nor dnf. If both dnf 4 and dnf 5 are installed, it
-    /// selects the one that <c>dnf</c> runs, because each ignores the other's version locks.
+    /// selects the version that the <c>dnf</c> command starts, because each version ignores the other's version locks.
     /// </summary>
     public static KubeletPackageCommands? Of(NodePaths paths) =>
         All.Where(commands => File.Exists(paths.At(commands.Program)))

@@ -13,7 +13,7 @@ internal sealed class MachineException(string message) : Exception(message)
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            // Catch everything: a service that crashed here would restart at the same step and never fall back.
+            // Catch every error: if the service crashed here, it would restart at the same step and never revert the configuration.
             return e.Message;
         }
     }

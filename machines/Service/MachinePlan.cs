@@ -41,8 +41,8 @@ internal static class MachinePlan
             return new MachineStep.Reboot(reboot);
         }
 
-        // A new configuration may replace one that is still being verified, unless the machine has already rebooted for the old one. Then
-        // the verification finishes first: only until it ends does the node stay drained and may it reboot to revert.
+        // A new configuration may replace one that is still being verified, unless the machine has already rebooted for the old one. In
+        // that case, finish verifying first: the node stays drained, and may reboot to revert, only while the verification lasts.
         if (
             request.Configuration.Id != state.Target.Id
             && !state.BootedWithTarget

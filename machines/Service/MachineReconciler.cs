@@ -48,7 +48,9 @@ internal sealed class MachineReconciler
     /// <summary>Whether a file that takes effect at boot has changed since the machine booted.</summary>
     public bool NeedsReboot => _files.NeedsReboot;
 
-    /// <summary>Forgets the previous kubelet, so that a later failed configuration reverts to the one that is installed now.</summary>
+    /// <summary>
+    /// Makes the installed kubelet the one to revert to if a later configuration fails, by forgetting the previous kubelet.
+    /// </summary>
     public void KeepKubelet()
     {
         _ledger.Update(entries => entries.KubeletBefore = null);

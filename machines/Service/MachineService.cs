@@ -153,7 +153,8 @@ public sealed class MachineService
 
         _settings.KeepKubelet();
 
-        // When a failed OS update is retried, skip the comparison: the update may have broken a unit that only the retry can repair.
+        // If this change retries a failed OS update, don't check the machine: the update may have broken a unit that only the retry
+        // repairs.
         var isRetry = _state.UpdateFailure is not null && (configuration with { Id = _state.Good.Id }).Write() == _state.Good.Write();
         return configuration.UpdatesToInstall() is null && (isRetry || await _settings.CompareAsync(configuration, cancellationToken) is [])
             ? begun.Committed()

@@ -7,7 +7,10 @@ namespace Cpctl.Machines.Service;
 /// <summary>Tracks what the machine service is doing, and for how long. <see cref="MachineServiceRunRecorder"/> saves it to disk.</summary>
 public sealed class MachineServiceActivity(TimeProvider time)
 {
-    /// <summary>The duration after which work counts as slow. It must exceed the 10 s between SIGTERM and SIGKILL of timeout(1).</summary>
+    /// <summary>
+    /// The duration after which work counts as slow, and the margin after a program's timeout before it counts as hung. It must exceed the
+    /// 10 s that timeout(1) waits between SIGTERM and SIGKILL.
+    /// </summary>
     private static readonly TimeSpan SlowAfter = TimeSpan.FromSeconds(15);
 
     private const string FileAccess = "the access to its files";

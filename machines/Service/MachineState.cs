@@ -38,8 +38,8 @@ internal sealed record MachineState
     public string? Rebooted { get; set; }
 
     /// <summary>
-    /// The id of the reboot request that was pending when the state file was found damaged. That reboot may have happened, so it is
-    /// refused.
+    /// The id of the reboot request that was pending when the state file was found damaged. The machine may already have rebooted for that
+    /// request, so the service ignores it.
     /// </summary>
     public string? Doubted { get; set; }
 

@@ -9,8 +9,8 @@ namespace Cpctl.Machines.Service;
 public static class MachineStateFiles
 {
     /// <summary>
-    /// The value of <see cref="MachineServiceRequest.VerifyTimeout"/> in a lost request file that was rebuilt. It applies until the agent
-    /// writes the request again.
+    /// The <see cref="MachineServiceRequest.VerifyTimeout"/> to use when the service rebuilds a lost request file. It applies until the
+    /// agent writes the request again.
     /// </summary>
     private static readonly TimeSpan VerifyTimeout = TimeSpan.FromMinutes(10);
 

@@ -20,8 +20,8 @@ internal sealed class OsUpdateInstaller(NodePaths paths, HostCommandRunner progr
     /// <summary>The updates that the last check found; the operator approves exactly these. Null if none has run in this process.</summary>
     private List<PackageUpdate>? _checked;
 
-    /// <summary>Refreshes the package lists, and downloads what is pending, so that no drained node waits for a mirror.</summary>
-    /// <param name="hasFailed">Whether the last installation failed. If so, it is finished first, or apt would download nothing.</param>
+    /// <summary>Refreshes the package lists and downloads pending updates, so that a drained node need not wait for a mirror.</summary>
+    /// <param name="hasFailed">Whether the last installation failed. If so, it is completed first, or apt would download nothing.</param>
     public async Task<MachineUpdatesStatus> CheckAsync(MachineUpdatesSpec policy, bool hasFailed, CancellationToken cancellationToken)
     {
         var status = new MachineUpdatesStatus();
@@ -51,11 +51,12 @@ internal sealed class OsUpdateInstaller(NodePaths paths, HostCommandRunner progr
         var commands = Commands(policy);
         await ResumeAsync(commands, cancellationToken);
 
-        // Install only the checked versions. Newer ones, from another program's refresh of the lists, wait for their own rollout.
+        // Install only the versions that the last check found. Newer ones appear if another program refreshes the package lists, and must
+        // wait for their own rollout.
         var pending = (await PendingAsync(commands, cancellationToken)).FindAll(update => _checked?.Contains(update) != false);
         log($"installing updates: {string.Join(", ", pending.Select(update => $"{update.Name} {update.Version}"))}");
 
-        // Mark a new kernel as needing a reboot: Debian's packages do so only if unattended-upgrades is installed.
+        // Record that a new kernel needs a reboot. Debian's kernel packages record that only if unattended-upgrades is installed.
         if (pending.Exists(update => update.Name.StartsWith("linux-image-", StringComparison.Ordinal)))
             await File.AppendAllTextAsync(paths.At(RebootMarker), "", cancellationToken);
 

@@ -24,13 +24,15 @@ internal sealed class StagedKubeletInstaller(NodePaths paths, MachineChangeLedge
                 : []
         );
 
-    /// <summary>Returns the change that puts the previous kubelet back. The failed one is staged again, so that a retry finds it.</summary>
+    /// <summary>
+    /// Returns the change that restores the previous kubelet. The failed binary moves back to its staging path for a retry.
+    /// </summary>
     public Task<IReadOnlyList<MachineConfigDifference>> BeforeAsync(MachineConfiguration _, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<MachineConfigDifference>>(
             Previous is { } previous ? [new("the kubelet was replaced", () => ReplaceAsync(previous, previous[..^Before.Length]))] : []
         );
 
-    /// <summary>Deletes the previous kubelet, so that the failure of a later change does not return to it.</summary>
+    /// <summary>Deletes the previous kubelet binary, so that a later failed change does not roll back to it.</summary>
     public void ForgetPrevious()
     {
         if (Previous is { } previous)

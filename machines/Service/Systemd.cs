@@ -9,10 +9,9 @@ internal sealed class Systemd(HostCommandRunner programs)
     public Task RunAsync(IReadOnlyList<string> arguments, CancellationToken cancellationToken) =>
         programs.RunAsync(["systemctl", .. arguments], cancellationToken);
 
-    /// <summary>Starts or restarts a unit, also one that has failed so often that systemd refuses to.</summary>
-    /// <exception cref="MachineException">
-    /// The unit did not start. The message includes the end of its log, for users who can't log in.
-    /// </exception>
+    /// <summary>Starts or restarts a unit, even one that has hit systemd's start limit after repeated failures.</summary>
+    /// <exception cref="MachineException">The unit did not start. The message includes the end of its log, for users who can't log
+    /// in.</exception>
     public async Task RestartAsync(string unit, CancellationToken cancellationToken)
     {
         await programs.TryAsync(["systemctl", "reset-failed", unit], cancellationToken);

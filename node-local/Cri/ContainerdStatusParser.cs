@@ -36,7 +36,9 @@ internal static class ContainerdStatusParser
         };
     }
 
-    /// <summary>The image in a sandbox's verbose status, where containerd and CRI-O name it; null if it is not there.</summary>
+    /// <summary>
+    /// Reads the sandbox (pause) image from a sandbox's verbose status, as containerd and CRI-O report it; null if absent.
+    /// </summary>
     public static string? ImageOf(PodSandboxStatusResponse status) =>
         status.Info.TryGetValue("info", out var text) ? Text((StrictJson.TryParse(text) as JsonObject)?["image"]) : null;
 

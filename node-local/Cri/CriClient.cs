@@ -11,7 +11,10 @@ public sealed class CriClient : ICri, IDisposable
 
     private static readonly TimeSpan StartPause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>How long a call retries while containerd starts. Call timeouts are longer, so callers see containerd's error.</summary>
+    /// <summary>
+    /// How long a call is retried while containerd starts. It is shorter than the call timeouts, so that callers get containerd's error
+    /// instead of a timeout.
+    /// </summary>
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>

@@ -10,7 +10,9 @@ public sealed class CriException(string message, bool isUnreachable, Exception? 
 {
     public bool IsUnreachable { get; } = isUnreachable;
 
-    /// <summary>Explains a failed call. For a failed connection, gRPC's text names a placeholder address instead of the socket.</summary>
+    /// <summary>
+    /// Explains a failed call. It rewords connection errors, because gRPC names a placeholder address instead of the socket.
+    /// </summary>
     internal static string Reason(RpcException error) =>
         error.Status.DebugException?.GetBaseException() switch
         {

@@ -36,7 +36,7 @@ public interface ICri
 
     Task RemoveSandboxAsync(string id, CancellationToken cancellationToken);
 
-    /// <summary>The image as present on the node, or null.</summary>
+    /// <summary>Looks up an image on the node; null if the node does not have it.</summary>
     Task<CriImage?> TryGetImageAsync(string image, CancellationToken cancellationToken);
 
     Task<IReadOnlyList<CriImage>> ListImagesAsync(CancellationToken cancellationToken);
@@ -49,7 +49,7 @@ public interface ICri
     Task<ReportedRuntimeConfig> SettingsAsync(CancellationToken cancellationToken);
 }
 
-/// <param name="SizeBytes">As stored on the node.</param>
+/// <param name="SizeBytes">The image's size as stored on the node.</param>
 public sealed record CriImage(string Id, IReadOnlyList<string> Tags, IReadOnlyList<string> Digests, ulong SizeBytes);
 
 /// <summary>The name and versions that the runtime reports, e.g. containerd 1.6.20 with CRI v1.</summary>

@@ -12,7 +12,8 @@ public sealed record ReportedRuntimeConfig
     public bool? UsesSystemdCgroups { get; init; }
 
     /// <summary>
-    /// The name of the default runtime, such as runc, if it has no configured type, in which case no pod starts; otherwise null.
+    /// The default runtime's name, such as runc, if that runtime has no configured type; otherwise null. No pod can start while the type is
+    /// missing.
     /// </summary>
     public string? RuntimeWithoutType { get; init; }
 

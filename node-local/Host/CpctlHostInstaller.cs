@@ -7,9 +7,9 @@ namespace Cpctl.NodeLocal.Host;
 
 /// <summary>
 /// Copies cpctl with its dynamic loader and libraries to the host. The copy runs in systemd units, and as etcd's launcher in etcd's image,
-/// which has no libc. All loaded libraries are copied, because the host's version of a missing one might need a different libc.
+/// which has no libc. Every loaded library is copied, because the host's version of a library might need a different libc.
 /// </summary>
-/// <param name="directory">Where the copy goes.</param>
+/// <param name="directory">The host directory to copy to.</param>
 public sealed partial class CpctlHostInstaller(string directory)
 {
     /// <summary>The start of the dynamic loader's file name, as in ld-linux-x86-64.so.2 and ld-linux-aarch64.so.1.</summary>
@@ -28,7 +28,7 @@ public sealed partial class CpctlHostInstaller(string directory)
         // Hash something, so that .NET loads OpenSSL and the library appears in the process's memory map.
         _ = SHA256.HashData([]);
 
-        // Find cpctl in the directory of the process's executable, because on the host that executable is the dynamic loader, not cpctl.
+        // Look for cpctl next to the process's executable: on the host, the executable itself is the dynamic loader, not cpctl.
         return Of(Path.Combine(Path.GetDirectoryName(path)!, "cpctl"), File.ReadAllLines("/proc/self/maps"));
     }
 
@@ -36,7 +36,7 @@ public sealed partial class CpctlHostInstaller(string directory)
     /// <param name="maps">The process's memory map, which names every library it has loaded, and its loader.</param>
     internal static IReadOnlyDictionary<string, string> Of(string program, IEnumerable<string> maps)
     {
-        // List the libraries first and cpctl last, so that a concurrent start never finds libraries older than the program.
+        // List cpctl last, so that it is copied last: a cpctl that starts during the copy must not find libraries older than itself.
         var files = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var path in maps.Select(PathOf).OfType<string>())
         {
@@ -69,8 +69,8 @@ public sealed partial class CpctlHostInstaller(string directory)
     }
 
     /// <summary>
-    /// The name under which a library is copied. The loader asks for libz.so.1, but the memory map names the file behind that link,
-    /// libz.so.1.2.13.
+    /// Matches the name under which a library is copied, such as libz.so.1, which the loader asks for. The memory map shows only the target
+    /// of that symlink, such as libz.so.1.2.13.
     /// </summary>
     [GeneratedRegex(@"^lib[\w+-]+\.so\.\d+", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex LibraryName();

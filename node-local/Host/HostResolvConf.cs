@@ -3,8 +3,8 @@ using System.Net;
 namespace Cpctl.NodeLocal.Host;
 
 /// <summary>
-/// Checks whether pods can use the DNS servers in the machine's /etc/resolv.conf, which the kubelet passes to them by default. A loopback
-/// address means the pod itself there, so the cluster's DNS would forward external names to itself.
+/// Checks whether pods can use the DNS servers in the machine's /etc/resolv.conf, which the kubelet passes to them by default. Inside a
+/// pod, a loopback address is the pod itself, so the cluster's DNS would forward queries for external names to itself.
 /// </summary>
 public static class HostResolvConf
 {

@@ -4,7 +4,7 @@ namespace Cpctl.NodeLocal.Host;
 
 public static class KubeletVersion
 {
-    /// <summary>Runs <c>kubelet --version</c>. Null when there is no kubelet or it prints no version.</summary>
+    /// <summary>Returns the version that <c>kubelet --version</c> prints; null if there is no kubelet or it prints no version.</summary>
     public static async Task<string?> ReadAsync(IHost host, CancellationToken cancellationToken)
     {
         if (host.FindProgram("kubelet") is not { } kubelet)

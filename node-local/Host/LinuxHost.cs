@@ -15,7 +15,7 @@ public sealed class LinuxHost : IHost
 
     public bool IsRoot => Environment.IsPrivilegedProcess;
 
-    // Environment.MachineName would cut the name at its first dot.
+    // Ask Dns for the host name, because Environment.MachineName would cut the name at its first dot.
     public string HostName => Dns.GetHostName();
 
     public bool HasSystemd => Directory.Exists("/run/systemd/system");

@@ -15,9 +15,9 @@ public static partial class RuntimeSocketSelector
 
     /// <param name="given">The socket, with or without unix://. Null selects the node's recorded socket, or else the only one that
     /// exists.</param>
-    /// <returns>The same paths, with the runtime's socket.</returns>
-    /// <exception cref="CpctlException">Bad input (exit code 2): the socket path is invalid, or none is given and several exist.
-    /// Refused (exit code 3): the node uses another runtime.</exception>
+    /// <returns>A copy of the given paths that has the chosen socket.</returns>
+    /// <exception cref="CpctlException">Bad input (exit code 2): the socket path is invalid, or none is given and several exist. Refused
+    /// (exit code 3): the node uses another runtime.</exception>
     public static NodePaths Choose(NodePaths paths, string? given)
     {
         var socket = given is null ? null : Parse(given);
@@ -46,7 +46,7 @@ public static partial class RuntimeSocketSelector
             );
     }
 
-    /// <summary>The runtime socket in the node's identity file; null if the machine is no node or the file is unreadable.</summary>
+    /// <summary>The runtime socket in the node's identity file; null if the machine is not a node or the file is unreadable.</summary>
     public static string? Remembered(NodePaths paths)
     {
         try

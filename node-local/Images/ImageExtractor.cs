@@ -15,7 +15,7 @@ public sealed class ImageExtractor(IImageContent content, string architecture)
     /// <summary>The size limit of a layer; about ten times the size of a kubelet.</summary>
     private const long LargestLayer = 2L << 30;
 
-    /// <summary>The most documents to read on the way from an image index to a manifest. Real images nest at most two indexes.</summary>
+    /// <summary>How many image indexes and manifests are read, at most, to find the layers. Real images nest at most two indexes.</summary>
     private const int MostIndexes = 3;
 
     /// <summary>

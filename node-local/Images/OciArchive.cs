@@ -7,8 +7,8 @@ using System.Text.Json.Nodes;
 namespace Cpctl.NodeLocal.Images;
 
 /// <summary>
-/// Writes an image as an OCI layout in a tar: what `ctr images import` reads, without an engine or a registry. Equal content gives an equal
-/// file.
+/// Writes an image as a tar file in the OCI layout, which `ctr images import` reads. It needs no container engine or registry. The same
+/// content always produces the same file.
 /// </summary>
 public sealed class OciArchive
 {
@@ -29,7 +29,7 @@ public sealed class OciArchive
         WriteAsync([recipe], path, cancellationToken);
 
     /// <summary>Writes a multi-architecture image. The recipes share one name, and each has a different architecture.</summary>
-    /// <returns>The image's digest, which is the same in a registry.</returns>
+    /// <returns>The image's digest, which stays the same when the image is pushed to a registry.</returns>
     public static async Task<string> WriteAsync(IReadOnlyList<ImageRecipe> recipes, string path, CancellationToken cancellationToken)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);

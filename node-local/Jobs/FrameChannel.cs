@@ -4,8 +4,8 @@ using System.Threading.Channels;
 namespace Cpctl.NodeLocal.Jobs;
 
 /// <summary>
-/// Reads and writes frames: one byte for the kind, four for the length, and the payload. Every failure of the streams is a
-/// <see cref="ChannelClosedException"/>, so that callers can tell it from a failure of their files. Only one task may write.
+/// Reads and writes frames: one byte for the kind, four for the length, and the payload. Every stream failure is thrown as a
+/// <see cref="ChannelClosedException"/>, so that callers can distinguish it from their own file errors. Only one task may write.
 /// </summary>
 public sealed class FrameChannel(Stream input, Stream output)
 {

@@ -41,8 +41,8 @@ internal sealed class JobConsole
         );
 
     /// <summary>
-    /// Returns what a workstation has yet to see: the output after the first <paramref name="offset"/> frames, the number of any pending
-    /// prompt, and any exit code. The returned task completes when one of these changes.
+    /// Returns what a workstation has yet to see: the output after the first <paramref name="offset"/> frames, the sequence number of a
+    /// pending prompt, and the exit code, if any. The returned task completes when one of these changes.
     /// </summary>
     public (RemoteJobFrame[] Output, int? Question, int? ExitCode, Task Changed) Since(int offset)
     {

@@ -5,7 +5,9 @@ public static class JobDisconnectPolicy
 {
     public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long a workstation may be silent before it counts as disconnected, and then has to reconnect.</summary>
+    /// <summary>
+    /// How long a workstation may be silent before it counts as disconnected, and also how long it then has to reconnect.
+    /// </summary>
     public static readonly TimeSpan Grace = TimeSpan.FromMinutes(1);
 
     /// <summary>How long the result of a command that outlived its connection is kept for the workstation.</summary>
@@ -13,7 +15,7 @@ public static class JobDisconnectPolicy
 
     /// <summary>
     /// Whether the job should end now that no workstation is attached. A command that waits at a prompt always ends after the grace period,
-    /// because what it asks to confirm would go stale, and it may hold a lock.
+    /// because the plan that it asks the user to confirm would go stale, and because the command may hold a lock.
     /// </summary>
     /// <param name="continues">Whether the job's command survives a disconnection, and has not been interrupted.</param>
     /// <param name="alone">How long no workstation has been attached.</param>

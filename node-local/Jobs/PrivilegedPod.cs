@@ -43,7 +43,7 @@ public static class PrivilegedPod
         return pod;
     }
 
-    /// <summary>Why the kubelet does not start the pod; null if it has started it, or still may.</summary>
+    /// <summary>Why the kubelet can't start the pod; null if the pod has started or may still start.</summary>
     public static string? StartProblem(Pod pod)
     {
         var container = pod.Status?.ContainerStatuses is [var only, ..] ? only : null;

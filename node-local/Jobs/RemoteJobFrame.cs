@@ -28,7 +28,7 @@ public sealed record RemoteJobFrame(FrameKind Kind, byte[] Payload)
     public static RemoteJobFrame[] Split(FrameKind kind, byte[] bytes) =>
         [.. bytes.Chunk(FrameChannel.LongestPayload).Select(part => new RemoteJobFrame(kind, part))];
 
-    /// <exception cref="ChannelClosedException">The payload is not such an object.</exception>
+    /// <exception cref="ChannelClosedException">The payload is not a JSON object of the given type.</exception>
     public T Read<T>(JsonTypeInfo<T> type)
         where T : class
     {
@@ -60,7 +60,7 @@ public enum FrameKind
     Output = 5,
     Error = 6,
 
-    /// <summary>The number of the prompt for which the command is waiting to read a line.</summary>
+    /// <summary>Tells the workstation that the command waits for a line of input. The payload is the prompt's sequence number.</summary>
     Question = 7,
 
     /// <summary>The user's answer to a prompt: its number, a space, and the line.</summary>
@@ -73,7 +73,7 @@ public enum FrameKind
     /// <summary>The workstation has received all results, so the job removes its files and exits.</summary>
     Done = 11,
 
-    /// <summary>Part of the stdin for the next <see cref="Query"/>, or of a backup's decryption keys for <see cref="Start"/>.</summary>
+    /// <summary>A chunk of input: stdin for the next <see cref="Query"/>, or a backup's decryption keys for <see cref="Start"/>.</summary>
     Input = 12,
 
     /// <summary>

@@ -4,7 +4,7 @@ namespace Cpctl.NodeLocal.Jobs;
 
 /// <summary>
 /// The paths of one remote command's files on its node, all in directories that only root can enter. They lie outside cpctl's usual
-/// directories, because the command itself may move those to the archive, and because a kubeadm node has none.
+/// directories, because the command itself may archive those directories, and because a kubeadm node does not have them.
 /// </summary>
 public sealed class RemoteJobPaths
 {

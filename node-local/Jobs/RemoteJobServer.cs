@@ -52,7 +52,7 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
         }
         finally
         {
-            // Close the connections last, because that tells the workstations that the job has cleaned up.
+            // Close the connections last, because a closed connection tells a workstation that the job has finished cleaning up.
             await closing.CancelAsync();
         }
     }
@@ -140,7 +140,7 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
     {
         while (true)
         {
-            // Time out a silent workstation here, because sshd keeps the connection of one that lost its network for two hours.
+            // Time out a silent workstation here, because sshd keeps a connection open for two hours after its client has lost the network.
             using var silence = new TimeoutToken(JobDisconnectPolicy.Grace, services.Time, cancellationToken);
             var frame = await client.ReadAsync(silence.Token);
             switch (frame.Kind)
@@ -205,7 +205,7 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
         }
         catch (Exception e)
         {
-            // Report that the command's files could not be stored. Only that can fail here, because the command reports its own errors.
+            // Only storing the command's files can throw here, because the command reports its own errors.
             await streams.Error.WriteLineAsync(
                 $"error: the node can't store the command's files\n  why: {e.Message}\n"
                     + $"  do:  Free space in {Path.GetDirectoryName(run.Work)} on the node, and run the same command again."

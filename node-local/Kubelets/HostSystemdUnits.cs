@@ -19,8 +19,8 @@ internal static class HostSystemdUnits
     private const string Containers = "cri-containerd-.scope.d/20-cpctl.conf";
 
     /// <summary>
-    /// The drop-in that keeps containers running at shutdown until cpctl-shutdown.service has finished. Without it, systemd would stop all
-    /// containers at once, including the agent: from a machine's second boot on, the kubelet's slices conflict with shutdown.target.
+    /// The drop-in that keeps containers running at shutdown until cpctl-shutdown.service has finished. From a machine's second boot on,
+    /// the kubelet's slices conflict with shutdown.target, so systemd would otherwise stop all containers at once, including the agent.
     /// </summary>
     private const string KeepContainers = $"""
         {KubeletUnits.Mark}
@@ -46,9 +46,9 @@ internal static class HostSystemdUnits
     }
 
     /// <summary>
-    /// The text of the systemd unit that periodically repairs what the agent's pod needs to start. It loops instead of using a timer, which
-    /// would log three journal lines on each run. The shell, not cpctl, recreates a deleted state directory, which the agent needs to
-    /// start: the host's copy of cpctl is in that directory, and so would be gone too.
+    /// The text of the systemd unit that periodically repairs the files that the agent's pod needs to start. It loops instead of using a
+    /// timer, which would log three journal lines on each run. The agent also needs cpctl's state directory. The shell recreates that
+    /// directory, because the host's copy of cpctl is inside it and would be deleted with it.
     /// </summary>
     private static string Repairing(NodePaths paths, string bin) =>
         $"""

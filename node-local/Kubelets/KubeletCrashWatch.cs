@@ -45,7 +45,7 @@ internal sealed class KubeletCrashWatch(NodeServices services)
         _restartsBefore = Math.Min(_restartsBefore, count);
         var restarts = count - _restartsBefore;
 
-        // Fail if the kubelet crash-loops, unless a new configuration is being tested: a host script then restores the previous one.
+        // Fail if the kubelet crash-loops, unless a new configuration is under test, which the rollback script on the host will revert.
         if (restarts >= CrashLoopRestarts && !File.Exists(services.Paths.KubeletTrialFile))
         {
             throw new CpctlException(

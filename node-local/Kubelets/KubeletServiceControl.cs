@@ -11,7 +11,9 @@ namespace Cpctl.NodeLocal.Kubelets;
 /// </summary>
 public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
 {
-    /// <summary>The units to enable besides the kubelet: they watch for the agent's requests or a shutdown, or repair the node.</summary>
+    /// <summary>
+    /// The units to enable besides the kubelet. They react to the agent's requests, handle a shutdown, or repair the node.
+    /// </summary>
     private static readonly string[] Watches =
     [
         KubeletUnits.RestartPath,
@@ -32,9 +34,10 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
         (arguments, token) => host.RunAsync("systemctl", arguments, token);
 
     /// <summary>
-    /// Stops a kubelet that its OS package has started, and deletes its CPU and memory manager state. Call it before writing cpctl's files:
-    /// with kubeadm's drop-in, that kubelet restarts until a configuration file appears, and would then run cpctl's pods with the wrong
-    /// arguments. Without that drop-in, it has saved manager state for the default policies, which may conflict with cpctl's.
+    /// Stops a kubelet that its OS package has started, and deletes its CPU and memory manager state. Call it before writing cpctl's files.
+    /// If that kubelet has kubeadm's drop-in, it restarts until a configuration file appears, and would then run cpctl's pods with the
+    /// wrong arguments. If it has no such drop-in, it has saved state for the default manager policies, which may conflict with cpctl's
+    /// policies.
     /// </summary>
     /// <exception cref="CpctlException">A systemctl call failed.</exception>
     public async Task StopPackagedAsync(CancellationToken cancellationToken)
@@ -99,7 +102,7 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
         if (stopped.Length > 0)
             await SystemctlAsync(["start", "--no-block", .. stopped], cancellationToken);
 
-        // Restart the kubelet if its drop-in or unit was missing: it then did not start, or started with its package's arguments.
+        // Restart the kubelet if its drop-in or unit was missing, because it either did not start or started with its package's arguments.
         var ownUnit = KubeletUnits.FileOf(paths, KubeletUnits.Kubelet);
         if ((restored.Contains(paths.KubeletDropInFile) || restored.Contains(ownUnit)) && Find() is null)
             await SystemctlAsync(["restart", "--no-block", KubeletUnits.Kubelet], cancellationToken);
@@ -130,7 +133,8 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
             await SystemctlAsync(["disable", "--now", .. watches], cancellationToken);
         if (stopsKubelet && hasKubelet)
         {
-            // Stop cpctl's restart services first, because a restart that a path unit has already triggered would cancel the stop.
+            // Stop cpctl's restart services before the kubelet: a restart that a path unit has already triggered would cancel the kubelet's
+            // stop.
             if (Present([KubeletUnits.RestartService, KubeletUnits.TrialService]) is [_, ..] restarts)
                 await SystemctlAsync(["stop", .. restarts], cancellationToken);
             await SystemctlAsync(["disable", "--now", KubeletUnits.Kubelet], cancellationToken);

@@ -17,7 +17,9 @@ public static class KubeletUnits
 
     private const string KubeletDropIn = Kubelet + ".d/20-cpctl.conf";
 
-    /// <summary>A drop-in that sorts last. It exists where a later drop-in, such as override.conf, sets ExecStart.</summary>
+    /// <summary>
+    /// A drop-in that sorts last. cpctl writes it only if another drop-in, such as override.conf, overrides cpctl's ExecStart.
+    /// </summary>
     private const string LastDropIn = Kubelet + ".d/zz-cpctl.conf";
 
     private const string Folder = "etc/systemd/system/";

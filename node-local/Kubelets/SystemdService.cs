@@ -5,7 +5,7 @@ using Cpctl.NodeLocal.Host;
 namespace Cpctl.NodeLocal.Kubelets;
 
 /// <summary>A service as its unit file and drop-ins define it (systemd.exec(5)), whether it runs or not.</summary>
-/// <param name="Settings">The values of each setting in their order. An empty assignment has discarded those before it.</param>
+/// <param name="Settings">The values of each setting, in order. As in systemd, an empty assignment discards the earlier values.</param>
 public sealed partial record SystemdService(NodePaths Paths, ILookup<string, string> Settings)
 {
     private static readonly string[] Folders = ["run/systemd/transient/", .. KubeletUnits.Folders];
@@ -42,8 +42,8 @@ public sealed partial record SystemdService(NodePaths Paths, ILookup<string, str
     [GeneratedRegex("""(?:"[^"]*"|'[^']*'|[^\s"'])+""", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Word { get; }
 
-    /// <param name="withoutOwn">Whether to read the unit as it is without the files that cpctl wrote.</param>
-    /// <returns>Null if the machine has no such unit.</returns>
+    /// <param name="withoutOwn">Whether to ignore the unit files and drop-ins that cpctl wrote.</param>
+    /// <returns>The service's settings; null if the machine has no such unit.</returns>
     public static SystemdService? TryRead(NodePaths paths, string unit, string hostName, bool withoutOwn = false)
     {
         var parts = Folders.Select(folder => paths.At(folder + unit)).Where(File.Exists).Take(1).Concat(DropIns(paths, unit));

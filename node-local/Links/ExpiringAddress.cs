@@ -20,9 +20,10 @@ public sealed class ExpiringAddress(IPAddress address, NetworkLink link, TimePro
     public NetworkLink Link => link;
 
     /// <summary>
-    /// Probes whether another machine has the address. It waits only half a second, less than RFC 5227 asks, because clients are waiting.
+    /// Probes whether another machine has the address. It waits only half a second, less than RFC 5227 asks, because clients are waiting
+    /// for the address.
     /// </summary>
-    /// <param name="own">This machine's MAC addresses, since it may reply through another interface.</param>
+    /// <param name="own">This machine's MAC addresses. Replies from them are ignored, as it may reply through another interface.</param>
     /// <returns>The other machine's MAC address; null when nobody answered.</returns>
     /// <exception cref="SocketException">The interface is down, or this process may not send frames.</exception>
     public async Task<PhysicalAddress?> FindOwnerAsync(IReadOnlyCollection<PhysicalAddress> own, CancellationToken cancellationToken)

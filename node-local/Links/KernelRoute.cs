@@ -47,7 +47,7 @@ public sealed record KernelRoute(IPNetwork Destination, IPAddress Gateway, int L
             ),
         ];
 
-    /// <summary>Adds the route, or replaces the one to the same destination without a gap.</summary>
+    /// <summary>Adds the route, or atomically replaces an existing route to the same destination.</summary>
     /// <exception cref="CpctlException">The kernel refused.</exception>
     public void Add() =>
         NetlinkSocket.Change(Message(NewRoute, Create | Replace, Body()), $"add a route to {Destination} via {Gateway}", Remedy);

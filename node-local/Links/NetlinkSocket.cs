@@ -17,7 +17,9 @@ internal static partial class NetlinkSocket
     private const ushort Error = 2;
     private const ushort Done = 3;
 
-    /// <summary>The largest reply that the kernel sends at once, as long as the reader never offers a larger buffer.</summary>
+    /// <summary>
+    /// The receive buffer's size. The kernel sends no more than this at once, unless a reader has offered a larger buffer.
+    /// </summary>
     private const int BufferSize = 8192;
 
     /// <summary>EADDRNOTAVAIL: there is no such address to remove.</summary>
@@ -27,8 +29,8 @@ internal static partial class NetlinkSocket
     /// <exception cref="IOException">The netlink socket failed.</exception>
     internal static int Apply(byte[] message) => -BitConverter.ToInt32(Exchange(message)[^1], RtnetlinkMessage.HeaderLength);
 
-    /// <param name="what">The change, as in "remove the interface".</param>
-    /// <param name="harmless">The errno that means that nothing was left to do.</param>
+    /// <param name="what">The change, for the error message, such as "remove the interface".</param>
+    /// <param name="harmless">An errno to ignore, because it means that the change is already in place.</param>
     /// <exception cref="CpctlException">The kernel refused.</exception>
     internal static void Change(byte[] message, string what, string remedy, int harmless = 0)
     {
@@ -49,7 +51,7 @@ internal static partial class NetlinkSocket
             if (Send(descriptor, message, message.Length, 0) < 0)
                 throw LastError("send");
 
-            // Reading never waits, because the kernel writes its replies during the send and receive calls.
+            // These reads never block, because the kernel produces its replies synchronously, within the send and receive calls.
             var (replies, buffer) = (new List<byte[]>(), new byte[BufferSize]);
             while (replies.Count == 0 || BitConverter.ToUInt16(replies[^1], sizeof(int)) is not (Error or Done))
             {
@@ -68,7 +70,9 @@ internal static partial class NetlinkSocket
         }
     }
 
-    /// <summary>Does what <c>ethtool -K NAME tx off</c> does, and ignores a failure. Any socket takes this ioctl.</summary>
+    /// <summary>
+    /// Turns off transmit checksum offload, like <c>ethtool -K NAME tx off</c>, and ignores a failure. The ioctl works on any socket.
+    /// </summary>
     /// <param name="name">The interface's name, of at most 16 bytes.</param>
     internal static void TryDisableChecksumOffload(byte[] name)
     {

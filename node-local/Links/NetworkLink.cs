@@ -4,9 +4,9 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.NodeLocal.Links;
 
-/// <param name="Name">As in `ip link`.</param>
+/// <param name="Name">The interface's name, as in `ip link`.</param>
 /// <param name="Index">The kernel's interface index.</param>
-/// <param name="Addresses">With the lengths of their prefixes.</param>
+/// <param name="Addresses">The interface's IP addresses, each with its prefix length.</param>
 public sealed record NetworkLink(string Name, int Index, PhysicalAddress Mac, IReadOnlyList<(IPAddress Address, int Prefix)> Addresses)
 {
     /// <summary>The interfaces that are up, except loopback.</summary>
@@ -38,7 +38,8 @@ public sealed record NetworkLink(string Name, int Index, PhysicalAddress Mac, IR
     public bool IsNeighbour(IPAddress address) => Networks.Any(network => network.Contains(address));
 
     /// <summary>Finds the interface for a virtual IP, which must be in one of the interface's subnets.</summary>
-    /// <param name="address">The virtual IP. It is refused if this machine already has it, unless as a /32 or /128 like cpctl's.</param>
+    /// <param name="address">The virtual IP. It is refused if the machine already has it, except as a /32 or /128, which is how cpctl adds
+    /// it.</param>
     /// <param name="name">The configured interface; null for any.</param>
     /// <param name="links">This machine's interfaces.</param>
     /// <returns>The interface, or why there is none.</returns>

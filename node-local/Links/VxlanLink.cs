@@ -6,7 +6,7 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.NodeLocal.Links;
 
-/// <summary>Creates a VXLAN interface that neither learns nor floods: it sends only to the peers that were added.</summary>
+/// <summary>Creates a VXLAN interface without MAC learning or flooding: it sends only to peers that were added explicitly.</summary>
 public static class VxlanLink
 {
     /// <summary>The VXLAN network identifier. It differs from Flannel's and Calico's, so that they can share the port.</summary>
@@ -60,7 +60,7 @@ public static class VxlanLink
         ];
         NetlinkSocket.Change(RtnetlinkMessage.Message(NewLink, RtnetlinkMessage.Create, link), $"create the interface {name}", Remedy);
 
-        // VMware's vmxnet3 and some kernels get the checksums of tunnelled packets wrong if they are offloaded.
+        // Disable checksum offload, with which VMware's vmxnet3 and some kernels compute wrong checksums for tunnelled packets.
         NetlinkSocket.TryDisableChecksumOffload(Text(name));
         var index = NetworkLink.All.First(created => created.Name == name).Index;
         foreach (var address in addresses)
@@ -72,7 +72,9 @@ public static class VxlanLink
     public static void Remove(string name) =>
         NetlinkSocket.Change(RtnetlinkMessage.Message(DeleteLink, 0, Link(name, 0)), $"remove the interface {name}", Remedy, NoSuchDevice);
 
-    /// <summary>Adds a peer: a neighbour entry maps its gateway IP to its MAC, and a forwarding entry that MAC to its machine.</summary>
+    /// <summary>
+    /// Adds a peer: a neighbour entry from its gateway IP to its MAC, and a forwarding entry from that MAC to its machine's IP.
+    /// </summary>
     public static void AddPeer(int link, IPAddress gateway, PhysicalAddress mac, IPAddress machine)
     {
         Add(BridgeFamily, Self, machine);

@@ -11,8 +11,8 @@ namespace Cpctl.NodeLocal.Phases;
 /// </summary>
 public static class SavedSettingsFile
 {
-    /// <param name="read">Parses the object. It may let the exceptions of missing or mistyped fields propagate.</param>
-    /// <returns>Null when the file does not exist.</returns>
+    /// <param name="read">Parses the object. It need not catch the exceptions for missing or mistyped fields.</param>
+    /// <returns>The parsed settings; null if the file does not exist.</returns>
     /// <exception cref="CpctlException">Exit code 3: the file is damaged, so the command can't be resumed.</exception>
     public static T? TryRead<T>(string path, Func<JsonObject, T> read)
         where T : class

@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.NodeLocal.Registries;
 
 /// <summary>
-/// Puts mirrors and certificates of registries where containerd reads them at every pull: nothing has to restart. Files that the machine's
-/// owner wrote stay as they are.
+/// Writes the registries' mirrors and certificates to the directory that containerd reads at every pull, so no restart is needed. Files
+/// that the machine's owner wrote are left unchanged.
 /// </summary>
 public sealed class ContainerdRegistryConfig(NodePaths paths, TimeProvider time)
 {
@@ -71,8 +71,8 @@ public sealed class ContainerdRegistryConfig(NodePaths paths, TimeProvider time)
         new Archive(paths, time).Move(file, $"{Path.GetFileName(Path.GetDirectoryName(file))}-{Path.GetFileName(file)}");
 
     /// <summary>
-    /// Determines who manages a registry's folder. A folder without hosts.toml can be in use too, because containerd reads certificates
-    /// from it, as Docker does. If it has only cpctl's CA file, it is left from an interrupted write and belongs to cpctl.
+    /// Determines who manages a registry's folder. A folder without hosts.toml can be in use too, because containerd, like Docker, reads
+    /// certificates from it. A folder with only cpctl's CA file is left over from an interrupted write, and belongs to cpctl.
     /// </summary>
     private static RegistryHostsOwner OwnerOf(string folder)
     {

@@ -25,7 +25,7 @@ internal sealed record HostsTomlPlan(IReadOnlyList<RegistrySpec> Write, IReadOnl
 
     /// <summary>
     /// Lists the folders where containerd looks for a registry's settings, in order: HOST_PORT_ (if there is a port), the host, _default.
-    /// The last is listed only if the spec gives the registry no mirrors: a new folder would then only hide the default mirrors.
+    /// _default is listed only if the spec gives the registry no mirrors, because a new folder would then just hide _default's mirrors.
     /// </summary>
     private static string[] Folders(RegistrySpec registry) =>
         [

@@ -23,7 +23,7 @@ public sealed class KubeletRegistryCredentials(NodePaths paths, TimeProvider tim
         return true;
     }
 
-    /// <summary>The node's credentials as they are, and as <see cref="Add"/> would leave them; null if it would change nothing.</summary>
+    /// <summary>Returns the node's registry credentials before and after <see cref="Add"/>; null if they would not change.</summary>
     /// <exception cref="IOException">The file can't be read.</exception>
     public (DockerConfigCredentials Present, DockerConfigCredentials Wanted)? Preview(DockerConfigCredentials given)
     {

@@ -28,7 +28,7 @@ public sealed record ClusterOverview
     /// <summary>The size of the etcd database on each control-plane node.</summary>
     public IReadOnlyDictionary<string, long> DatabaseBytes { get; init; } = new Dictionary<string, long>(StringComparer.Ordinal);
 
-    /// <summary>The earliest-expiring certificate of each name across all nodes, ordered by expiry.</summary>
+    /// <summary>For each certificate name, the certificate that expires first on any node. Ordered by expiry.</summary>
     public IReadOnlyList<CertificateView> Certificates { get; init; } = [];
 
     /// <summary>The state of the backups; null without spec.backup.</summary>
@@ -59,8 +59,8 @@ public sealed record WorkerView(string Name, bool? Ready, string? Kubelet, strin
 
 public sealed record CertificateView(string Name, string Node, DateTimeOffset? NotBefore, DateTimeOffset NotAfter, DateTimeOffset? RenewAt);
 
-/// <param name="NewestAt">When the newest verified bundle was made.</param>
-/// <param name="StoredAt">The time up to which a continuous backup has all writes.</param>
+/// <param name="NewestAt">When the newest verified backup was made.</param>
+/// <param name="StoredAt">The time up to which the continuous backup has stored all writes.</param>
 public sealed record BackupsView(
     DateTimeOffset? NewestAt,
     DateTimeOffset? NextAt,

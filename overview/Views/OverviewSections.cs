@@ -112,7 +112,7 @@ internal static class OverviewSections
             if (RevisionSecret.NumberOf(secret) is null)
                 return null;
 
-            // Redact the manifests, because any environment variable may hold a secret, whatever its name.
+            // Redact the revision's manifests, because any environment variable in them may hold a secret, whatever its name.
             var revision = RevisionSecret.Read(secret);
             var files = revision.Content.Files.Select(file =>
                 file.IsManifest ? file with { Text = ObjectRedactor.OfYaml(file.Text) } : file

@@ -14,7 +14,10 @@ public static class OverviewPage
     private static readonly string Script = Resource("page.js");
     private static readonly string Style = Resource("page.css");
 
-    /// <summary>The JSON fields that are not scanned for secrets, to save time: they hold only names and versions, and are many.</summary>
+    /// <summary>
+    /// The JSON fields that are not scanned for secrets. They hold only names and versions, and occur so often that skipping them saves
+    /// time.
+    /// </summary>
     private static readonly string[] Names = ["name", "node", "kubelet"];
 
     internal static string Policy { get; } =

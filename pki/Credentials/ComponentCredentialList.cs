@@ -5,7 +5,7 @@ namespace Cpctl.Pki.Credentials;
 /// <summary>The keys and certificates that one component may read.</summary>
 /// <param name="Component">The component label of its static pod.</param>
 /// <param name="User">The user id that the component runs as.</param>
-/// <param name="Files">Paths below /etc/kubernetes as the component sees them, each with the file that it is a copy of.</param>
+/// <param name="Files">Maps each path that the component sees below /etc/kubernetes to the source file that is copied there.</param>
 internal sealed record ComponentCredentialList(string Component, int User, IReadOnlyDictionary<string, string> Files)
 {
     /// <summary>

@@ -83,8 +83,8 @@ public static class NodeCredentials
 
     /// <summary>
     /// Writes the EncryptionConfiguration into every directory that an API server may mount: one for each set of KMS plugins. A KMS key
-    /// that is not active yet goes only into the directory for <paramref name="kmsEndpoints"/>, because an API server that mounts another
-    /// directory has an older manifest, may lack the plugin's socket, and would wait for that socket after a restart.
+    /// that is not active yet goes only into the directory for <paramref name="kmsEndpoints"/>. An API server that mounts another directory
+    /// has an older manifest, which may lack the plugin's socket; after a restart, that server would keep waiting for the socket.
     /// </summary>
     private static void WriteEncryption(EncryptionKeys keys, IReadOnlyList<string> kmsEndpoints, NodePaths paths, List<string> written)
     {

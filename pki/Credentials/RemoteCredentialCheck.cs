@@ -103,7 +103,7 @@ public static class RemoteCredentialCheck
         }
     }
 
-    /// <returns>Null unless the PEM is the certificate's private key.</returns>
+    /// <returns>The private key in the PEM; null unless it is the certificate's key.</returns>
     private static PrivateKey? KeyOf(X509Certificate2 leaf, string? pem)
     {
         try

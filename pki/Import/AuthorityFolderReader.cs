@@ -29,7 +29,9 @@ public static class AuthorityFolderReader
     public static ImportedAuthorities Read(string directory, AuthorityKind kind, DateTimeOffset now) =>
         Read(directory, [.. Pairs.Where(pair => pair.Kind == kind)], now, areInUse: false);
 
-    /// <summary>Reads the CAs of a running cluster whose etcd CA has files of its own. Null for those files leaves that CA out.</summary>
+    /// <summary>
+    /// Reads the CAs of a running cluster. The etcd CA is read from the given certificate and key, and skipped if they are null.
+    /// </summary>
     internal static ImportedAuthorities ReadInUse(string directory, (string Certificate, string Key)? etcd, DateTimeOffset now) =>
         Read(directory, [.. Pairs.Where(pair => pair.Kind != AuthorityKind.Etcd || etcd is not null)], now, areInUse: true, etcd);
 
@@ -67,8 +69,8 @@ public static class AuthorityFolderReader
             );
         }
 
-        // Reject CAs that share a key: a client certificate of the cluster CA would then pass as the front proxy's, which may impersonate
-        // any user. Kubernetes' docs warn of this (kube-apiserver, authenticating proxy).
+        // Reject CAs that share a key: a client certificate from the cluster CA would then be accepted as the front proxy's certificate,
+        // which may impersonate any user. Kubernetes' docs warn of this (kube-apiserver, authenticating proxy).
         problems.AddRange(
             found
                 .GroupBy(pair => Convert.ToHexString(pair.Value.Key.PublicKeyInfo))
@@ -100,7 +102,7 @@ public static class AuthorityFolderReader
             var pem = File.ReadAllText(key);
             var before = problems.Count;
 
-            // Require a private file mode only for a new key. Refusing a key in use would not protect it, and would block a backup or
+            // Check the file mode only for a new key. Rejecting a key that is in use would not protect it, and would block a backup or
             // restore.
             if (!isInUse && (File.GetUnixFileMode(key) & Others) != UnixFileMode.None)
                 problems.Add($"{key}: users other than its owner can read or write it, and may have done so (chmod 600)");

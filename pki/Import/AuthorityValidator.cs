@@ -34,7 +34,8 @@ internal static class AuthorityValidator
             yield return problem;
         }
 
-        // Require a subject key identifier only of a new CA. Old kubeadm CAs lack one, but their leaves still identify the key.
+        // Only a new CA needs a subject key identifier. Old kubeadm CAs lack one, but the certificates that they sign still identify the
+        // key.
         if (!isInUse && certificates[0].Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() is null)
             yield return $"{place}: it has no subject key identifier, which is needed to tell two CAs with the same name apart";
 

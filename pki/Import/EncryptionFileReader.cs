@@ -63,7 +63,7 @@ public static class EncryptionFileReader
     }
 
     /// <summary>Reads one encryption key, and adds it to <paramref name="keys"/> unless that list already has it.</summary>
-    /// <returns>Null for a provider without keys, and for an unusable key.</returns>
+    /// <returns>The key; null if the provider has no keys or the key is unusable.</returns>
     private static EncryptionKey? Read(string file, string name, JsonNode? key, List<EncryptionKey> keys, List<string> problems)
     {
         if (key is null || Array.Find(Providers, known => known.Name == name) is not { Name: not null, Provider: var provider })
@@ -115,7 +115,8 @@ public sealed record ImportedEncryptionKeys(IReadOnlyList<EncryptionKey> Keys, I
             throw new InvalidDataException($"the encryption configuration has the pattern {pattern.Resource}: name each resource");
 
         var active = Writers.FirstOrDefault(use => use.Resource == EncryptionKeys.Secrets)?.Key;
-        // Find a resource that cpctl would encrypt differently. cpctl has one active key, and writes all of that key's resources with it.
+        // Find a resource that cpctl would encrypt differently than the existing API servers do. cpctl has only one active key, and uses it
+        // for every resource that lists that key.
         var odd = Writers.FirstOrDefault(use => use.Key != active && (use.Encrypts || ResourcesOf(active).Contains(use.Resource)));
         return odd is not null
             ? throw new InvalidDataException($"{odd.Resource} and secrets are written with different keys: give both the same first key")
@@ -133,7 +134,7 @@ public sealed record ImportedEncryptionKeys(IReadOnlyList<EncryptionKey> Keys, I
 }
 
 /// <param name="Resource">A name such as "secrets", or a pattern such as "*.*".</param>
-/// <param name="Key">Null for the providers identity and kms.</param>
+/// <param name="Key">The provider's encryption key; null for the providers identity and kms.</param>
 public sealed record EncryptionProviderEntry(string Resource, string Provider, EncryptionKey? Key)
 {
     /// <summary>The provider that does not encrypt.</summary>

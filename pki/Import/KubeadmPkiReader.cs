@@ -13,7 +13,9 @@ public static class KubeadmPkiReader
     public static ImportedClusterKeys Read(string directory, DateTimeOffset now) =>
         Read(directory, (Path.Combine(directory, "etcd/ca.crt"), Path.Combine(directory, "etcd/ca.key")), now);
 
-    /// <summary>Reads the keys with a new etcd CA. A restore needs no other: it starts a new etcd, with new certificates.</summary>
+    /// <summary>
+    /// Reads the keys, but generates a new etcd CA. A restore does not need the old one: its new etcd gets new certificates.
+    /// </summary>
     public static ImportedClusterKeys ReadWithNewEtcdAuthority(string directory, TimeProvider time)
     {
         var (keys, settings) = (Read(directory, null, time.GetUtcNow()), new PkiSettings { Endpoint = "" });
@@ -109,7 +111,7 @@ public sealed record ImportedClusterKeys(
     /// <param name="read">The existing encryption keys. They are kept for decryption; a new key encrypts.</param>
     /// <param name="settings">The settings for the new encryption key.</param>
     public SignerSet ToSigners(IReadOnlyList<EncryptionKey> read, PkiSettings settings, TimeProvider time) =>
-        // The new key covers only Secrets. A restore decrypts other resources, and the operator re-encrypts them if the spec lists them.
+        // The new key encrypts only Secrets. A restore decrypts other resources; the operator re-encrypts those that the spec lists.
         ToSigners(
             Guid.NewGuid(),
             new EncryptionKeys { Active = EncryptionKey.Create(settings with { EncryptedResources = [] }, time), Retired = read }

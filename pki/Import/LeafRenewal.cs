@@ -5,13 +5,14 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Import;
 
-/// <summary>Issues another installer's certificate again, so that only its serial number and its dates change.</summary>
+/// <summary>Renews a certificate from another installer, such as kubeadm. Only its serial number and validity period change.</summary>
 public static class LeafRenewal
 {
     /// <summary>The lifetime that kubeadm gives its certificates.</summary>
     private static readonly TimeSpan Validity = TimeSpan.FromDays(365);
 
-    /// <returns>The new certificate as PEM; null if none of the CAs is the leaf's issuer and outlives both the leaf and this day.</returns>
+    /// <returns>The new certificate as PEM; null if no given CA signed the leaf, or that CA is expired or does not outlive the
+    /// leaf.</returns>
     public static string? TryRenew(X509Certificate2 leaf, IEnumerable<Authority> authorities, DateTimeOffset now)
     {
         if (authorities.FirstOrDefault(one => CertificateDefects.IsSignedBy(leaf, one.Certificate)) is not { } authority)

@@ -17,7 +17,7 @@ internal sealed class KubeconfigInspector
 
     private KubeconfigInspector(string path, DateTimeOffset now) => (_path, _now) = (path, now);
 
-    /// <returns>Null when the text is not a kubeconfig.</returns>
+    /// <returns>The report on the kubeconfig; null if the text is not a kubeconfig.</returns>
     internal static PkiFileReport? TryInspect(string path, string text, X509Certificate2Collection? authorities, DateTimeOffset now)
     {
         JsonObject? config;

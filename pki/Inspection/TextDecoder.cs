@@ -17,7 +17,7 @@ internal static class TextDecoder
             [0xFF, 0xFE, ..] => (Encoding.Unicode.GetString(bytes.AsSpan(2)), "UTF-16"),
             [0xFE, 0xFF, ..] => (Encoding.BigEndianUnicode.GetString(bytes.AsSpan(2)), "UTF-16"),
 
-            // Without a byte order mark: PEM and YAML start with ASCII, so in UTF-16 every second byte is zero.
+            // Detect UTF-16 without a byte order mark: PEM and YAML start with ASCII, so every second byte is zero.
             [not 0, 0, not 0, 0, ..] => (Encoding.Unicode.GetString(bytes), "UTF-16"),
             [0, not 0, 0, not 0, ..] => (Encoding.BigEndianUnicode.GetString(bytes), "UTF-16"),
             _ => (Encoding.UTF8.GetString(bytes), null),

@@ -21,7 +21,7 @@ public sealed partial class BootstrapToken
     public static BootstrapToken Generate() =>
         new(RandomNumberGenerator.GetString(Alphabet, 6), RandomNumberGenerator.GetString(Alphabet, 16));
 
-    /// <returns>Null when the text is not in the token format.</returns>
+    /// <returns>The parsed token; null if the text is not in the token format.</returns>
     public static BootstrapToken? TryParse(string text) =>
         Form().Match(text.Trim()) is { Success: true } match
             ? new BootstrapToken(match.Groups["id"].Value, match.Groups["secret"].Value)

@@ -59,7 +59,7 @@ internal static class BootstrapTokenSecret
         };
     }
 
-    /// <returns>Null when the Secret is not a bootstrap token.</returns>
+    /// <returns>The token's details; null if the Secret is not a bootstrap token.</returns>
     internal static BootstrapTokenMetadata? Read(Secret secret)
     {
         if (secret.Type != Type || Text(secret, "token-id") is not { } id || secret.Metadata.Name != Name(id))

@@ -15,7 +15,9 @@ public sealed class BootstrapTokens(IKubernetesClient client, TimeProvider time)
     /// <summary>The NodePool of nodes that join with tokens created here; null for none.</summary>
     public string? Pool { get; init; }
 
-    /// <summary>If set, new tokens admit only this existing worker, so that it can get a cpctl agent. Null for new nodes.</summary>
+    /// <summary>
+    /// The name of an existing worker to adopt: new tokens admit only that worker, to give it a cpctl agent. Null for new nodes.
+    /// </summary>
     public string? Adopts { get; init; }
 
     /// <summary>How many workers a token created here admits; null for any number.</summary>

@@ -37,7 +37,7 @@ public static class ClusterInfo
         return ObjectManifestBuilder.OfConfigMap(Name, Namespace, data);
     }
 
-    /// <summary>The CAs to trust, PEM, the signing one first; null when the ConfigMap names none.</summary>
+    /// <summary>Returns the CAs to trust as PEM, starting with the CA that signs certificates; null if the ConfigMap has none.</summary>
     public static string? AuthoritiesOf(ConfigMap? info) =>
         ClusterOf(info)?[Authorities]?.GetValue<string>() is { } data ? Encoding.UTF8.GetString(Convert.FromBase64String(data)) : null;
 
@@ -63,10 +63,9 @@ public static class ClusterInfo
     /// </summary>
     /// <param name="info">The ConfigMap as stored in the API.</param>
     /// <param name="wanted">The desired ConfigMap, built by <see cref="Of"/>.</param>
-    /// <param name="ownAuthorities">
-    /// Whether <paramref name="wanted"/> has the newest CAs. If not, the stored CAs are kept unless they are unreadable.
-    /// </param>
-    /// <returns>Null when nothing needs repair.</returns>
+    /// <param name="ownAuthorities">Whether <paramref name="wanted"/> has the newest CAs. If not, the stored CAs are kept unless they are
+    /// unreadable.</param>
+    /// <returns>The merge patch; null if nothing needs repair.</returns>
     public static JsonObject? Repair(ConfigMap info, JsonObject wanted, bool ownAuthorities)
     {
         var data = wanted["data"]!;

@@ -17,7 +17,7 @@ public sealed class EvictedNodes(IKubernetesClient client)
     public async Task<IReadOnlyList<EvictedNode>> ListAsync(CancellationToken cancellationToken) =>
         await TryListAsync(cancellationToken) ?? [];
 
-    /// <returns>Null when the ConfigMap does not exist: either no node was evicted yet, or someone deleted the ConfigMap.</returns>
+    /// <returns>The evicted nodes; null if the ConfigMap does not exist, because no node was evicted yet or someone deleted it.</returns>
     /// <exception cref="InvalidDataException">An entry can't be read.</exception>
     public async Task<IReadOnlyList<EvictedNode>?> TryListAsync(CancellationToken cancellationToken) =>
         await client.TryGetAsync(ResourceTypes.ConfigMaps, WellKnownNames.SystemNamespace, Name, cancellationToken) is { } map
@@ -75,9 +75,9 @@ public sealed record EvictedNode
     public required DateTimeOffset EvictedAt { get; init; }
 
     /// <summary>
-    /// The generation (change counter) of the cluster's CAs and keys when the node lost access to them. A rotation that began at this
-    /// generation or later made keys that the node never saw. A counter is used because the nodes' clocks may differ. Null if an older
-    /// cpctl release evicted the node.
+    /// The generation (change counter) of the cluster's CAs and keys when the node lost access to them. The node never saw the keys of a
+    /// rotation that began at this generation or later. A counter is used instead of a time, because the nodes' clocks may differ. Null if
+    /// an older cpctl release evicted the node.
     /// </summary>
     public long? Generation { get; init; }
 

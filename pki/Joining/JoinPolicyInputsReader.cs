@@ -24,7 +24,7 @@ internal sealed class JoinPolicyInputsReader(IKubernetesClient client, NodeAddre
         var name = terms?.Node ?? (KubeletRequestPolicy.NodeOf(request) is { } agent && NodeName.IsDnsName(agent) ? agent : null);
         var own = await ReadAllAsync(ResourceTypes.ControlPlaneNodes, [name], cancellationToken);
 
-        // Look up who has the address. A kubelet certificate request is checked against the address with which its worker joined.
+        // Look up which nodes have the address. For a kubelet certificate request, use the address with which the worker joined.
         var owners = await addresses.OwnersAsync(terms?.Ip ?? own.FirstOrDefault()?.Spec.Ip, cancellationToken);
         var others = await ReadAllAsync(ResourceTypes.ControlPlaneNodes, owners.Where(owner => owner != name), cancellationToken);
         var nodes = await ReadAllAsync(ResourceTypes.Nodes, owners.Prepend(name), cancellationToken);
@@ -80,7 +80,7 @@ internal sealed class JoinPolicyInputsReader(IKubernetesClient client, NodeAddre
                 owners[NodeAddressIndex.Normal(address)] = node.Metadata.Name ?? "";
         }
 
-        // Add the ControlPlaneNodes' addresses last, so that they win: the operator sets them, while any kubelet can edit its Node's.
+        // Add the ControlPlaneNodes' addresses last, so that they win: the operator sets them, whereas a kubelet can edit its Node.
         foreach (var node in controlPlaneNodes)
             owners[NodeAddressIndex.Normal(node.Spec.Ip)] = node.Metadata.Name ?? "";
 
@@ -134,7 +134,9 @@ internal sealed record JoinPolicyInputs
     /// </summary>
     public string? SealedTo { get; init; }
 
-    /// <summary>Maps normalized IP addresses to the nodes that use them. Has the joining node's address if that is taken.</summary>
+    /// <summary>
+    /// Maps normalized IP addresses to the nodes that use them. It includes the requested address if a node already uses it.
+    /// </summary>
     public IReadOnlyDictionary<string, string> Addresses { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>Names and addresses of the API server, which a worker's certificate must never contain.</summary>

@@ -47,8 +47,8 @@ internal static class JoinRequestPolicy
     }
 
     /// <summary>
-    /// Rechecks an approved certificate request before it is signed; returns a denial, or null if the approval still holds. This is needed
-    /// because a user may have approved it, or an operator that then died. Also, two machines with the same name can both be approved while
+    /// Rechecks an approved certificate request before it is signed; returns a denial, or null if the approval still holds. The approval
+    /// may have come from a user, or from an operator that then died. Also, two machines with the same name can both be approved while
     /// their joins wait for the cluster's first revision; only the first to be admitted gets the name.
     /// </summary>
     internal static JoinDecision? ChangeSinceApproval(JoinPolicyInputs facts, ParsedJoinRequest terms) =>
@@ -66,7 +66,7 @@ internal static class JoinRequestPolicy
             ? user[TokenUserPrefix.Length..]
             : null;
 
-    /// <summary>Whether the request is a retry by a worker that already counts against its bootstrap token's node limit.</summary>
+    /// <summary>Whether the request is a retry by a worker that was already counted against its bootstrap token's node limit.</summary>
     internal static bool IsCounted(JoinPolicyInputs facts, ParsedJoinRequest terms) =>
         facts.Token?.Metadata.Annotations?.GetValueOrDefault(WellKnownNames.LastAdmittedAnnotation) == terms.NameAndKey
         || (facts.ControlPlaneNode is { } node && WorkerIdentityRule.JoinedKey(node) == terms.KeyFingerprint);
@@ -140,7 +140,7 @@ internal static class JoinRequestPolicy
         if (ReservedNames.Contains(terms.Node) || (terms.Role == NodeRole.Worker && facts.ApiServerNames.Overlaps(matches)))
             return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: the API server uses it");
 
-        // Deny names like those of Services: the kubelet's serving certificate has the node's name, so the node could pose as a Service.
+        // Deny names under .svc: the kubelet's serving certificate contains the node's name, so the node could pose as a Service.
         if (HostNames.IsWithin(terms.Node, "svc") || HostNames.IsWithin(terms.Node, $"svc.{facts.Spec?.Networking.DnsDomain}"))
             return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: Services have such names");
 

@@ -7,8 +7,8 @@ namespace Cpctl.Pki.Joining;
 
 /// <summary>
 /// An index of node addresses, so that a join need not list all nodes. It may return deleted nodes, so the caller checks them against the
-/// API. It never misses a new node: it lists all nodes once after this operator wins the leader election, and is then updated by each join
-/// that this operator admits and by the informers. Thread-safe.
+/// API. It never misses a new node: it lists all nodes once after this operator becomes the leader, and afterwards both the informers and
+/// each admitted join update it. Thread-safe.
 /// </summary>
 internal sealed class NodeAddressIndex(IKubernetesClient client)
 {

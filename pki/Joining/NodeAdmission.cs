@@ -18,7 +18,7 @@ internal sealed class NodeAdmission(IKubernetesClient client, NodeAddressIndex a
 
     /// <summary>
     /// Binds a single-use bootstrap token to the joining node's key, so that no other node can join with it. The token stays valid for that
-    /// node to fetch its certificate. A token with a node limit counts the node instead.
+    /// node to fetch its certificate. If the token has a node limit instead, the node is counted against that limit.
     /// </summary>
     /// <returns>False when another request claimed the token first.</returns>
     internal async Task<bool> ClaimTokenAsync(JoinPolicyInputs facts, ParsedJoinRequest terms, CancellationToken cancellationToken)
@@ -50,7 +50,8 @@ internal sealed class NodeAdmission(IKubernetesClient client, NodeAddressIndex a
     /// Creates what a control-plane node's agent needs at its start: its encrypted copy of the cluster's CAs and keys, a ControlPlaneNode
     /// with a revision, and RBAC.
     /// </summary>
-    /// <returns>False when the cluster has no revision yet, or <paramref name="signers"/> is outdated by a key rotation.</returns>
+    /// <returns>False if the cluster has no revision yet, or a rotation has replaced the CAs and keys in
+    /// <paramref name="signers"/>.</returns>
     internal async Task<bool> PrepareControlPlaneAsync(
         SignerSet signers,
         ParsedJoinRequest terms,
@@ -116,7 +117,8 @@ internal sealed class NodeAdmission(IKubernetesClient client, NodeAddressIndex a
     /// Creates a worker's ControlPlaneNode, where its agent reports status. The object gets no target revision, because rollouts assign
     /// revisions only to control-plane nodes; a worker numbers its configurations itself.
     /// </summary>
-    /// <returns>The stored object, to whose uid the worker's identity is bound; null when it is gone and may not be created.</returns>
+    /// <returns>The stored object, whose uid goes into the worker's certificate; null if it was deleted and must not be
+    /// recreated.</returns>
     internal Task<ControlPlaneNode?> PrepareWorkerAsync(
         ParsedJoinRequest terms,
         Secret? token,

@@ -9,7 +9,7 @@ namespace Cpctl.Pki.Joining;
 /// <summary>Verifies a server's certificate chain against a host name and a pin (the hash of the expected CA's public key). Pure.</summary>
 internal static class PinnedChainCheck
 {
-    /// <param name="presented">The server's own certificate first.</param>
+    /// <param name="presented">The chain that the server presented, starting with its own certificate.</param>
     internal static X509Certificate2 Verify(string host, int port, X509Certificate2Collection presented, AuthorityPin pin)
     {
         var authority = presented.FirstOrDefault(certificate =>

@@ -17,11 +17,14 @@ internal abstract record SignersSecretCheck
     internal sealed record Genuine(IReadOnlyDictionary<string, byte[]> Boxes) : SignersSecretCheck;
 
     /// <summary>
-    /// The Secret has no signature because an older cpctl wrote it. That is accepted only while this node has never seen it signed.
+    /// The Secret has no signature, because an older cpctl wrote it. A node accepts an unsigned Secret only if it has never seen a signed
+    /// one.
     /// </summary>
     internal sealed record Unsigned(IReadOnlyDictionary<string, byte[]> Boxes) : SignersSecretCheck;
 
-    /// <summary>The Secret with the cluster's CAs and keys failed signature or generation checks, and must not be used.</summary>
+    /// <summary>
+    /// The Secret must not be used: its signature is missing or untrusted, or its keys are older than those on this node's disk.
+    /// </summary>
     internal sealed record Foreign(string Why) : SignersSecretCheck;
 
     /// <param name="secret">The published Secret.</param>

@@ -15,7 +15,7 @@ namespace Cpctl.Pki.Joining;
 /// </summary>
 internal sealed record SignersSecretSignature
 {
-    /// <summary>The generation of the CAs and keys in the signers Secret; each rotation step increases it.</summary>
+    /// <summary>The generation of the cluster's CAs and keys in the Secret: a counter that each step of a rotation increases.</summary>
     public required long Generation { get; init; }
 
     /// <summary>
@@ -41,7 +41,7 @@ internal sealed record SignersSecretSignature
         };
     }
 
-    /// <returns>Null when the annotation is missing or unreadable.</returns>
+    /// <returns>The signature in the Secret's annotation; null if the annotation is missing or unreadable.</returns>
     internal static SignersSecretSignature? Of(Secret secret) =>
         JsonRecordReader.TryRead(
             secret.Metadata.Annotations?.GetValueOrDefault(WellKnownNames.SignedBoxesAnnotation),

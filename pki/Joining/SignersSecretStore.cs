@@ -13,8 +13,8 @@ namespace Cpctl.Pki.Joining;
 
 /// <summary>
 /// Reads and writes the Secret <c>cpctl-system/signers</c>, which holds the cluster's CAs and keys (the signers). Each control-plane node
-/// has its own encrypted copy, called a sealed box. All copies always have the same generation of the keys: a change replaces them in one
-/// write, and a copy of another generation is never added. <see cref="SignersSecretSignature"/> authenticates the writer.
+/// has its own encrypted copy, called a sealed box. All copies always have the same generation (change counter): a change replaces them in
+/// one write, and a copy of another generation is never added. <see cref="SignersSecretSignature"/> authenticates the writer.
 /// </summary>
 public sealed class SignersSecretStore(IKubernetesClient client)
 {
@@ -153,7 +153,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     public async Task<string?> RecipientAsync(string node, CancellationToken cancellationToken) =>
         (await GetAsync(cancellationToken))?.Data?.GetValueOrDefault(node) is { } box ? SealedBox.RecipientOf(box) : null;
 
-    /// <summary>The generation of the CAs and keys in the signers Secret; null when the Secret does not exist.</summary>
+    /// <summary>The generation (change counter) of the CAs and keys in the Secret; null if the Secret does not exist.</summary>
     public async Task<long?> GenerationAsync(CancellationToken cancellationToken) =>
         await GetAsync(cancellationToken) is { } secret ? GenerationOf(secret) : null;
 

@@ -3,8 +3,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>
-/// A marker file which records that the ClusterRoleBinding of <see cref="LeafCatalog.AdministratorsGroup"/> exists. Until it does (during
-/// an installation, restore or upgrade), admin certificates can't rely on that group, which would have no permissions.
+/// A marker file which records that the ClusterRoleBinding of <see cref="LeafCatalog.AdministratorsGroup"/> exists. While the binding is
+/// missing (during an installation, restore or upgrade), that group has no permissions, so admin certificates can't rely on it.
 /// </summary>
 public static class AdministratorsMarker
 {

@@ -6,8 +6,8 @@ namespace Cpctl.Pki.Leaves;
 /// <summary>Selects and validates the certificates that a user asks to renew, before anything is written. Pure.</summary>
 internal static class CertificateRenewalSelector
 {
-    /// <param name="node">Null for every node.</param>
-    /// <param name="name">Null for every certificate that agents renew.</param>
+    /// <param name="node">The node's name; null for every node.</param>
+    /// <param name="name">The certificate's name; null for every certificate that agents renew.</param>
     /// <param name="nodes">The nodes, with the certificates that their agents report.</param>
     /// <returns>The nodes to ask, with the certificates each would renew.</returns>
     /// <exception cref="CpctlException">Exit code 2: there is no such node or certificate, or the certificate is a CA.</exception>

@@ -16,12 +16,12 @@ internal sealed class Kubeconfig
     internal string? Proxy { get; init; }
     internal string? TlsServerName { get; init; }
 
-    /// <summary>The path of the CA file. Each of these three paths is used only if the matching PEM property is null.</summary>
+    /// <summary>The path of the CA file. This path and the next two are each used only if the matching PEM property is null.</summary>
     internal string? AuthorityFile { get; init; }
     internal string? CertificateFile { get; init; }
     internal string? KeyFile { get; init; }
 
-    /// <summary>The CA as PEM, which is embedded in the kubeconfig like the PEM of certificate and key.</summary>
+    /// <summary>The CA as PEM. It is embedded in the kubeconfig, as are the certificate and key in the next two properties.</summary>
     internal string? AuthorityPem { get; init; }
     internal string? CertificatePem { get; init; }
     internal string? KeyPem { get; init; }

@@ -76,9 +76,9 @@ public static class LeafCatalog
         ];
 
     /// <summary>
-    /// Defines the client certificate of a node's agent. On a worker it lasts as long as the CA, because a long-offline worker has no other
-    /// credential with which to request new certificates. The risk is small: it has few permissions, and the operator signs nothing for a
-    /// removed worker.
+    /// Defines the client certificate of a node's agent. On a worker it lasts as long as the CA, because a worker that was offline for long
+    /// has no other credential with which to request new certificates. The risk is small: the certificate has few permissions, and the
+    /// operator signs nothing for a removed worker.
     /// </summary>
     internal static LeafSpec Agent(NodeIdentity node, NodePaths paths) =>
         node.Role == NodeRole.ControlPlane
@@ -196,8 +196,8 @@ public sealed record LeafSpec
     public string? Organization { get; init; }
 
     /// <summary>
-    /// A second organization (Kubernetes group) that carries a worker's uid. It is set only for signing, and is null when a stored
-    /// certificate is checked against this spec.
+    /// A second organization (Kubernetes group) that carries the uid of a worker's ControlPlaneNode. It is set only for signing, and is
+    /// null when a stored certificate is checked against this spec.
     /// </summary>
     internal string? FurtherOrganization { get; init; }
 

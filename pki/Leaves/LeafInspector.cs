@@ -10,8 +10,8 @@ namespace Cpctl.Pki.Leaves;
 internal static class LeafInspector
 {
     /// <summary>
-    /// The tolerance for comparing a leaf's validity period with its CA's. A leaf that starts or ends together with its CA is not reissued
-    /// for being not yet valid or about to expire, because a new one would have the same limit.
+    /// The tolerance for comparing a leaf's validity period with its CA's. A leaf that is not yet valid or about to expire is not reissued
+    /// if its CA starts or ends at the same time, because a new leaf would have the same start or end.
     /// </summary>
     private static readonly TimeSpan SameMoment = TimeSpan.FromSeconds(2);
 

@@ -45,8 +45,8 @@ internal static class LeafSigner
         );
 
     /// <summary>
-    /// Returns the CA certificates to append to a leaf certificate's file. For an intermediate CA, that is its chain without the root. A
-    /// root CA is appended only on request, so that joining nodes can verify it.
+    /// Returns the CA certificates to append to a leaf certificate's file. For an intermediate CA, these are its chain without the root. A
+    /// root CA is appended only if the caller asks for it, so that joining nodes can check the root against their CA hash.
     /// </summary>
     internal static IReadOnlyList<X509Certificate2> Followers(Authority authority, bool includeAuthority) =>
         authority.Path is [_, ..] path ? path

@@ -19,7 +19,7 @@ public sealed class RenewalRequester(IKubernetesClient api, TimeProvider time, T
     /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
-    /// <param name="node">Null for every control-plane node.</param>
+    /// <param name="node">The node's name; null for every control-plane node.</param>
     /// <param name="name">The certificate's name; null for all that agents renew.</param>
     /// <param name="dryRun">Only says what would be done.</param>
     /// <param name="wait">Waits until the renewal is done.</param>

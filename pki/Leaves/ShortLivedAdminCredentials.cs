@@ -5,8 +5,8 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>
-/// Issues a short-lived, in-memory cluster administrator identity, for operations that change RBAC or must work when RBAC is broken. A
-/// holder of the cluster CA can issue one at any time, so no standing permission to escalate is needed.
+/// Issues a short-lived, in-memory cluster administrator identity, for operations that change RBAC or must work when RBAC is broken.
+/// Whoever holds the cluster CA's key can issue one at any time, so cpctl needs no permanent RBAC permission to escalate.
 /// </summary>
 public static class ShortLivedAdminCredentials
 {

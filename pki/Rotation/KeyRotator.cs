@@ -84,7 +84,8 @@ internal sealed partial class KeyRotator(
             LogMoved(logger, rotation.Name, context.KeyRing.Phase.ToString(), moved.Generation);
         }
 
-        // Run these two even if this reconcile changed no keys: a previous operator may have published the keys and died before this point.
+        // Delete a user-supplied CA's Secret and publish data derived from the keys even if this reconcile changed no keys: a previous
+        // operator may have changed the keys and died before this point.
         await nextSigners.ForgetProvidedAsync(context, cancellationToken);
         await hooks.PublishAsync(context, cancellationToken);
         var (step, waiting) = RotationPlan.Stage(context.KeyRing, nodes, remaining);

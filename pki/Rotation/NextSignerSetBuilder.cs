@@ -56,7 +56,7 @@ internal sealed class NextSignerSetBuilder(
                 time
             ),
 
-            // Nothing is the step both before a rotation and after its old key is dropped. Generate a key only in the first case.
+            // The step is Nothing both before a rotation starts and after its old key is dropped. Generate a key only in the first case.
             RotationStep.Nothing when !isRunning => rotated.Publish(context.Signers, Settings(context), time),
             RotationStep.Activate when isRunning => rotated.Activate(context.Signers),
             RotationStep.Drop when isRunning => rotated.Drop(context.Signers),

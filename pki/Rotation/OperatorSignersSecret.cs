@@ -66,9 +66,9 @@ internal sealed partial class OperatorSignersSecret(
 
     internal Task<Secret?> GetAsync(CancellationToken cancellationToken) => _sealed.GetAsync(cancellationToken);
 
-    /// <summary>Publishes the next generation of the cluster's CAs and keys to every control-plane node that was not evicted.</summary>
+    /// <summary>Publishes the updated CAs and keys of the cluster to every control-plane node that was not evicted.</summary>
     /// <returns>False when the Secret has changed since it was read.</returns>
-    /// <exception cref="InvalidOperationException">A node has no copy in the Secret, so it could never get the next generation.</exception>
+    /// <exception cref="InvalidOperationException">A node has no copy in the Secret, so it could never get the updated keys.</exception>
     internal async Task<bool> ReplaceAsync(Secret secret, SignerSet signers, SignerSet next, CancellationToken cancellationToken)
     {
         var boxes = SignersSecretStore.VerifiedBoxes(secret, signers);

@@ -8,7 +8,9 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>Reports a rotation's progress in Events, status.rotation and status.keys, which is an input of new revisions.</summary>
+/// <summary>
+/// Reports a rotation's progress in Events, status.rotation and status.keys. New static pod revisions depend on status.keys.
+/// </summary>
 internal sealed class RotationReporter(IKubernetesClient client, EventRecorder recorder, TimeProvider time)
 {
     /// <param name="context">The rotation under way.</param>

@@ -9,8 +9,8 @@ namespace Cpctl.Pki.Rotation;
 internal static class TrustStateReader
 {
     /// <summary>
-    /// Returns which generations of a CA a control-plane node trusts and uses. Trust comes from the node's applied revision. Use comes from
-    /// its reported certificates, because they are reissued without a rollout.
+    /// Returns which of a rotation's old and new CAs a control-plane node trusts and uses. Trust comes from the node's applied revision.
+    /// Use comes from its reported certificates, because they are reissued without a rollout.
     /// </summary>
     /// <param name="node">The node, with its agent's report.</param>
     /// <param name="name">One of <see cref="RotationName"/>.</param>
@@ -46,8 +46,8 @@ internal static class TrustStateReader
     }
 
     /// <summary>
-    /// Returns which generations of a CA a worker trusts and uses. Both come directly from its status, because a worker numbers its
-    /// configurations locally, so the operator has no revision in which to look up the keys.
+    /// Returns which of a rotation's old and new CAs a worker trusts and uses. Both come directly from its status, because a worker numbers
+    /// its configurations locally, so the operator has no revision in which to look up the keys.
     /// </summary>
     internal static NodeTrustState OfWorker(ControlPlaneNode node, string name, KeyRing ring) =>
         node.Status is { LastHeartbeat: not null, Keys: { } keys } status && keys.KeyRing(name) is { } taken

@@ -18,7 +18,7 @@ public sealed class SealingPublicKey(byte[] publicKeyInfo)
     /// <summary>The public key encoded as a URI, in which form a join request carries it.</summary>
     public string Urn => UrnPrefix + Base64Url.EncodeToString(PublicKeyInfo);
 
-    /// <returns>Null when the URI is not a P-256 sealing key.</returns>
+    /// <returns>Null when the URI does not encode a P-256 public key in the format of a join request.</returns>
     public static SealingPublicKey? TryParseUrn(string uri)
     {
         if (!uri.StartsWith(UrnPrefix, StringComparison.Ordinal))

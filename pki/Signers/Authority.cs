@@ -31,7 +31,7 @@ public sealed class Authority
     /// <summary>The chain that must accompany a leaf for clients that trust only the root; empty when this CA is the root.</summary>
     internal IReadOnlyList<X509Certificate2> Path => Issuers.Count == 0 ? [] : [Certificate, .. Issuers.SkipLast(1)];
 
-    /// <summary>SHA-256 of the certificate, 64 hexadecimal digits. Distinguishes the generations of a CA.</summary>
+    /// <summary>SHA-256 of the certificate, 64 hexadecimal digits. Tells a CA from its successors, which have the same name.</summary>
     public string Fingerprint => AuthorityBundle.Fingerprint(Certificate);
 
     public AuthorityPin Pin => AuthorityPin.Of(Certificate);
@@ -50,7 +50,7 @@ public sealed class Authority
     {
         var key = PrivateKey.Create(algorithm);
         var request = key.Request(DistinguishedName.Of(CommonName(kind), organization: null));
-        // Set path length 0 to forbid sub-CAs. A successor CA with the same name can still be signed: the limit does not apply to it.
+        // Set path length 0 to forbid sub-CAs. This CA can still sign a successor with the same name, which the limit does not count.
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, true, 0, critical: true));
         request.CertificateExtensions.Add(
             new X509KeyUsageExtension(

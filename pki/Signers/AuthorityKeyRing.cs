@@ -1,6 +1,6 @@
 namespace Cpctl.Pki.Signers;
 
-/// <summary>The generations of one CA: the active one, the next one, and retired ones that are still trusted.</summary>
+/// <summary>The CAs of one kind, such as etcd's: the active CA, the next CA, and retired CAs that are still trusted.</summary>
 public sealed class AuthorityKeyRing
 {
     public required Authority Active { get; init; }
@@ -11,7 +11,7 @@ public sealed class AuthorityKeyRing
     /// <summary>The earlier CAs, which no longer sign but are still trusted, newest first.</summary>
     public IReadOnlyList<Authority> Retired { get; init; } = [];
 
-    /// <summary>All generations of this CA that a verifier must trust, the signing one first.</summary>
+    /// <summary>All CAs of this kind that a verifier must trust, the signing CA first.</summary>
     public IEnumerable<Authority> Trusted => [Active, .. Next is null ? Array.Empty<Authority>() : [Next], .. Retired];
 
     /// <summary>The certificates of <see cref="Trusted"/>, concatenated PEM.</summary>

@@ -24,8 +24,8 @@ public sealed class EncryptionKeys
     public IEnumerable<EncryptionKey> All => [Active, .. Next is null ? Array.Empty<EncryptionKey>() : [Next], .. Retired];
 
     /// <summary>
-    /// The keys for an API server that can reach only <paramref name="kmsEndpoints"/>. Omits a next key that needs another plugin: nothing
-    /// is encrypted with it yet, and an unreachable plugin would keep the server from becoming ready.
+    /// Returns the keys for an API server that can reach only <paramref name="kmsEndpoints"/>. A rotation's next key is omitted if it needs
+    /// another KMS plugin: it has encrypted nothing yet, and an unreachable plugin would keep the server from becoming ready.
     /// </summary>
     internal EncryptionKeys Within(IReadOnlyList<string> kmsEndpoints) =>
         Next?.Kms is { } kms && !kmsEndpoints.Contains(kms.Endpoint, StringComparer.Ordinal)

@@ -122,7 +122,7 @@ public sealed class SignerSet
     /// </summary>
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(SignerSetMapping.ToDocument(this), SignersJson.Default.SignerSetDocument);
 
-    /// <exception cref="CryptographicException">Not a signer set, or incomplete.</exception>
+    /// <exception cref="CryptographicException">The JSON is not a complete set of a cluster's CAs and keys.</exception>
     public static SignerSet FromJson(ReadOnlySpan<byte> json)
     {
         try

@@ -17,7 +17,7 @@ internal static class SignerSetMapping
     /// <summary>The format version of signers.json with KMS keys. An older cpctl would mistake them for damaged local keys.</summary>
     private const int VersionWithKms = 3;
 
-    /// <summary>The format version of signers.json when it has <see cref="EncryptionKey.None"/>, which an earlier cpctl lacks.</summary>
+    /// <summary>The format version of signers.json when it has <see cref="EncryptionKey.None"/>, which an older cpctl can't read.</summary>
     private const int VersionWithoutEncryption = 4;
 
     internal static SignerSetDocument ToDocument(SignerSet signers) =>

@@ -55,7 +55,7 @@ public sealed partial class BackupAgent : KeyedController<string>
     /// <param name="reaches">Whether a directory is mounted from the host, so that files in it outlive the agent's container.</param>
     /// <param name="version">The cpctl version, recorded in bundle manifests.</param>
     /// <param name="cri">The node's container runtime. The caller keeps ownership.</param>
-    /// <param name="continuous">The continuous backup, whose segments let a drill restore a point in time after the bundle.</param>
+    /// <param name="continuous">The continuous backup, with which a test restore can reach a point in time after the bundle.</param>
     public BackupAgent(
         AgentControllerContext context,
         Func<string, bool> reaches,

@@ -46,7 +46,7 @@ internal sealed partial class NodeBackupPruner(AgentControllerContext context, N
     }
 
     /// <summary>Deletes expired backups at each destination that has received the new bundle.</summary>
-    /// <param name="deliveries">The first one goes to spec.backup.destination.</param>
+    /// <param name="deliveries">The bundle's delivery to each destination, starting with spec.backup.destination.</param>
     /// <param name="backups">All EtcdBackups. They describe the bundles at the first destination.</param>
     public async Task ApplyAsync(
         EtcdBackup made,
@@ -93,7 +93,7 @@ internal sealed partial class NodeBackupPruner(AgentControllerContext context, N
         CancellationToken cancellationToken
     )
     {
-        // With a continuous backup, mark no EtcdBackup as Pruned: the node that runs it may still keep a bundle that is deleted here.
+        // With a continuous backup, mark no EtcdBackup as Pruned: the node that runs the continuous backup may still keep the bundle.
         var described = directory == spec.Destination.Directory && spec.Continuous is null ? backups : [];
         using var store = new BundleStore(new DirectoryDestination(directory));
         try

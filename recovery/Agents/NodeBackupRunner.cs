@@ -18,16 +18,15 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
 {
     private string Outgoing => Path.Combine(paths.BackupDirectory, "outgoing");
 
-    /// <param name="deliveries">
-    /// One for each destination, either open or already failed. Each receives the bundle's record or an error.
-    /// </param>
+    /// <param name="deliveries">One for each destination, either open or already failed. Each receives the bundle's metadata or an
+    /// error.</param>
     /// <param name="endpoints">Client URLs of etcd members to try.</param>
     /// <param name="began">When the operator assigned the backup, by its own clock. This becomes the bundle's timestamp.</param>
-    /// <param name="cancellationToken">Cancellation leaves no local files and no record at the destination.</param>
+    /// <param name="cancellationToken">Cancellation leaves no local files and no metadata file at the destination.</param>
     /// <exception cref="Api.Contract.CpctlException">The backup was refused, or failed verification.</exception>
     /// <exception cref="EtcdException">The snapshot could not be fetched.</exception>
     /// <exception cref="IOException">The bundle can't be written locally.</exception>
-    /// <returns>The age file key, known only to this process and the recipients. A drill opens the bundle with it.</returns>
+    /// <returns>The age file key, known only to this process and the recipients. A test restore decrypts the bundle with it.</returns>
     public async Task<byte[]> MakeAsync(
         IReadOnlyList<BundleDelivery> deliveries,
         BackupSpec spec,
@@ -147,6 +146,6 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
 }
 
 /// <summary>A backup bundle that this process has just created, with the key that decrypts it.</summary>
-/// <param name="Record">The record stored beside the bundle at its destination.</param>
-/// <param name="FileKey">The age file key, known only to this process and the recipients. A drill opens the bundle with it.</param>
+/// <param name="Record">The metadata file stored beside the bundle at its destination.</param>
+/// <param name="FileKey">The age file key, known only to this process and the recipients. A test restore decrypts with it.</param>
 internal sealed record CreatedBundle(BundleMetadata Record, byte[] FileKey);

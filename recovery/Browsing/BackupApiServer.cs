@@ -88,5 +88,5 @@ public sealed class BackupApiServer(BackupOpenDependencies access, BackupTrustPo
 /// <param name="Client">The client that reads the backup's objects.</param>
 /// <param name="Display">Describes the backup and the point in time.</param>
 /// <param name="OtherCluster">The cluster that the backup comes from; null if that is this cluster.</param>
-/// <param name="Snapshot">The etcd snapshot, to read APIServices, which the temporary API server lacks. Valid while it runs.</param>
+/// <param name="Snapshot">The etcd snapshot, for the APIServices that the temporary API server lacks. Valid while the server runs.</param>
 internal sealed record ServedBackup(IKubernetesClient Client, string Display, string? OtherCluster, IByteSource? Snapshot = null);

@@ -12,7 +12,10 @@ public sealed record BundleManifest
     /// <summary>The format version of a bundle from a kubeadm cluster.</summary>
     public const int KubeadmFormat = 2;
 
-    /// <summary>Has the files of <see cref="OwnFormat"/>, from a trial. An earlier cpctl, which would commit it, refuses it.</summary>
+    /// <summary>
+    /// The format version of a bundle made during an upgrade's trial, while the upgrade can still be undone. It has the files of
+    /// <see cref="OwnFormat"/>. The higher number makes an older cpctl refuse the bundle, because its restore would commit the upgrade.
+    /// </summary>
     public const int TrialFormat = 3;
 
     /// <summary>Bundles of a newer format are refused.</summary>
@@ -48,11 +51,11 @@ public sealed record BundleManifest
 /// <param name="Epoch">Counts bootstraps, restores and recoveries of the cluster; null in cpctl 0.1 bundles that lack it.</param>
 public sealed record BundleClusterIdentity(Guid Id, string Endpoint, string EtcdClusterId, string Node, long? Revision, long? Epoch = null)
 {
-    /// <summary>The Kubernetes release that the node ran or, in a trial, emulated; null in older bundles.</summary>
+    /// <summary>The Kubernetes release that the node ran, or emulated during an upgrade's trial period; null in older bundles.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Kubernetes { get; init; }
 
-    /// <summary>The release that the node ran on trial; null outside a trial.</summary>
+    /// <summary>The new Kubernetes release that the node ran during an upgrade that could still be undone; otherwise null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? TrialVersion { get; init; }
 }

@@ -27,7 +27,7 @@ public sealed record BundleMetadata
 
     public required long SizeBytes { get; init; }
 
-    /// <summary>The size of the etcd snapshot, which may exceed that of a compressed bundle. Null in older records.</summary>
+    /// <summary>The size of the etcd snapshot, which may exceed that of a compressed bundle. Null in older metadata files.</summary>
     public long? SnapshotBytes { get; init; }
 
     /// <summary>The SHA-256 of the backup bundle's file, in lower-case hexadecimal.</summary>
@@ -42,10 +42,10 @@ public sealed record BundleMetadata
     /// <summary>The id that cpctl gave the backed-up cluster.</summary>
     public required Guid Cluster { get; init; }
 
-    /// <summary>The etcd cluster id in hexadecimal, which changes with every restore. Null in older records.</summary>
+    /// <summary>The etcd cluster id in hexadecimal, which changes with every restore. Null in older metadata files.</summary>
     public string? EtcdClusterId { get; init; }
 
-    /// <summary>The cluster's epoch, which counts its bootstraps, restores and recoveries. Null in older records.</summary>
+    /// <summary>The cluster's epoch, which counts its bootstraps, restores and recoveries. Null in older metadata files.</summary>
     public long? Epoch { get; init; }
 
     /// <summary>See <see cref="BundleClusterIdentity.Kubernetes"/>.</summary>
@@ -64,7 +64,7 @@ public sealed record BundleMetadata
 
     public required bool Encrypted { get; init; }
 
-    /// <summary>A hash of the bundle's age recipients (<see cref="DigestOf"/>); null in older records.</summary>
+    /// <summary>A hash of the bundle's age recipients (<see cref="DigestOf"/>); null in older metadata files.</summary>
     public string? Recipients { get; init; }
 
     /// <summary>A hash that shows whether two sets of recipients are the same, without naming them.</summary>
@@ -75,12 +75,12 @@ public sealed record BundleMetadata
             )
         );
 
-    /// <summary>Whether both records come from the same etcd cluster. A restored cluster counts as a different one.</summary>
+    /// <summary>Whether both bundles come from the same etcd cluster. A restored cluster counts as a different one.</summary>
     public bool IsOfTheSameEtcd(BundleMetadata other) =>
         Cluster == other.Cluster && EtcdClusterId is { } id && id == other.EtcdClusterId && Epoch == other.Epoch;
 
     /// <summary>
-    /// Describes how this metadata differs from its bundle's manifest; null if they match. Older records lack some fields.
+    /// Describes how this metadata differs from its bundle's manifest; null if they match. Older metadata lacks some fields.
     /// </summary>
     internal string? Mismatch(BundleManifest made) =>
         (Revision, Cluster, EtcdClusterId ?? made.Cluster.EtcdClusterId, Epoch ?? made.Cluster.Epoch, CreatedAt)
@@ -118,7 +118,7 @@ public sealed record BundleMetadata
 
 /// <summary>A backup bundle found at a backup destination, with its metadata if it has any.</summary>
 /// <param name="SizeBytes">The actual size at the destination.</param>
-/// <param name="Record">Null if the bundle was never verified, or its record is lost.</param>
+/// <param name="Record">The bundle's metadata; null if the bundle was never verified, or its metadata file is lost.</param>
 public sealed record StoredBundle(string Name, long SizeBytes, BundleMetadata? Record)
 {
     /// <summary>Whether the bundle was read back when stored and still has the recorded size.</summary>

@@ -267,7 +267,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
 }
 
 /// <param name="Database">The result of inspecting the snapshot whose SHA-256 is in the manifest.</param>
-/// <param name="Digest">The hash of the snapshot as it was read back from this very file; null if it was not.</param>
+/// <param name="Digest">The snapshot's hash, if it was already read back from this same bundle file; otherwise null.</param>
 internal sealed record CachedSnapshotCheckResults(DatabaseReport Database, SnapshotDigest? Digest);
 
 /// <summary>The result of verifying a backup bundle: its contents and the problems found.</summary>

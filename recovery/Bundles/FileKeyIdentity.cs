@@ -46,7 +46,7 @@ internal sealed record FileKeyIdentity(
 
     public byte[]? Unwrap(AgeStanza stanza) => Keys.GetValueOrDefault(stanza.Id);
 
-    /// <summary>Whether a path at the backup location names a segment that was stored after the user's workstation listed them.</summary>
+    /// <summary>Whether a path names a continuous-backup segment that was stored after the user's workstation listed the backup.</summary>
     public bool IsLaterSegment(string path) =>
         path.Split('/') is [var folder, var name] && string.CompareOrdinal(name, LastSegments.GetValueOrDefault(folder)) > 0;
 }

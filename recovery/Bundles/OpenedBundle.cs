@@ -40,10 +40,12 @@ internal sealed class OpenedBundle : IDisposable
     /// <summary>The etcd snapshot in the bundle. Not thread-safe.</summary>
     public IndexedSnapshot Snapshot { get; private set; }
 
-    /// <summary>The later point in time to which segments advanced this bundle's snapshot and keys; null if none were applied.</summary>
+    /// <summary>The later point in time to which the continuous backup's changes advanced this bundle; null if none were applied.</summary>
     public ReachedPointInTime? Moment { get; private set; }
 
-    /// <summary>The revisions at which segments show the start of a namespace's or definition's deletion, by etcd key.</summary>
+    /// <summary>
+    /// The etcd revision at which the deletion of a namespace or CRD began, by etcd key, as seen in the continuous backup.
+    /// </summary>
     public Dictionary<string, long> DeletionStarts { get; } = new(StringComparer.Ordinal);
 
     public long Revision => Moment?.Revision ?? Report.Manifest.Snapshot.Revision;
@@ -53,7 +55,7 @@ internal sealed class OpenedBundle : IDisposable
     /// <summary>An upper bound of the restored database's size.</summary>
     public long DataBytes => Snapshot.Length + (Snapshot.Later?.Bytes ?? 0);
 
-    /// <summary>Names the data to restore. For a point in time, the text does not depend on the bundle from which it was reached.</summary>
+    /// <summary>Describes the data to restore. The text for a point in time is the same whichever bundle it was reached from.</summary>
     public string Display =>
         Report.Manifest is var made && Moment is null
             ? string.Create(
@@ -118,7 +120,7 @@ internal sealed class OpenedBundle : IDisposable
     public void Dispose() => _held.ForEach(one => one.Dispose());
 }
 
-/// <summary>A point in time that was reached by applying segments to a bundle.</summary>
+/// <summary>A point in time that was reached by applying the continuous backup's changes to a bundle.</summary>
 /// <param name="Time">When its last change was recorded.</param>
 /// <param name="Derivation">Tells the user what was requested, and how it was reached.</param>
 internal sealed record ReachedPointInTime(long Revision, DateTimeOffset Time, string Derivation);

@@ -26,7 +26,7 @@ internal sealed class SeekableZstd : ChunkReader, IDisposable
     /// <summary>The offset of each frame, followed by the end offset of the last one.</summary>
     private readonly List<long> _starts = [0];
 
-    /// <exception cref="BundleException">The table is missing or damaged.</exception>
+    /// <exception cref="BundleException">The seek table, which lists the frames' sizes, is missing or damaged.</exception>
     public SeekableZstd(IByteSource file)
         : base(FrameBytes)
     {

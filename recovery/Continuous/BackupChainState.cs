@@ -13,7 +13,7 @@ internal sealed record BackupChainState(SegmentName? Head, BundleMetadata? Bundl
     /// <summary>The maximum number of segments after one bundle. A restore fetches this many from a bucket in about a minute.</summary>
     internal const int MostSegments = 20_000;
 
-    /// <summary>The oldest etcd revision that the continuous backup tracks. Segments that start earlier are ignored.</summary>
+    /// <summary>The etcd revision from which the destination's segments are listed. Segments that start earlier are ignored.</summary>
     public long First { get; private init; }
 
     /// <summary>The etcd revision at which the continuous backup's gap-free run of stored segments starts.</summary>

@@ -18,7 +18,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Recovery.Continuous;
 
 /// <summary>
-/// Runs a <see cref="SegmentWriter"/> per destination and reports their status, while this node is assigned the continuous backup.
+/// Runs a <see cref="SegmentWriter"/> per destination and reports their status, while this node is assigned the continuous backup. The
+/// continuous backup stores etcd's changes between full backups, in files called segments.
 /// </summary>
 /// <param name="reaches">Whether a directory is mounted from the host, so that files in it outlive the agent's container.</param>
 public sealed partial class ContinuousBackup(

@@ -33,7 +33,8 @@ internal static class RestorableRangeTracker
                 }
             );
 
-            // Each node has its own directory. Changes that this node missed are dated at its takeover, so a new range starts then.
+            // Each node writes to its own directory. A node that takes over the continuous backup dates the changes that it missed at the
+            // time of the takeover, so a new restorable range starts at that time.
             if (last is not null && last.Node != node && !BundleStoreOpener.IsBucket(earlier!.Location))
             {
                 if (until > last.Until && until >= from)

@@ -6,9 +6,11 @@ using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Continuous;
 
-/// <summary>Turns collected etcd changes into a signed segment that continues the previous one, and adds it to the local spool.</summary>
-/// <param name="previous">The segment to continue; null to begin a chain.</param>
-/// <param name="after">The revision after which a chain begins.</param>
+/// <summary>
+/// Turns collected etcd changes into a segment (a signed backup file) that continues the previous one, and queues it for upload.
+/// </summary>
+/// <param name="previous">The segment to continue; null to begin a new chain of segments.</param>
+/// <param name="after">The etcd revision after which a new chain begins.</param>
 internal sealed class SegmentBuilder(SegmentWriterOptions setup, SegmentSpool spool, Segment? previous, long after)
 {
     /// <summary>How many segments' file keys are cached, so that a test restore can decrypt the newest without the recovery key.</summary>

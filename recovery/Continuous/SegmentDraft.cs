@@ -31,7 +31,7 @@ internal sealed class SegmentDraft(long after, DateTimeOffset notBefore, IReadOn
     /// <summary>Whether the draft contains a change that is not a status heartbeat (<see cref="StatusWriteDetector"/>).</summary>
     public bool IsUrgent { get; private set; }
 
-    /// <returns>False if the watch skipped a revision. Then etcd must have compacted it, because every revision changes a key.</returns>
+    /// <returns>False if the watch skipped a revision. Every revision changes a key, so etcd must have compacted the skipped one.</returns>
     public bool TryAdd(EtcdWatchBatch message, DateTimeOffset now)
     {
         foreach (var change in message.Changes)

@@ -21,7 +21,7 @@ internal sealed class SegmentSpool(string directory, long limit, Action<string> 
 
     /// <summary>Keeps the segments queued before an agent restart, if they follow those at the destination. Deletes the rest.</summary>
     /// <param name="stored">The newest segment at the destination; null if there is none.</param>
-    /// <returns>The last one that is kept; null for none.</returns>
+    /// <returns>The newest segment that is kept; null if none is.</returns>
     public Segment? Recover(SegmentName? stored)
     {
         NodeDirectory.Ensure(directory, FileModes.SecretDirectory);

@@ -21,7 +21,7 @@ internal sealed class SegmentUploader(SegmentWriterOptions setup, SegmentSpool s
     public BackupChainState Chain { get; private set; } = new(null, null, 0, 0);
 
     /// <summary>
-    /// The current etcd cluster's newest full backup that the segments' recipients can decrypt, even if no segment follows it.
+    /// The newest bundle from the current etcd cluster that has the same age recipients as the segments, even if no segment follows it.
     /// </summary>
     public BundleMetadata? NewestBundle { get; private set; }
 

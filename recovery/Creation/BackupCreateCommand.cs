@@ -20,7 +20,9 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
 {
     public bool Compress { get; init; }
 
-    /// <summary>The spec that an adoption will give this kubeadm cluster; null outside an adoption.</summary>
+    /// <summary>
+    /// The spec that this kubeadm cluster will have once cpctl has adopted it; null unless the backup is part of an adoption.
+    /// </summary>
     public ControlPlaneSpec? Adopted { get; init; }
 
     /// <param name="output">Null for a generated name in the current directory.</param>

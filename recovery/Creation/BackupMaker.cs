@@ -100,7 +100,8 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
     }
 
     /// <summary>
-    /// Compresses a bundle from a temporary archive. The manifest comes first but is written last, and its compressed size is unknown.
+    /// Writes the bundle to an uncompressed temporary archive, and then compresses that. The bundle's manifest is first in the archive but
+    /// is written last, and no space can be reserved for it in compressed output, because its compressed size is unknown.
     /// </summary>
     private async Task<CachedSnapshotCheckResults> CompressAsync(
         BackupRequest request,
@@ -134,7 +135,7 @@ internal sealed class BackupMaker(NodePaths paths, TimeProvider time, string cpc
         CancellationToken cancellationToken
     )
     {
-        // Reserve extra space in a kubeadm cluster's bundle, whose keys and ControlPlane repeat the content of kubeadm's files.
+        // Reserve space for kubeadm's files twice, because the bundle's keys and ControlPlane repeat the content of those files.
         var gap = BundlePreamble.GapFor(
             request.Kubeadm is { } kubeadm
                 ? [.. kubeadm.Originals(), .. kubeadm.Originals()]

@@ -67,8 +67,9 @@ internal sealed class KubeadmBackupCollector
         }
     }
 
-    /// <summary>Chooses the image with which a drill or a restore runs an etcd that is a service.</summary>
-    /// <param name="adopted">The spec of an adoption, whose choice wins; null for none.</param>
+    /// <summary>Chooses the etcd image for restoring this backup, if the node runs etcd as a systemd service and so has no image.</summary>
+    /// <param name="adopted">The spec with which cpctl adopts the cluster; its etcd image takes precedence. Null outside an
+    /// adoption.</param>
     public async Task ChooseEtcdImageAsync(ControlPlaneSpec? adopted, CancellationToken cancellationToken) =>
         _fields =
             adopted is null || _node.EtcdService is null
@@ -162,7 +163,9 @@ internal sealed class KubeadmBackupCollector
             .Order(StringComparer.Ordinal);
     }
 
-    /// <summary>Adds the version of the members on other machines to the spec, unless cpctl refuses it.</summary>
+    /// <summary>
+    /// Returns the spec's fields with the external etcd members' highest version added, unless that makes the spec invalid.
+    /// </summary>
     private JsonObject WithEtcdOf(ClusterView view)
     {
         var version = view.Members.Select(member => ReleaseVersion.TryParse(member.Status?.Version)).Max();

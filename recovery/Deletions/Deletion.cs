@@ -7,24 +7,27 @@ using Cpctl.Recovery.PointsInTime;
 namespace Cpctl.Recovery.Deletions;
 
 /// <summary>The start of an object's deletion: the write that set its deletionTimestamp, or else its removal from etcd.</summary>
-/// <param name="Before">The etcd revision before the start or, if the start was not seen, the closest stored one.</param>
-/// <param name="Time">When the deletion began or, if the start was not seen, the time of <paramref name="Before"/>.</param>
-/// <param name="Cause">The deletion of the namespace, definition or owner that took the object along.</param>
+/// <param name="Before">The etcd revision just before the deletion began; the closest stored revision if the backup lacks that
+/// write.</param>
+/// <param name="Time">When the deletion began; the time of <paramref name="Before"/> if the backup lacks that write.</param>
+/// <param name="Cause">The deletion of the namespace, CRD or owner that cascaded to this object.</param>
 internal sealed record Deletion(TrackedObject Target, long Before, DateTimeOffset Time, DeletionStart Start, Deletion? Cause)
 {
     public ObjectName Name => Target.Name;
 
-    /// <summary>This deletion, its cause, the cause of that, and so on.</summary>
+    /// <summary>This deletion, followed by its direct cause and then its indirect causes.</summary>
     public IEnumerable<Deletion> Chain => Cause is null ? [this] : Cause.Chain.Prepend(this);
 
-    /// <summary>The first cause before which the object existed. The object is restored from the moment before that one.</summary>
+    /// <summary>
+    /// The earliest deletion in the cascade that began while this object existed. The object is restored from just before it.
+    /// </summary>
     public Deletion Origin => Chain.TakeWhile(one => Target.Created <= one.Before).LastOrDefault() ?? this;
 
     public string Command =>
         $"cpctl undelete {(KindNames.OfStored(Name.Kind) is { IsBuiltIn: true } kind ? kind.Plural : Name.Kind)} {Name.Name}"
         + (Name.Namespace is null ? "" : $" -n {Name.Namespace}");
 
-    /// <summary>The line at the top of the plan.</summary>
+    /// <summary>Describes the deletion for the first line of the restore plan.</summary>
     public string Describe(DateTimeOffset now)
     {
         var (origin, time) = (Origin, $"{Rfc3339.Seconds(Origin.Time)}, {InPlacePlanText.Age(now - Origin.Time)} ago");
@@ -38,7 +41,7 @@ internal sealed record Deletion(TrackedObject Target, long Before, DateTimeOffse
     }
 }
 
-/// <summary>Where the start of a deletion lies in relation to one bundle and its segments.</summary>
+/// <summary>Whether a deletion began within, before or after the period that one bundle and its segments cover.</summary>
 internal enum DeletionStart
 {
     Seen,
@@ -46,14 +49,14 @@ internal enum DeletionStart
     Later,
 }
 
-/// <param name="Name">Its kind is the resource as etcd's keys name it.</param>
+/// <param name="Name">The object's name, with its kind spelled as in etcd's keys.</param>
 /// <param name="Metadata">The uid is empty if no key of the backup decrypts the object, as with a KMS.</param>
 /// <param name="Created">The etcd revision that created the object; 0 if it is in the bundle.</param>
 internal sealed record TrackedObject(ObjectName Name, StoredMetadata Metadata, long Created);
 
 /// <summary>A deletion in the list of <c>cpctl undelete</c>.</summary>
-/// <param name="Cause">The object whose deletion caused this one, if the filter does not select it.</param>
-/// <param name="TookAlong">How many objects of each kind were deleted along with this one.</param>
+/// <param name="Cause">The object whose deletion started the cascade, if the filter does not select that object.</param>
+/// <param name="TookAlong">How many objects of each kind the deletion cascaded to.</param>
 /// <param name="ExistsAgain">Whether the backup's latest state has another object of that name.</param>
 public sealed record DeletionSummary(
     ObjectName Name,
@@ -64,7 +67,9 @@ public sealed record DeletionSummary(
     string Command
 )
 {
-    /// <summary>The total of <see cref="TookAlong"/> and its three largest kinds; null if the deletion took nothing along.</summary>
+    /// <summary>
+    /// Summarizes <see cref="TookAlong"/> as a total and the three most frequent kinds; null if the deletion did not cascade.
+    /// </summary>
     public string? Extent =>
         TookAlong.Count == 0
             ? null

@@ -13,7 +13,7 @@ using Cpctl.Recovery.Reading;
 namespace Cpctl.Recovery.Deletions;
 
 /// <summary>Searches a backup for deletions, for <c>cpctl undelete</c>. It reads the newest bundle and its segments first.</summary>
-/// <param name="since">The moment at which the search ends; null to search the whole backup.</param>
+/// <param name="since">How far back to search; null to search the whole backup.</param>
 /// <param name="note">Receives progress and remarks for the user.</param>
 public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource source, string? since, Action<string> note)
 {
@@ -39,8 +39,10 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
         return DeletionList.Of(histories, _since, kind, ns);
     }
 
-    /// <summary>Finds the moment before an object's newest deletion, and waits until the cluster has finished that deletion.</summary>
-    /// <returns>Null if the search needs older files than the workstation has sent keys for.</returns>
+    /// <summary>
+    /// Finds the point in time before an object's newest deletion, and waits until the cluster has finished that deletion.
+    /// </summary>
+    /// <returns>Null if the search needs older backup files, whose decryption keys the user's workstation has not sent.</returns>
     /// <exception cref="CpctlException">Exit code 2: no deleted object matches, or several do. 3: the deletion does not end.</exception>
     public async Task<FoundDeletion?> FindAsync(string kind, string name, string? ns, CancellationToken cancellationToken)
     {
@@ -71,7 +73,7 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
             if (found.Count == 1)
                 best = (found[0], part);
 
-            // A deletion that began before this bundle is followed into the bundle before it.
+            // Stop at the first match, unless the deletion began before this bundle: its start must then be found in an older bundle.
             if (best is not null && found is not [{ Origin.Start: DeletionStart.Earlier }])
                 break;
         }
@@ -122,7 +124,7 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
                 : $"{(hint.Length == 0 ? "Check the name." : hint)} `cpctl undelete` lists recent deletions."
         );
 
-    /// <summary>Reads each bundle with the segments up to the next one, newest first.</summary>
+    /// <summary>Reads the bundles, newest first, each with the segments (files of etcd changes) between it and the next bundle.</summary>
     private async IAsyncEnumerable<BackupPart> ReadAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         if (BackupRepository.IsBundle(source.Location))
@@ -132,7 +134,7 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
             yield break;
         }
 
-        // A workstation has waited before it chose the files whose keys it sent.
+        // Wait for the continuous backup to catch up, unless a workstation sent the file keys: it waited before choosing the files.
         if (AgeKeyReader.ReadAny(source.Identities) is not [FileKeyIdentity])
         {
             note(ContinuousBackupWait.Progress);

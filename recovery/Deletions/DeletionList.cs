@@ -18,12 +18,12 @@ internal static class DeletionList
     /// <summary>The kinds whose objects their owners replace all the time.</summary>
     private static readonly string[] Replaced = ["pods", "replicasets", "jobs", "controllerrevisions"];
 
-    /// <summary>Lists, oldest first, the deletions that the filter selects and that no other selected one has caused.</summary>
-    /// <param name="histories">Newest first.</param>
+    /// <summary>Lists the deletions that the filter selects, oldest first, except those caused by another selected deletion.</summary>
+    /// <param name="histories">The object history of each bundle, newest first.</param>
     /// <param name="kind">Null for all kinds.</param>
     public static List<DeletionSummary> Of(IReadOnlyList<ObjectHistory> histories, PointInTime since, string? kind, string? ns)
     {
-        // An object whose uid still exists was brought back by a restore of the cluster.
+        // Skip deleted objects that exist again with the same uid: a restore of the whole cluster has brought them back.
         var alive = histories[0].Alive.ToDictionary(one => one.Name, one => one.Metadata.Uid);
         var all = histories
             .Reverse()
@@ -33,11 +33,11 @@ internal static class DeletionList
             .Where(one => kind is not null || !Routine.Contains(one.Name.Kind, StringComparer.Ordinal))
             .ToList();
 
-        // Match causes by uid, because a deletion that outlasts a bundle is recorded again in the next history.
+        // Match causes by uid, because a deletion that is still in progress at the next bundle appears in that bundle's history too.
         var effects = all.SelectMany(one => one.Chain.Skip(1), (one, cause) => (one.Name.Kind, Cause: cause.Target.Metadata.Uid))
             .ToLookup(pair => pair.Cause, pair => pair.Kind, StringComparer.Ordinal);
 
-        // A cause that began before the period is listed too, so that its effects are grouped under it.
+        // Also list a cause that began before the requested period, so that the deletions it caused are grouped under it.
         var earlier = all.SelectMany(one => one.Chain.Skip(1))
             .ExceptBy(all.Select(one => one.Target.Metadata.Uid), one => one.Target.Metadata.Uid, StringComparer.Ordinal)
             .Select(one => one.Start == DeletionStart.Earlier ? one with { Time = one.Target.Metadata.DeletedAt ?? one.Time } : one);
@@ -65,7 +65,7 @@ internal static class DeletionList
     private static bool IsRoutine(Deletion one, IReadOnlyList<ObjectHistory> histories) =>
         one.Name.Namespace == WellKnownNames.SystemNamespace
         || (one.Name is { Kind: "pods", Namespace: "kube-system" } && one.Name.Name.StartsWith("cpctl-run-", StringComparison.Ordinal))
-        // Kubernetes keeps an APIService, named VERSION.GROUP, for as long as a definition has that group and version.
+        // Ignore a CRD's APIService (VERSION.GROUP), which Kubernetes deletes by itself when no CRD has that group and version.
         || (
             one.Name.Kind.Split('.')[0] == "apiservices"
             && histories.SelectMany(history => history.Kinds.Keys).Any(type => type.Split('.', 2)[^1] == one.Name.Name.Split('.', 2)[^1])

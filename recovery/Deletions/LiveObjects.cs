@@ -17,7 +17,9 @@ internal sealed class LiveObjects(ObjectReader reader, TimeProvider time)
     public async Task<string?> UidAsync(ObjectName name, CancellationToken cancellationToken) =>
         await GetAsync(name, cancellationToken) is { IsBeingDeleted: false } found ? found.Text("metadata", "uid") : null;
 
-    /// <summary>Waits while the object, its namespace or its definition is being deleted, because it can't be created until then.</summary>
+    /// <summary>
+    /// Waits while the object, its namespace or its CRD is being deleted, because the object can't be recreated until that ends.
+    /// </summary>
     /// <exception cref="CpctlException">Exit code 3: the deletion does not end in time.</exception>
     public async Task WaitUntilDeletedAsync(ObjectName target, Action<string> note, CancellationToken cancellationToken)
     {
@@ -37,7 +39,9 @@ internal sealed class LiveObjects(ObjectReader reader, TimeProvider time)
         }
     }
 
-    /// <summary>Builds the error that names what holds an object: its finalizers, and the conditions that say what remains.</summary>
+    /// <summary>
+    /// Builds the error that says what blocks an object's deletion: its finalizers, and conditions that list what remains.
+    /// </summary>
     internal static CpctlException StillDeleting(ApiObject held)
     {
         var reasons = ObjectJson

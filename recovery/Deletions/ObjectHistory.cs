@@ -13,7 +13,7 @@ using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Deletions;
 
-/// <summary>Follows the objects of one bundle through the changes after it, and records when and why each deletion began. Pure.</summary>
+/// <summary>Tracks a backup bundle's objects through later etcd changes, and records when and why each deletion began. Pure.</summary>
 /// <param name="signers">The cluster's keys. The list grows while segments are read.</param>
 internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
 {
@@ -24,7 +24,7 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
     /// <summary>The deletions in the order in which they began.</summary>
     public List<Deletion> Deletions { get; } = [];
 
-    /// <summary>The names of each kind that had an object or a definition at any time, by its resource in etcd's keys.</summary>
+    /// <summary>The names of every kind for which an object or a CRD was seen, by the resource name that etcd's keys use.</summary>
     public Dictionary<string, KindNames> Kinds { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The objects that exist after the last change, and are not being deleted.</summary>
@@ -54,7 +54,8 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
         var target = change.IsDeletion ? entry.Target : entry.Target with { Metadata = Read(name.Kind, pair.Key, pair.Value) };
         var begins = entry.Deletion is null && (change.IsDeletion || target.Metadata.DeletedAt is not null);
 
-        // A backup that catches up sees a change late. A deletionTimestamp has whole seconds, and a pod's lies in the future.
+        // Prefer a clearly earlier deletionTimestamp, because a backup that is catching up receives changes late. Otherwise use the time of
+        // receipt: a deletionTimestamp has only whole seconds, and a pod's lies in the future.
         var time = target.Metadata.DeletedAt is { } marked && marked.AddSeconds(2) < change.Seen ? marked : change.Seen;
         var deletion = begins ? Record(new(target, change.Revision - 1, time, DeletionStart.Seen, CauseOf(target))) : entry.Deletion;
         if (!change.IsDeletion)
@@ -67,7 +68,7 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
         return new(change.Seen, change.Revision, what, name.Kind, name.Namespace, name.Name, begins && !change.IsDeletion);
     }
 
-    /// <summary>Whether the user's text means this resource of etcd's keys.</summary>
+    /// <summary>Whether a kind name that the user typed refers to this resource, which is named as in etcd's keys.</summary>
     public bool IsCalled(string type, string text) => type == text || Kinds.GetValueOrDefault(type)?.Include(text) == true;
 
     /// <exception cref="CpctlException">Exit code 2: neither Kubernetes nor the backup has a kind of that name.</exception>
@@ -87,8 +88,8 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
     }
 
     /// <summary>
-    /// Returns the newest deletion of each selected object. An object that outlives the last change counts as deleted after it, unless the
-    /// cluster still has it.
+    /// Returns the newest deletion of each selected object. An object that exists at the last stored change, but no longer in the running
+    /// cluster, counts as deleted after that change.
     /// </summary>
     /// <param name="live">The uid that each selected object has in the cluster now; null if it is gone or being deleted.</param>
     public List<Deletion> Newest(IReadOnlyDictionary<ObjectName, string?> live, long revision, DateTimeOffset time) =>
@@ -113,7 +114,10 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
         return _byUid[deletion.Target.Metadata.Uid] = deletion;
     }
 
-    /// <summary>Returns the deletion that takes an object along. The garbage collector acts only when all owners are deleted.</summary>
+    /// <summary>
+    /// Returns the deletion of a namespace, CRD or owner that cascades to an object. An owner counts only if all are deleted, because only
+    /// then does the garbage collector act.
+    /// </summary>
     private Deletion? CauseOf(TrackedObject target)
     {
         var owners = target.Metadata.Owners.Select(uid => _byUid.GetValueOrDefault(uid)).ToList();
@@ -126,7 +130,9 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
         return causes.OfType<Deletion>().MinBy(cause => cause.Chain.Last().Before);
     }
 
-    /// <summary>Decrypts a value and returns its metadata. Also records the names of its kind, and of the kind that it defines.</summary>
+    /// <summary>
+    /// Decrypts a value and returns its metadata. Also records the names of its kind and, for a CRD, of the kind it defines.
+    /// </summary>
     private StoredMetadata Read(string type, ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
         if (_keys.Signers != signers.Count)

@@ -111,8 +111,8 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
     }
 
     /// <summary>Copies a backup bundle and its metadata file to another store, and verifies the copy.</summary>
-    /// <exception cref="IOException">It can't be read or written.</exception>
-    /// <exception cref="BundleException">The bundle does not match its record; nothing was stored at the target.</exception>
+    /// <exception cref="IOException">A file can't be read or written.</exception>
+    /// <exception cref="BundleException">The bundle does not match its metadata file; nothing was stored at the target.</exception>
     public async Task CopyToAsync(StoredBundle bundle, BundleStore target, CancellationToken cancellationToken)
     {
         await using var content = await destination.OpenAsync(bundle.Name, cancellationToken);
@@ -120,8 +120,8 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
     }
 
     /// <summary>Stores the content of another store's bundle, reads it back, and only then writes its metadata file.</summary>
-    /// <exception cref="IOException">It can't be read or written.</exception>
-    /// <exception cref="BundleException">The content does not match the bundle's record; nothing was stored.</exception>
+    /// <exception cref="IOException">A file can't be read or written.</exception>
+    /// <exception cref="BundleException">The content does not match the bundle's metadata file; nothing was stored.</exception>
     internal async Task ReceiveAsync(StoredBundle bundle, Stream content, CancellationToken cancellationToken)
     {
         var record = bundle.Record ?? throw new IOException($"{bundle.Name} has no record, so it can't be verified");
@@ -133,10 +133,10 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         );
         await MustBeAsync(bundle.Name, record.SizeBytes, record.Sha256, cancellationToken);
 
-        // Copy the record verbatim, to keep its signatures and any fields from a newer cpctl.
+        // Copy the metadata file verbatim, to keep its signatures and any fields from a newer cpctl.
         await RecordAsync(record.File, bundle.RecordJson ?? record.ToJson(), cancellationToken);
 
-        // Fails the transfer at its last byte if the copy is corrupt. Once stored, S3 Object Lock could keep it from being deleted.
+        // Fails the transfer at its last byte if the copy is corrupt, because S3 Object Lock could make a stored copy undeletable.
         void Check(ReadOnlySpan<byte> read)
         {
             hash.AppendData(read);

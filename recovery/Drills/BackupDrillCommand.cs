@@ -31,7 +31,7 @@ public sealed class BackupDrillCommand(BackupOpenDependencies access, TextWriter
         var kubeadm = KubeadmNode.TryRead(_services.Paths, _services.Host);
         var node = kubeadm is null ? Node() : (kubeadm.Name, kubeadm.ApiUrl?.IdnHost ?? $"{HostAddresses.Primary}");
 
-        // Get the bundle as a file, whose hash identifies the EtcdBackup that records the result. A point in time has no such object.
+        // Get the bundle as a file, whose hash identifies the EtcdBackup that records the result. A point in time has no EtcdBackup.
         using var local = source.At is null ? await LocalBundle.OpenAsync(access, source.Location, cancellationToken) : null;
         using var bundle = local is null
             ? await PointInTimeReader.OpenAsync(access, source, cancellationToken)

@@ -195,7 +195,7 @@ internal sealed class Drill(
         }
     }
 
-    /// <summary>Runs <paramref name="work"/> with the lock, an empty directory and free ports, and then removes what it made.</summary>
+    /// <summary>Runs <paramref name="work"/> with the test restore's lock, an empty directory and free ports, and then cleans up.</summary>
     /// <param name="size">The disk space that the data needs.</param>
     public async Task<T> WithinAsync<T>(long size, Func<DrillPorts, Task<T>> work, CancellationToken cancellationToken)
     {

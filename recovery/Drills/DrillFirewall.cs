@@ -5,8 +5,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Recovery.Drills;
 
 /// <summary>
-/// The nftables table that confines the processes of one group id to a few loopback ports, and keeps all but root away from those ports.
-/// The processes have no capability with which they could change their group or bypass the rules.
+/// The nftables table that isolates an upgrade rehearsal. It confines the processes of one group id to a few loopback ports, and blocks
+/// those ports for every user but root. The processes have no capability to change their group or bypass the rules.
 /// </summary>
 internal sealed class DrillFirewall(NodePaths paths, TimeProvider time)
 {
@@ -18,13 +18,14 @@ internal sealed class DrillFirewall(NodePaths paths, TimeProvider time)
     private readonly Nft _nft = new(["nft"], time);
 
     /// <summary>
-    /// A directory that every confined pod mounts. A reboot removes it along with the rules, so the kubelet can't start the pods again.
+    /// A directory that every confined pod mounts. A reboot removes both it and the rules, so the kubelet can't restart the pods
+    /// unconfined.
     /// </summary>
     public string Marker => Path.Combine(paths.RunDirectory, "rehearsal");
 
     /// <summary>
-    /// The rules. They run before NAT, so they see the address that a process asked for. They have no set, because the host's nft and the
-    /// agent's may differ, and the older one can crash on the other's sets.
+    /// Renders the nftables rules. They run before NAT, so they see the original destination address. They use no nftables sets, because
+    /// the host and the agent may have different nft versions, and the older one can crash on sets that the newer one created.
     /// </summary>
     public static string Script(IReadOnlyList<DrillPorts> copies)
     {
@@ -54,7 +55,7 @@ internal sealed class DrillFirewall(NodePaths paths, TimeProvider time)
     {
         await ExplainAsync(async () =>
         {
-            // Run nft before creating the marker, so that a node without nft is left with nothing that only nft can remove.
+            // Run nft before creating the marker directory: the clean-up needs nft if the marker exists, and this node may lack nft.
             await _nft.DeleteAsync(Table, cancellationToken);
             NodeDirectory.Ensure(Marker, FileModes.SecretDirectory);
             await _nft.ApplyAsync(Script(copies), cancellationToken);

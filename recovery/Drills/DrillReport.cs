@@ -20,7 +20,7 @@ internal sealed record DrillReport(
     int ReadSecrets
 )
 {
-    /// <summary>Describes the point in time that was restored; null if the drill restored the bundle alone.</summary>
+    /// <summary>Describes the point in time that was restored; null if only the bundle was restored, without later changes.</summary>
     public string? Moment { get; init; }
 
     /// <summary>A one-sentence summary of what the test restore verified.</summary>

@@ -10,22 +10,22 @@ using Cpctl.KubeClient;
 namespace Cpctl.Recovery.Drills;
 
 /// <summary>
-/// Makes a backup's API server call conversion webhooks where they are now. In the temporary etcd, a definition gets the running cluster's
-/// webhook as a URL, whose host the pod's hosts file resolves to the Service's present address. The backup's Services stay unchanged, and
-/// an annotation keeps the definition's own webhook for <see cref="Undo"/>.
+/// Makes a backup's temporary API server call the running cluster's conversion webhooks. Each CRD in the temporary etcd gets its webhook as
+/// a URL, whose host the pod's hosts file resolves to the Service's current address. The backup's Services stay unchanged, and an
+/// annotation saves the CRD's original webhook for <see cref="Undo"/>.
 /// </summary>
 internal sealed class LiveDefinitions
 {
     private const string Annotation = "cpctl.dev/live-definition";
 
-    /// <summary>The edited definitions, by etcd key.</summary>
+    /// <summary>The edited CRDs, by etcd key.</summary>
     public Dictionary<string, byte[]> Values { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The webhooks' addresses, by host name.</summary>
     public Dictionary<string, string> Hosts { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Gives a definition from the backup's API server its own webhook back.</summary>
-    /// <returns>The versions that the running cluster serves; null if they are unknown.</returns>
+    /// <summary>Restores the original conversion webhook in a CRD that was read from the backup's API server.</summary>
+    /// <returns>The CRD's versions that the running cluster serves; null if they are unknown.</returns>
     public static IReadOnlyList<string>? Undo(JsonObject definition)
     {
         var metadata = definition["metadata"]!.AsObject();
@@ -39,7 +39,7 @@ internal sealed class LiveDefinitions
         return kept["served"]?.ToString().Split(',');
     }
 
-    /// <summary>Edits the snapshot's definitions. Those that are encrypted stay as they are, as do all if the cluster is down.</summary>
+    /// <summary>Edits the snapshot's CRDs. Encrypted CRDs are not edited, and none are if the running cluster does not answer.</summary>
     public async Task ReadAsync(IByteSource snapshot, IDynamicClient cluster, CancellationToken cancellationToken)
     {
         var stored = new List<(string Key, byte[] Value)>();
@@ -59,7 +59,7 @@ internal sealed class LiveDefinitions
                 var definition = StrictJson.ParseObject(value);
                 var isEdited = await EditAsync(definition, cluster, cancellationToken);
 
-                // Skip a definition that has become larger than etcd accepts.
+                // Skip a CRD that the edit has made larger than etcd accepts.
                 if (isEdited && StrictJson.ToUtf8(definition) is { Length: < 1_500_000 } json)
                     Values[key] = json;
             }
@@ -71,7 +71,7 @@ internal sealed class LiveDefinitions
         }
     }
 
-    /// <returns>False if the definition has only one version, which needs neither a webhook nor a choice.</returns>
+    /// <returns>False if the CRD was not edited because it has only one version, so there is nothing to convert or choose.</returns>
     internal async Task<bool> EditAsync(JsonObject definition, IDynamicClient cluster, CancellationToken cancellationToken)
     {
         var metadata = definition["metadata"]!;
@@ -84,7 +84,7 @@ internal sealed class LiveDefinitions
         );
         var served = (live?["spec"]?["versions"]?.AsArray() ?? []).Where(version => (bool?)version!["served"] == true);
 
-        // API servers store definitions as v1beta1, which has the webhook in another field than v1.
+        // API servers store CRDs as v1beta1, which has the webhook in a different field than v1.
         var own = conversion?["webhookClientConfig"] ?? conversion?["webhook"]?["clientConfig"];
         (metadata["annotations"] ??= new JsonObject())[Annotation] = new JsonObject
         {

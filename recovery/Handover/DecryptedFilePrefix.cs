@@ -5,8 +5,8 @@ using ZstdSharp;
 namespace Cpctl.Recovery.Handover;
 
 /// <summary>
-/// The decrypted first bytes of a bundle or segment. They show which file an age file key really opens: a file can be renamed, but only a
-/// holder of the key can put other content behind its header.
+/// The decrypted first bytes of a bundle or segment. They prove which file an age file key opens, so that a renamed file can't pass for
+/// another: only a holder of the key can change the content that follows the header.
 /// </summary>
 /// <param name="Key">The file key, and the <see cref="AgeStanza.Id"/> of its stanza; null if the file is not encrypted.</param>
 internal sealed record DecryptedFilePrefix((string Stanza, byte[] Bytes)? Key, byte[] Plain)

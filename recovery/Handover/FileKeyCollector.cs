@@ -9,8 +9,8 @@ using Cpctl.Recovery.Segments;
 namespace Cpctl.Recovery.Handover;
 
 /// <summary>
-/// Chooses the files of a backup in the order in which <see cref="PointInTimeReader"/>, the change log and undelete try them, and
-/// collects their file keys. A key is added only after the file's decrypted start has shown that it is the expected file.
+/// Collects the decryption keys of the backup files that <see cref="PointInTimeReader"/>, the change log or undelete will read, choosing
+/// files in the same order as they do. A key is added only after the file's decrypted first bytes show that it is the expected file.
 /// </summary>
 /// <param name="identities">The user's keys.</param>
 /// <param name="ask">Reads the backup, on this machine or through the node.</param>
@@ -138,7 +138,8 @@ internal sealed class FileKeyCollector(
     {
         var batches = Batches(baseBackup.AllBranchesTo(pointInTime));
 
-        // If other bundles could be chosen, request the hash to verify this one now: the node gets one key only, and can't switch.
+        // If other bundles could be chosen, request this bundle's hash to verify it now. The node gets only one bundle's key, so it can't
+        // fall back to another bundle.
         var query = new BackupHeaderQuery(HeaderQueryKind.Starts, location)
         {
             Folder = baseBackup.History?.Folder,

@@ -44,7 +44,7 @@ internal static class InPlaceControlPlaneMerger
     /// <summary>Returns the spec after the restore, built from the current ControlPlane and the one in the backup.</summary>
     public static JsonObject Spec(JsonObject now, JsonObject then)
     {
-        // If the API endpoint is, or will be, another than the backup's, keep today's virtualIP and certSANs: kubeconfigs rely on them.
+        // If the current or requested API endpoint differs from the backup's, keep virtualIP and certSANs: kubeconfigs rely on them.
         var requested = (string?)now["spec"]!["controlPlaneEndpoint"] ?? EndpointOf(now);
         string[] ofEndpoint = EndpointOf(now) != EndpointOf(then) || requested != EndpointOf(then) ? ["virtualIP", "certSANs"] : [];
         return SettingsKeptOnRestore.Apply(

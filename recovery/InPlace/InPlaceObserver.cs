@@ -161,10 +161,10 @@ internal sealed record InPlacePlan(long Epoch, IReadOnlyList<string> Workers, st
     /// <summary>The highest etcd revision that the cluster is known to have reached.</summary>
     public long Above { get; init; }
 
-    /// <summary>The versions to which the cluster returns; null if they stay.</summary>
+    /// <summary>The Kubernetes and etcd versions to which the restore downgrades the cluster; null if there is no downgrade.</summary>
     public VersionReturn? Versions { get; init; }
 
-    /// <summary>What the user must know about the versions; null for nothing.</summary>
+    /// <summary>A note for the user about the Kubernetes and etcd versions; null if none is needed.</summary>
     public string? VersionNote { get; init; }
 
     /// <summary>Why the operator will refuse the spec after the restore; empty if it is valid.</summary>

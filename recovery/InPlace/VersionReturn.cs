@@ -9,14 +9,16 @@ using Cpctl.StaticPods.Validation;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>
-/// The versions that <c>cpctl restore --in-place --with-versions</c> writes into the spec. The restore starts the present programs on the
-/// backup's data, and an ordinary rollout then replaces them. Pure.
+/// The older versions that <c>cpctl restore --in-place --with-versions</c> writes into the spec. The restore starts the current versions of
+/// the components on the backup's data, and an ordinary rollout then downgrades them. Pure.
 /// </summary>
 /// <param name="Kubernetes">The release, in the format of spec.version.</param>
 /// <param name="Etcd">The release, in the format of spec.etcd.version.</param>
 internal sealed record VersionReturn(string Kubernetes, string Etcd)
 {
-    /// <summary>Returns the versions that ran when the backup was made; null if its Kubernetes is not of an older minor version.</summary>
+    /// <summary>
+    /// Returns the versions that ran when the backup was made; null unless its Kubernetes minor version is older than the cluster's.
+    /// </summary>
     /// <param name="backup">The backup's ControlPlane, whose spec may already name the next version.</param>
     /// <param name="snapshotEtcd">The version of the etcd member that sent the snapshot.</param>
     /// <param name="present">The effective spec of the running cluster.</param>
@@ -33,7 +35,7 @@ internal sealed record VersionReturn(string Kubernetes, string Etcd)
         return new(version, canReturn ? etcd : present.EtcdVersion);
     }
 
-    /// <summary>Returns the error for a return across several minor versions; null if the return is possible.</summary>
+    /// <summary>Returns the error for a downgrade by more than one minor version; null if the downgrade is possible.</summary>
     public CpctlException? Objection(string running) =>
         ReleaseVersion.Parse(running).Minor - ReleaseVersion.Parse(Kubernetes).Minor <= 1
             ? null
@@ -79,7 +81,7 @@ internal sealed record VersionReturn(string Kubernetes, string Etcd)
         (stored["status"]?["updates"] as JsonObject)?.Remove("previous");
     }
 
-    /// <summary>The paragraph of the plan that names what returns, and what the user has to do.</summary>
+    /// <summary>Returns the paragraph of the restore plan that says what is downgraded, and what the user has to do.</summary>
     public string Describe(string running, string runningEtcd) =>
         TerminalLine.Of(
             $"""

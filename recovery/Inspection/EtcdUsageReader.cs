@@ -19,7 +19,8 @@ namespace Cpctl.Recovery.Inspection;
 public static class EtcdUsageReader
 {
     /// <summary>
-    /// Reads a member's snapshot, because only that has the old revisions, needs no quorum, and costs the member no memory.
+    /// Measures etcd's usage from a member's snapshot. Unlike range requests, a snapshot includes the old revisions, needs no quorum, and
+    /// costs the member no memory.
     /// </summary>
     /// <exception cref="CpctlException">This is no control-plane node (exit code 2), its disk is full (3), or etcd is down (4).</exception>
     public static async Task<EtcdUsage> OfClusterAsync(NodeServices services, CancellationToken cancellationToken)
@@ -40,7 +41,7 @@ public static class EtcdUsageReader
         var usage = isInPlace ? await InPlaceAsync(member, data, cancellationToken) : null;
         if (usage is null)
         {
-            // /tmp is often kept in memory.
+            // Default to /var/tmp for the copy, because /tmp is often kept in memory.
             var directory = services.Host.Variable("TMPDIR") is { Length: > 0 } given ? given : services.Paths.At("var/tmp");
             if (BackupDiskSpace.Missing([(directory, status.DbSize)], [data], FileSystemSpace.Of) is { } missing)
                 throw NoCopy(missing);
@@ -81,7 +82,8 @@ public static class EtcdUsageReader
     private static bool IsOnThisMachine(string? url) =>
         url is not null && IPAddress.TryParse(new Uri(url).IdnHost, out var address) && HostAddresses.All.Contains(address);
 
-    /// <returns>Null if the file is unreadable, or changed because the member restarted. A copy then shows any damage.</returns>
+    /// <returns>Null if the database file is unreadable, or changed because the member restarted. The caller then reads a copy, which
+    /// reveals any real damage.</returns>
     private static async Task<EtcdUsage?> InPlaceAsync(EtcdMemberClient member, string data, CancellationToken cancellationToken)
     {
         try
@@ -109,7 +111,7 @@ public static class EtcdUsageReader
     {
         try
         {
-            // The copy has every Secret. It loses its name at once, so that nothing stays even if this process is killed.
+            // The copy contains every Secret. Unlink it right after creating it, so that nothing is left even if this process is killed.
             var path = Path.Combine(directory, $"cpctl-usage-{Guid.NewGuid():N}");
             var options = new FileStreamOptions
             {
@@ -151,7 +153,7 @@ public static class EtcdUsageReader
         }
         catch (EtcdException)
         {
-            // With --listen-client-http-urls, the client port serves no metrics.
+            // Leave the quota unknown: it is read from the metrics, which the client port does not serve with --listen-client-http-urls.
             return null;
         }
     }

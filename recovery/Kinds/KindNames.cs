@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Recovery.Kinds;
 
-/// <summary>The names of one kind, and which kinds a user means by a name. The rules are kubectl's. Pure.</summary>
+/// <summary>The names of one resource kind, and kubectl's rules for resolving a name that the user typed to kinds. Pure.</summary>
 /// <param name="Group">Empty for the core group.</param>
 /// <param name="Others">The Kind, the singular and the short names, as far as they are known.</param>
 internal sealed record KindNames(string Plural, string Group, IReadOnlyList<string> Others)
@@ -61,7 +61,7 @@ internal sealed record KindNames(string Plural, string Group, IReadOnlyList<stri
                 _ => Plural,
             };
 
-    /// <summary>Returns the names that follow from a kind's name in etcd's keys.</summary>
+    /// <summary>Looks up a built-in kind by its name in etcd's keys. For any other kind, splits that name into plural and group.</summary>
     public static KindNames OfStored(string type) =>
         BuiltIn.FirstOrDefault(kind => kind.Stored == type)
         ?? (type.Split('.', 2) is [var plural, var apiGroup] ? new KindNames(plural, apiGroup, []) : new KindNames(type, "", []));
@@ -110,7 +110,10 @@ internal sealed record KindNames(string Plural, string Group, IReadOnlyList<stri
             ? named
             : [.. known.Where(kind => kind.Categories.Contains(text, StringComparer.OrdinalIgnoreCase))];
 
-    /// <summary>The best matches of NAME[.VERSION][.GROUP]: a whole group before a prefix, then core, built-in and custom kinds.</summary>
+    /// <summary>
+    /// Returns the kinds that best match NAME[.VERSION][.GROUP]. An exact group ranks above a group prefix; after that, core kinds rank
+    /// first, then other built-in kinds, then custom kinds.
+    /// </summary>
     private static List<KindNames> Named(string text, IReadOnlyList<KindNames> known)
     {
         var parts = text.ToLowerInvariant().Split('.');

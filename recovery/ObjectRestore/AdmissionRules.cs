@@ -4,14 +4,14 @@ using Cpctl.Recovery.Objects;
 
 namespace Cpctl.Recovery.ObjectRestore;
 
-/// <summary>Knows which restored rules would keep out older objects, and which refusals pass by themselves. Pure.</summary>
+/// <summary>Decides which restored admission settings would reject older objects, and which rejections are temporary. Pure.</summary>
 internal static class AdmissionRules
 {
     public const string Group = "admissionregistration.k8s.io";
 
     /// <summary>
-    /// The texts of the refusals that end when something just restored becomes ready, each with the seconds to wait for that. A quota
-    /// can't count the objects of a new definition until its controller has run discovery again, which it does every 30 seconds.
+    /// The messages of rejections that end once a just-restored object is ready, each with the seconds to keep retrying. A quota can't
+    /// count a new CRD's objects until the quota controller has run discovery again, which it does every 30 seconds.
     /// </summary>
     private static readonly (string Text, int Seconds)[] Passing =
     [
@@ -25,13 +25,13 @@ internal static class AdmissionRules
         ("pod rejected: RuntimeClass", 2),
     ];
 
-    /// <returns>The cause of a refusal that may pass, and the seconds to wait for that; (null, 0) for a final refusal.</returns>
+    /// <returns>The cause of a temporary rejection, and the seconds to keep retrying; (null, 0) for a permanent rejection.</returns>
     public static (string? Text, int Seconds) Transient(string refusal) =>
         Array.Find(Passing, cause => refusal.Contains(cause.Text, StringComparison.Ordinal));
 
     /// <summary>
-    /// The fields that a restore sets only after the objects that they would keep out: a namespace's pod security level, and the object
-    /// counts of a quota that were exceeded in the backup. Limits on pods are never late, because controllers make pods at once.
+    /// Returns the fields that a restore sets late, because they would reject other restored objects: a namespace's pod security level, and
+    /// a quota's object counts that were exceeded in the backup. Pod limits are never set late, because controllers create pods at once.
     /// </summary>
     public static IEnumerable<string[]> LateFields(ApiObject past)
     {
@@ -48,7 +48,7 @@ internal static class AdmissionRules
         }
     }
 
-    /// <summary>Adds the late fields that the live object lacks to a merge patch.</summary>
+    /// <summary>Adds to a merge patch the admission settings that the restore postponed and the live object still lacks.</summary>
     public static void AddLateFields(JsonObject patch, ApiObject past, ApiObject live)
     {
         foreach (var path in LateFields(past).Where(one => live.Text(one) is null))

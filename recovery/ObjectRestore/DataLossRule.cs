@@ -12,7 +12,7 @@ internal static class DataLossRule
     public static string? Risk(ApiObject past, ApiObject? live) =>
         (past.Kind.Id, live) switch
         {
-            // The snapshot controller finds the old uid of the VolumeSnapshot in a restored content, and takes that for a deletion.
+            // A restored VolumeSnapshotContent has the VolumeSnapshot's old uid, so the snapshot controller treats the snapshot as deleted.
             (_, null) => past.Kind.Kind == "VolumeSnapshotContent" && past.Text("spec", "deletionPolicy") == "Delete"
                 ? "its deletionPolicy is Delete"
                 : null,
@@ -46,7 +46,7 @@ internal static class DataLossRule
             int.Parse(set.Text("spec", "replicas") ?? "1", CultureInfo.InvariantCulture)
         );
 
-    /// <summary>The versions of a definition, and the paths of the fields that each of them stores.</summary>
+    /// <summary>Lists a CRD's versions, and the paths of the fields that each version stores.</summary>
     private static IEnumerable<string> Schema(ApiObject definition) =>
         ObjectJson
             .Items(ObjectJson.At(definition.Json, "spec", "versions"))

@@ -10,7 +10,7 @@ internal sealed class ObjectGraph(IReadOnlyList<ObjectKind> kinds, IReadOnlyList
     /// <summary>The depth to which references are searched. A custom resource may nest its data thousands of levels deep.</summary>
     private const int MaxDepth = 32;
 
-    /// <summary>The kind that a field refers to, by the end of the field's name. The first match counts.</summary>
+    /// <summary>Maps the suffix of a field's name to the kind that the field refers to. The first match wins.</summary>
     private static readonly (string Field, string Kind)[] Fields =
     [
         ("claimName", "PersistentVolumeClaim"),
@@ -36,10 +36,12 @@ internal sealed class ObjectGraph(IReadOnlyList<ObjectKind> kinds, IReadOnlyList
 
     public static IEnumerable<string> OwnerUids(ApiObject obj) => obj.Owners.Select(owner => (string?)owner["uid"]).OfType<string>();
 
-    /// <summary>Whether other objects can't exist without this one. Such an object is restored with them, whoever owns it.</summary>
+    /// <summary>
+    /// Whether this is a namespace, CRD or PersistentVolume. It is restored with the objects that need it, whoever owns it.
+    /// </summary>
     public static bool IsFoundation(ApiObject obj) => obj.Kind.Id is ObjectKind.Namespaces or ObjectKind.Definitions or ObjectKind.Volumes;
 
-    /// <summary>The object's namespace, definition and volume.</summary>
+    /// <summary>The objects without which this one can't exist: its namespace, its CRD and, for a PVC, its PersistentVolume.</summary>
     public static IEnumerable<ObjectName> Foundations(ApiObject obj)
     {
         if (obj.Name.Namespace is { } ns)
@@ -54,7 +56,7 @@ internal sealed class ObjectGraph(IReadOnlyList<ObjectKind> kinds, IReadOnlyList
     public static ObjectName? VolumeOf(ApiObject obj) =>
         obj.Kind.Id == ObjectKind.Claims && obj.Text("spec", "volumeName") is { } name ? new(ObjectKind.Volumes, null, name) : null;
 
-    /// <summary>Selects a namespace's objects or a definition's resources; null for any other object.</summary>
+    /// <summary>Selects a namespace's objects or a CRD's custom resources; null for any other object.</summary>
     public static ObjectSelection? Contents(ApiObject obj) =>
         obj.Kind.Id == ObjectKind.Namespaces ? new ObjectSelection([obj.Name.Name], [], [], null)
         : obj.Kind.Id == ObjectKind.Definitions ? new ObjectSelection([], [obj.Name.Name], [], null)
@@ -62,14 +64,14 @@ internal sealed class ObjectGraph(IReadOnlyList<ObjectKind> kinds, IReadOnlyList
 
     public IEnumerable<ObjectName> Owned(ApiObject obj) => _byOwner[UidOf(obj)];
 
-    /// <summary>The claims that a StatefulSet's volumeClaimTemplates stand for.</summary>
+    /// <summary>The backup's PVCs that were created from a StatefulSet's volumeClaimTemplates.</summary>
     public IEnumerable<ObjectName> Claims(ApiObject obj) =>
         ObjectJson
             .Items(ObjectJson.At(obj.Json, "spec", "volumeClaimTemplates"))
             .Select(claim => $"{ObjectJson.At(claim, "metadata", "name")}-{obj.Name.Name}-")
             .SelectMany(prefix => _claimsByPrefix[new(ObjectKind.Claims, obj.Name.Namespace, prefix)]);
 
-    /// <summary>The object's owners, and the objects that its fields name. A guess counts only if the backup has such an object.</summary>
+    /// <summary>The object's owners, and the objects that its fields seem to refer to, if the backup has objects of those names.</summary>
     public IEnumerable<ObjectName> Needs(ApiObject obj) =>
         References("", obj.Json, obj.Name.Namespace, MaxDepth)
             .Where(_names.Contains)
@@ -77,7 +79,10 @@ internal sealed class ObjectGraph(IReadOnlyList<ObjectKind> kinds, IReadOnlyList
             .Concat(Claims(obj))
             .Distinct();
 
-    /// <summary>A reference is a name in a well-known field, or a mapping with a name whose kind it states or its field implies.</summary>
+    /// <summary>
+    /// Finds references to other objects: a name in a well-known field, or a mapping with a "name". A mapping's kind comes from its "kind"
+    /// entry, or else from the name of its field.
+    /// </summary>
     private IEnumerable<ObjectName> References(string field, JsonNode? node, string? ns, int depth) =>
         node switch
         {

@@ -24,7 +24,7 @@ internal static class ObjectRestorePlan
                 (steps[claim.Past.Name], steps[name]) = VolumeBindingRule.Decide(claim, volume, steps[name]);
         }
 
-        // A name may also match objects that are rightly left out, such as the Endpoints of a Service. One of its objects must remain.
+        // Refuse a name that the user gave only if all its objects are excluded: a Service's name also matches its excluded Endpoints.
         foreach (var named in candidates.Where(one => one.IsNamed).GroupBy(one => one.Past.Name.Name, StringComparer.Ordinal))
         {
             foreach (var name in named.All(IsLeft) ? named.Select(one => one.Past.Name) : [])
@@ -136,7 +136,7 @@ internal sealed record RestoreCandidate(ApiObject Past, bool IsSelected, string?
     /// <summary>Whether the user selected the object by its name.</summary>
     public bool IsNamed { get; init; }
 
-    /// <summary>Whether the object is not selected, but the deletion of a selected one takes it along.</summary>
+    /// <summary>Whether the object is not selected, but deleting a selected object would cascade to it.</summary>
     public bool IsDependent { get; init; }
 
     /// <summary>The other candidates that the object refers to, without which it may not work.</summary>
@@ -156,7 +156,7 @@ internal sealed record RestoreCandidate(ApiObject Past, bool IsSelected, string?
 /// <param name="Note">The reason for the action, or a consequence that the user should know.</param>
 internal sealed record ObjectRestoreStep(ObjectRestoreAction Action, ApiObject Past, ApiObject? Live, string? Note)
 {
-    /// <summary>Steps of one wave may run concurrently. Waves run in ascending order.</summary>
+    /// <summary>The step's wave: a batch of steps that may run concurrently. Waves run in ascending order.</summary>
     public int Wave { get; init; }
 
     /// <summary>The objects of earlier waves without which this one must not be created.</summary>

@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.ObjectRestore;
 /// <summary>The plan and the result of a restore of objects, as text for the user.</summary>
 internal static class ObjectRestorePlanText
 {
-    /// <summary>If a plan creates more objects than this, it gives those without a note one line for each kind.</summary>
+    /// <summary>If a plan creates more objects without a note than this, it prints one line per kind instead of one per object.</summary>
     private const int MostLines = 30;
 
     /// <summary>The changes that a restore makes or, without --overwrite, would make to the running cluster.</summary>

@@ -101,7 +101,7 @@ public sealed class ObjectRestoreRun(
             );
         }
 
-        // A deleted or named object is not restored while a different one, such as a GitOps tool's, stands in its place.
+        // Fail if a different live object, such as one that a GitOps tool created, was kept in place of an undeleted or named object.
         var mustMatch = !arguments.DryRun && (undeletes || arguments.Selection.Names.Count > 0);
         var kept = steps.Where(step => mustMatch && step is { Action: ObjectRestoreAction.Keep, Live: not null });
         differences = [.. differences, .. kept.Select(step => $"{step.Past.Name}: {step.Note}")];
@@ -145,7 +145,9 @@ public sealed record ObjectRestoreArguments(
     /// <summary>Whether custom resources get their status back.</summary>
     public bool KeepStatus { get; init; }
 
-    /// <summary>Describes the deletion of the one selected object. If set, all that this deletion took along is restored too.</summary>
+    /// <summary>
+    /// Describes the deletion of the one selected object. If set, the objects that the deletion cascaded to are restored too.
+    /// </summary>
     public string? Deletion { get; init; }
 
     /// <returns>Why the arguments conflict; null if they are valid.</returns>

@@ -39,7 +39,7 @@ internal static class OwnershipPatch
         var owners = live.Owners.Select(owner => owner.DeepClone()).ToList();
         foreach (var (owner, uid) in past.Owners.Zip(uids))
         {
-            // Replace the reference to the deleted owner, for which the garbage collector would still delete the object.
+            // Replace the reference to the owner's old uid, because it would still make the garbage collector delete the object.
             owners.RemoveAll(other => uid is not null && (string?)other["uid"] != uid && JsonNode.DeepEquals(other["uid"], owner["uid"]));
             if (uid is null || owners.Exists(other => (string?)other["uid"] == uid || (Controls(other) && Controls(owner))))
                 continue;

@@ -2,10 +2,14 @@ using Cpctl.Recovery.Objects;
 
 namespace Cpctl.Recovery.ObjectRestore;
 
-/// <summary>Decides which candidates a restore takes, from their edges and from what the running cluster has. Pure.</summary>
+/// <summary>
+/// Decides which of a backup's objects are restored, from their dependencies and from what the running cluster has. Pure.
+/// </summary>
 internal sealed class RestoreChoice
 {
-    /// <summary>The reason for leaving out an object that the chosen ones own or need, and that the cluster lacks.</summary>
+    /// <summary>
+    /// The reason shown for an object that is not restored, although the cluster lacks it and a restored object owns or needs it.
+    /// </summary>
     public const string Missing = "they are not chosen";
 
     /// <summary>The longest chain of controllers to follow, such as from a claim to its pod, ReplicaSet and Deployment.</summary>
@@ -64,7 +68,9 @@ internal sealed class RestoreChoice
         return one is { IsDependent: true, LacksOwner: true } ? one : null;
     }
 
-    /// <summary>The given objects with their foundations and, if asked, with all that they need and the cluster lacks.</summary>
+    /// <summary>
+    /// Returns the given objects with their namespaces, CRDs and volumes and, optionally, their other missing dependencies.
+    /// </summary>
     private HashSet<ObjectName> Reach(IEnumerable<RestoreCandidate> roots, bool followsNeeds)
     {
         var (reached, open) = (new HashSet<ObjectName>(), new Stack<RestoreCandidate>(roots));
@@ -83,8 +89,8 @@ internal sealed class RestoreChoice
         names.Where(_byName.ContainsKey).Select(name => _byName[name]);
 
     /// <summary>
-    /// Whether the live object lacks an owner that exists or is restored. If both objects survived, somebody removed the reference on
-    /// purpose. An object that another controller has adopted stays with it.
+    /// Whether the live object lacks a reference to an owner that exists or is being restored. False if neither object was deleted, because
+    /// somebody then removed the reference on purpose. Also false if another controller has adopted the object.
     /// </summary>
     private bool LacksOwner(RestoreCandidate one) =>
         one.Live is { IsBeingDeleted: false } live
@@ -100,7 +106,7 @@ internal sealed class RestoreChoice
                     : owner.LeftBecause is null && _chosen.Contains(owner.Past.Name)
             );
 
-    /// <summary>Whether a controller that exists, or that the restore brings back, makes the object again.</summary>
+    /// <summary>Whether a controller will recreate the object, because its owner exists or is being restored.</summary>
     private bool IsRemade(RestoreCandidate one, int depth) =>
         depth > 0
         && one.Past.Owners.Any(reference =>
@@ -111,7 +117,7 @@ internal sealed class RestoreChoice
             var returns = stays || _chosen.Contains(owner!.Past.Name);
             return (one.Past.Kind.Id, (string?)reference["kind"]) switch
             {
-                // What a pod owns goes with that pod. A leader lock that came back without its pod would never be released.
+                // Objects that a pod owns are skipped along with the pod: a leader lock restored without its pod would never be released.
                 (ObjectKind.Claims or "resourceclaims.resource.k8s.io", "Pod") => returns,
                 (_, "Pod") => isLeft || (returns && one.Past.Kind.IsCustom),
                 _ when (bool?)reference["controller"] != true => false,
@@ -127,7 +133,8 @@ internal sealed class RestoreChoice
                         && owner?.Past.Text("spec", "paused") != "true"
                         && Revision(owner) == Revision(one) => returns,
 
-                // Old revisions and an operator's pods come back with their owner. An owner that exists has replaced them on purpose.
+                // Restore old revisions and an operator's pods only with their owner. If the owner still exists, it replaced them on
+                // purpose.
                 ("pods" or "replicasets.apps" or "controllerrevisions.apps", _) => stays && !one.IsNamed,
                 _ => false,
             };

@@ -5,10 +5,13 @@ namespace Cpctl.Recovery.ObjectRestore;
 /// <summary>Decides the order in which objects are written, and which other objects each one requires. Pure.</summary>
 internal static class RestoreOrder
 {
-    /// <summary>The number of waves in a stage. It also ends the ordering of owners that form a cycle.</summary>
+    /// <summary>The number of waves (batches of concurrent writes) in a stage. It also bounds the sorting if owners form a cycle.</summary>
     private const int WavesPerStage = 5;
 
-    /// <summary>Sorts the steps into waves. Within a stage an owner follows what it owns, or its controller would make that anew.</summary>
+    /// <summary>
+    /// Sorts the steps into waves (batches of concurrent writes). Among kinds of the same stage, an owner is written after the objects that
+    /// it owns; otherwise its controller would recreate them.
+    /// </summary>
     public static IEnumerable<ObjectRestoreStep> Of(IReadOnlyCollection<ObjectRestoreStep> steps)
     {
         var absent = steps.Where(step => step.Live is not { IsBeingDeleted: false });
@@ -20,7 +23,7 @@ internal static class RestoreOrder
             owners.ForEach(step => waves[step.Past.Name]++);
         }
 
-        // An owner requires its Secrets, ConfigMaps and claims: its controller would make a new password or an empty volume.
+        // An owner requires its Secrets, ConfigMaps and PVCs. Without them, its controller would create a new password or an empty volume.
         return steps
             .Select(step =>
                 step with
@@ -49,10 +52,10 @@ internal static class RestoreOrder
             // Webhooks and policies come last: a webhook needs its server, and either may reject objects that are older than it is.
             { Group: AdmissionRules.Group } => 7,
 
-            // Limits follow the objects that they could keep out, and precede the workloads, whose pods they must hold back.
+            // Restore quotas and LimitRanges after the objects that they could reject, but before workloads, whose pods they must limit.
             { Id: "resourcequotas" or "limitranges" } => 4,
 
-            // These follow the workloads that they refer to, or that serve their API or their webhooks.
+            // Restore these kinds after the workloads that they refer to, or that serve their API or their webhooks.
             { IsCustom: true } or { Group: "autoscaling" or "policy" } => 6,
             { Id: ObjectKind.ApiServices or "ingresses.networking.k8s.io" } => 6,
             { Id: "controllerrevisions.apps" } => 2,

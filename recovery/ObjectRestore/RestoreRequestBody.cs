@@ -10,10 +10,10 @@ internal static class RestoreRequestBody
     private const string NameLabel = "kubernetes.io/metadata.name";
 
     /// <summary>
-    /// Returns a copy of the object for another namespace. The copy shares no address, volume or owner with the original, and grants
-    /// to its own namespace what the original grants to the original's.
+    /// Returns a copy of the object for another namespace. The copy shares no address, volume or owner with the original. Access that the
+    /// original grants to its own namespace is granted to the new namespace instead.
     /// </summary>
-    /// <param name="kinds">The kinds in the backup, which tell the owners outside the namespace.</param>
+    /// <param name="kinds">The kinds in the backup, used to recognize cluster-scoped owners.</param>
     public static ApiObject Into(ApiObject past, string ns, IReadOnlyList<ObjectKind>? kinds = null)
     {
         var (copy, old) = (past.Copy(), past.Name.Namespace);
@@ -77,7 +77,7 @@ internal static class RestoreRequestBody
     /// <summary>Returns the object without the fields that the cluster assigns, such as its uid or a pod's nodeName.</summary>
     public static ApiObject ToCreate(ApiObject past)
     {
-        // A Job without labels gets those of its pods from the API server, including the ones with its new uid.
+        // Drop a Job's labels if they equal its pod template's: the API server then copies them again, with the Job's new uid.
         var body = ExplainedFields.Align(past, null);
         var podLabels = ObjectJson.At(past.Json, "spec", "template", "metadata", "labels");
         if (past.Kind.Id == "jobs.batch" && JsonNode.DeepEquals(past.Metadata["labels"], podLabels))
@@ -89,8 +89,8 @@ internal static class RestoreRequestBody
     public static ApiObject ToReplace(ApiObject past, ApiObject live) => ExplainedFields.Align(past, live);
 
     /// <summary>
-    /// Returns the merge patch that gives a custom resource its former status. A status that was up to date names the new generation as
-    /// observed, and one that was not names an earlier one.
+    /// Returns the merge patch that restores a custom resource's status. If the status was up to date in the backup, its observedGeneration
+    /// becomes the object's new generation; otherwise it becomes the generation before that.
     /// </summary>
     public static JsonObject ToStatus(ApiObject past, ApiObject stored)
     {

@@ -11,7 +11,7 @@ internal sealed class RestoreVerifier(KubernetesClient client, TimeProvider time
 {
     private static readonly TimeSpan PodLimit = TimeSpan.FromSeconds(10);
 
-    /// <summary>The time after which no controller is taken to run, if no workload has a status by then.</summary>
+    /// <summary>If no workload has a status after this time, the check assumes that no controller is running and stops waiting.</summary>
     private static readonly TimeSpan ControllerLimit = TimeSpan.FromSeconds(3);
 
     private readonly LiveObjectReader _reader = new(client);
@@ -24,7 +24,7 @@ internal sealed class RestoreVerifier(KubernetesClient client, TimeProvider time
         CancellationToken cancellationToken
     )
     {
-        // An object that only got an owner back may have been edited since an earlier restore, so it is not compared.
+        // Skip an object that only had its ownerReferences restored: it may have been edited since an earlier restore created it.
         var written = done.Where(step =>
                 step.Action is ObjectRestoreAction.Create or ObjectRestoreAction.Overwrite
                 || step is { Action: ObjectRestoreAction.Keep, Live: null }
@@ -48,7 +48,8 @@ internal sealed class RestoreVerifier(KubernetesClient client, TimeProvider time
             if (live is not { IsBeingDeleted: false })
                 return problem is null && ObjectComparison.IsRemade(step.Past) ? [] : [problem ?? "it was deleted again after the restore"];
 
-            // If an interrupted run or somebody else wrote the object, its answer is unknown, so each difference counts as a later change.
+            // If an interrupted run or somebody else wrote the object, the API server's response to that write is unknown. Use the backup's
+            // object in its place, so that every difference counts as a change after the write.
             var stored = step.Action is ObjectRestoreAction.Link or ObjectRestoreAction.Keep ? step.Past : step.Live!;
             var fields = ObjectComparison.Unexplained(step.Past, stored, live, keepsStatus && HasCustomStatus(step.Past));
             return podless.GetValueOrDefault(live.Name) is { } why ? fields.Append($"its pods are not created: {why}") : fields;
@@ -82,7 +83,8 @@ internal sealed class RestoreVerifier(KubernetesClient client, TimeProvider time
                 }
             }
 
-            // A workload that was short of pods reports its failure before it counts the pods that it got, so that ends no wait.
+            // Keep waiting despite a reported failure if the workload already lacked pods in the backup: its controller reports the failure
+            // before it counts the pods that it did create.
             var waited = time.GetElapsedTime(started);
             pending.RemoveAll(past =>
                 !podless.TryGetValue(past.Name, out var why)
@@ -93,6 +95,6 @@ internal sealed class RestoreVerifier(KubernetesClient client, TimeProvider time
     }
 }
 
-/// <param name="Text">All that the user reads after the writes.</param>
-/// <param name="Differences">The differences from the backup that are not explained.</param>
+/// <param name="Text">The report that the user sees after the objects are written.</param>
+/// <param name="Differences">The unexpected differences between the restored objects and the backup.</param>
 internal sealed record RestoreOutcome(string Text, IReadOnlyList<string> Differences);

@@ -26,7 +26,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
     /// <summary>Whether custom resources get their status back.</summary>
     public bool KeepsStatus { get; init; }
 
-    /// <summary>Receives what the restore waits for, and what an interruption would leave undone.</summary>
+    /// <summary>Receives messages about what the restore is waiting for, and about what an interruption would leave undone.</summary>
     public Action<string>? Report { get; init; }
 
     /// <summary>Fetches the live version of each object to restore from the running cluster.</summary>
@@ -35,7 +35,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         var wanted = candidates.Where(one => one.LeftBecause is null).Select(one => (one.Past.Kind, one.Past.Name));
         var live = await _reader.ReadAsync(wanted, cancellationToken);
 
-        // Ask once more for a selected object that can't be read, because a lack of permission for one ends the command before any write.
+        // Repeat the read of unreadable selected objects, this time throwing on Forbidden, so that the command fails before any write.
         var unread = candidates.Where(one => one.IsSelected && live.GetValueOrDefault(one.Past.Name).Problem is not null);
         foreach (var past in unread.Select(one => one.Past).DistinctBy(obj => obj.Kind.Path(obj.Name.Namespace), StringComparer.Ordinal))
             await _reader.FailureOfAsync(() => client.TryGetAsync(past.Path, cancellationToken), needsAccess: true, cancellationToken);
@@ -57,7 +57,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         var ruleWave = plan.FirstOrDefault(step => step.Past.Kind.Group == AdmissionRules.Group)?.Wave;
         foreach (var wave in plan.GroupBy(step => step.Wave))
         {
-            // Link before webhooks and policies return: they also judge patches, and may refuse objects that are older than they are.
+            // Set ownerReferences before restoring admission webhooks and policies, which could reject the patches to older objects.
             if (wave.Key == ruleWave)
                 await LinkAllAsync(step => step.Wave < wave.Key && !AdmissionRules.Own(step.Past));
             var refused = Refused();
@@ -65,7 +65,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
                 steps[step.Past.Name] = step.Unless(refused);
             await StepsAsync(wave, (step, token) => WriteAsync(step, AwaitsPods(step), token), "");
 
-            // Set a namespace's pod security level as soon as its bare pods exist, so that it holds for the pods of controllers.
+            // Set a namespace's pod security level as soon as its own restored pods exist, so that it applies to controllers' new pods.
             pods.RemoveAll(pod => pod.Wave == wave.Key);
             await StepsAsync(
                 steps.Values.Where(step => step.Past.Kind.Id == ObjectKind.Namespaces && IsUnfinished(step) && !AwaitsPods(step)),
@@ -77,7 +77,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         await LinkAllAsync(_ => true);
         return [.. plan.Select(step => steps[step.Past.Name])];
 
-        // Read the owners and their dependents now: an owner may be in deletion, and a controller may have adopted a dependent.
+        // Sets ownerReferences. Re-reads the objects first: an owner may be terminating, or a controller may have adopted a dependent.
         async Task LinkAllAsync(Func<ObjectRestoreStep, bool> isDue)
         {
             var due = steps.Values.Where(step => step.Writes && isDue(step) && unlinked.Remove(step.Past.Name)).ToList();
@@ -100,7 +100,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         bool AwaitsPods(ObjectRestoreStep step) =>
             step.Past.Kind.Id == ObjectKind.Namespaces && pods.Exists(pod => pod.Past.Name.Namespace == step.Past.Name.Name);
 
-        // Runs the work for each step that writes, and turns a failure into that step's refusal.
+        // Runs the work for each step that writes an object. If the work fails, marks that step as refused.
         Task StepsAsync(
             IEnumerable<ObjectRestoreStep> some,
             Func<ObjectRestoreStep, CancellationToken, Task<ObjectRestoreStep>> work,
@@ -117,7 +117,9 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
             );
     }
 
-    /// <summary>Whether this restore, or an earlier one that was interrupted, has written the object and not yet completed it.</summary>
+    /// <summary>
+    /// Whether this restore, or an interrupted earlier one, has written the object but not yet its owners and postponed fields.
+    /// </summary>
     private static bool IsUnfinished(ObjectRestoreStep step) =>
         step.Live is { } live && (step.Action == ObjectRestoreAction.Create || live.IsWrittenBy(OwnershipPatch.Unlinked));
 
@@ -138,7 +140,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         if (!step.Writes || step.Live is not { } stored)
             return step;
 
-        // Write the status at once, because the resource's operator already sees it without one.
+        // Write the status right away, because the custom resource's operator can already see the object without a status.
         var lacksStatus = step.Action != ObjectRestoreAction.Link || stored.Json["status"] is null;
         if (KeepsStatus && lacksStatus && past.Kind is { IsCustom: true, HasStatus: true } && past.Json["status"] is not null)
         {
@@ -257,7 +259,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         CancellationToken cancellationToken
     )
     {
-        // A controller may have deleted the object already, which the comparison judges.
+        // Skip an object that a controller has already deleted. The final comparison with the backup decides whether that is an error.
         if (live.TryGetValue(step.Past.Name, out var own) && own is (null, null))
             return Task.FromResult(step);
         var uids = new List<string?>();
@@ -282,7 +284,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         return PatchAsync(step, patch, OwnershipPatch.Manager, cancellationToken);
     }
 
-    /// <summary>Sends a merge patch with the late fields that an unfinished object lacks, unless there is nothing to set.</summary>
+    /// <summary>Sends a merge patch, adding the postponed admission settings that a new object still lacks. Skips an empty patch.</summary>
     private async Task<ObjectRestoreStep> PatchAsync(ObjectRestoreStep step, JsonObject patch, string manager, CancellationToken token)
     {
         if (IsUnfinished(step))
@@ -295,7 +297,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         return step;
     }
 
-    /// <summary>Sends a write, and repeats it for a bounded time while it is refused for a cause that passes.</summary>
+    /// <summary>Sends a write, and retries it for a limited time while the API server rejects it for a temporary reason.</summary>
     private async Task<ApiObject> RequestAsync(
         ApiObject obj,
         HttpMethod method,

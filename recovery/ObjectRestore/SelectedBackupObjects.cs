@@ -18,7 +18,7 @@ internal sealed record SelectedBackupObjects(
     /// <summary>As <see cref="Unreadable"/>, for what the selected objects contain, own or need.</summary>
     public IReadOnlyList<string> UnreadableRelated { get; private init; } = [];
 
-    /// <summary>Reads the selected objects, all that their deletion would take along, and all that these need.</summary>
+    /// <summary>Reads the selected objects, the objects that their deletion would cascade to, and the dependencies of both.</summary>
     /// <param name="into">The namespace to restore into; null for each object's own.</param>
     /// <exception cref="CpctlException">Exit code 2: the selection is invalid or matches nothing.</exception>
     public static async Task<SelectedBackupObjects> ReadAsync(
@@ -47,7 +47,7 @@ internal sealed record SelectedBackupObjects(
             );
         }
 
-        // The list grows while the loops walk it: first by the dependents of the selected objects, then by what any object needs.
+        // Both loops append to the list as they iterate: the first adds the selected objects' dependents, the second all dependencies.
         reader.Unreadable.Clear();
         var seen = objects.Select(obj => obj.Name).ToHashSet();
         var (selected, unmatched) = (objects.Count, selection.Unmatched(seen));
@@ -114,7 +114,9 @@ internal sealed record SelectedBackupObjects(
             : name;
     }
 
-    /// <summary>Removes the cluster-scoped objects that the namespaces neither need nor own, and that refer to nothing in them.</summary>
+    /// <summary>
+    /// Removes the cluster-scoped objects that no object in the given namespaces needs or owns, and that refer to none there.
+    /// </summary>
     private static async Task RemoveForeignAsync(
         List<ApiObject> objects,
         ObjectReader reader,
@@ -129,7 +131,7 @@ internal sealed record SelectedBackupObjects(
         await reader.VisitAsync(new ObjectSelection(namespaces, [], [], null), Keep, cancellationToken);
         foreach (var obj in objects)
         {
-            // A volume belongs to the namespace of its claim, and not to that of its driver's Secret.
+            // A PersistentVolume belongs to the namespace of its PVC, not to the namespace of its driver's Secret.
             var referred =
                 obj.Kind.Id == ObjectKind.Volumes
                     ? [obj.Text("spec", "claimRef", "namespace")]

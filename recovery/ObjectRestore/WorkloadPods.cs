@@ -9,7 +9,7 @@ internal static class WorkloadPods
     /// <summary>Whether the workload has fewer pods than it wants, and also fewer than it had in the backup.</summary>
     public static bool AreMissing(ApiObject past, ApiObject live) => Made(live) < Math.Min(Wanted(live), Made(past));
 
-    /// <summary>Whether the workload was short of pods, as when a quota holds it.</summary>
+    /// <summary>Whether the workload had fewer pods than desired in the backup, for example because of a quota.</summary>
     public static bool WereShort(ApiObject past) => Made(past) < Wanted(past);
 
     /// <summary>Whether a controller has written the workload's status.</summary>

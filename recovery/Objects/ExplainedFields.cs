@@ -5,8 +5,8 @@ internal static class ExplainedFields
 {
     private static readonly string[] JobLabels = ["controller-uid", "batch.kubernetes.io/controller-uid"];
 
-    /// <summary>Returns the backup's object with the live object's values in all explained fields.</summary>
-    /// <param name="live">Null for the object that a request creates, which lacks the fields that the cluster assigns.</param>
+    /// <summary>Returns the backup's object with the live object's values in all fields that are expected to differ.</summary>
+    /// <param name="live">The live object; null to build a create request, which omits the fields that the cluster assigns.</param>
     public static ApiObject Align(ApiObject past, ApiObject? live)
     {
         var body = past.Copy();
@@ -50,7 +50,7 @@ internal static class ExplainedFields
             "deployments.apps" => Annotations("deployment.kubernetes.io/revision"),
             "daemonsets.apps" => Annotations("deprecated.daemonset.template.generation"),
 
-            // The scheduler chooses a node. Admission computes three fields from the pod's classes, and refuses other values.
+            // The scheduler sets nodeName. Admission derives priority, preemptionPolicy and overhead, and rejects other values for them.
             "pods" => Below(["spec"], "nodeName", "ephemeralContainers", "priority", "preemptionPolicy", "overhead"),
 
             // A controller collects the rules of an aggregated ClusterRole.
@@ -91,7 +91,9 @@ internal static class ExplainedFields
             _ => [],
         };
 
-    /// <summary>The fields that a new object asks for, but an existing one keeps: controllers own them, or they are immutable.</summary>
+    /// <summary>
+    /// The fields that a create takes from the backup, but an overwrite leaves alone: they are immutable or owned by controllers.
+    /// </summary>
     private static IEnumerable<string[]> Kept(ApiObject obj) =>
         Below(["metadata"], "finalizers")
             .Concat(

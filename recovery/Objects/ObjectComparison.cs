@@ -11,17 +11,23 @@ internal static class ObjectComparison
 {
     private const int LongestValue = 80;
 
-    /// <summary>Whether the live object differs in a field that is not explained, or lacks an owner.</summary>
+    /// <summary>Whether the live object lacks an owner, or differs in a field that is not expected to change in a restore.</summary>
     public static bool Differs(ApiObject past, ApiObject live) => LacksOwner(past, live) || Fields(past, live).Any();
 
-    /// <summary>Whether the other state lacks one of the object's owners. A restored owner has a new uid, so names count.</summary>
+    /// <summary>
+    /// Whether the other object lacks one of this object's owners. Owners are matched by name, because a restore changes uids.
+    /// </summary>
     public static bool LacksOwner(ApiObject obj, ApiObject other) => Owners(obj).Except(Owners(other), StringComparer.Ordinal).Any();
 
-    /// <summary>Whether the object is one of those that Kubernetes makes anew, under another name, for a restored owner.</summary>
+    /// <summary>
+    /// Whether Kubernetes recreates the object under another name when its owner is restored, as it does a ReplicaSet's pods.
+    /// </summary>
     public static bool IsRemade(ApiObject obj) =>
         obj.Kind.Id is "pods" or "replicasets.apps" or "controllerrevisions.apps" or "endpointslices.discovery.k8s.io" && obj.Owners.Any();
 
-    /// <summary>Returns the earlier state with the later one's values in the explained fields. Owners count only by name.</summary>
+    /// <summary>
+    /// Returns the backup's object with the live object's values in the fields that are expected to differ. Owners are matched by name.
+    /// </summary>
     public static JsonObject HideExplained(ApiObject past, ApiObject live)
     {
         if (!Differs(past, live) && !LacksOwner(live, past))
@@ -32,10 +38,11 @@ internal static class ObjectComparison
         return aligned;
     }
 
-    /// <summary>Describes each field of a restored object that differs from the backup without an explanation.</summary>
-    /// <param name="stored">The API server's answer to the write, which shows what admission did.</param>
+    /// <summary>Describes each field in which a restored object unexpectedly differs from the backup.</summary>
+    /// <param name="stored">The API server's response to the write, which shows what admission did.</param>
     /// <param name="live">The object as it was read afterwards, which also shows what controllers did.</param>
-    /// <param name="hasStatus">Whether the status was written too. Only the answer is compared, because controllers update it.</param>
+    /// <param name="hasStatus">Whether the status was written too. It is compared only in the response, because controllers update
+    /// it.</param>
     public static IEnumerable<string> Unexplained(ApiObject past, ApiObject stored, ApiObject live, bool hasStatus)
     {
         var status = Walk("status", past.Json["status"], stored.Json["status"])

@@ -25,7 +25,9 @@ internal sealed record ObjectKind(string Group, string Version, string Kind, str
 
     public IReadOnlyList<string> Categories { get; init; } = [];
 
-    /// <summary>The names of all kinds of the same API server, among which a name is resolved; null for the built-in kinds.</summary>
+    /// <summary>
+    /// All kinds of the same API server, against which a name that the user typed is resolved; null to use the built-in kinds.
+    /// </summary>
     public IReadOnlyList<KindNames>? Peers { get; init; }
 
     public KindNames Names => new(Plural, Group, [Kind, .. ShortNames]) { IsBuiltIn = !IsCustom, Categories = Categories };

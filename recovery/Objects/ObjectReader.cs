@@ -13,7 +13,7 @@ namespace Cpctl.Recovery.Objects;
 /// <summary>Reads the objects of every kind from one API server.</summary>
 internal sealed class ObjectReader
 {
-    /// <summary>Keeps a page of the largest objects, of 1.5 MiB each, below 100 MiB.</summary>
+    /// <summary>The objects per list request. Even with objects of the maximum size, 1.5 MiB, a page stays below 100 MiB.</summary>
     private const int PageSize = 50;
 
     private const int ConcurrentLists = 8;
@@ -136,7 +136,10 @@ internal sealed class ObjectReader
         return found.ToLookup(one => one.Key.Type, StringComparer.Ordinal);
     }
 
-    /// <summary>Sets kind and apiVersion, which the items in a list may lack, and gives a definition its own webhook back.</summary>
+    /// <summary>
+    /// Sets kind and apiVersion, which the items in a list may lack. For a CRD, also restores its original conversion webhook, which was
+    /// redirected to the running cluster so that the backup could be read.
+    /// </summary>
     private static ApiObject Complete(ObjectKind kind, JsonObject item)
     {
         if (item["kind"] is null)

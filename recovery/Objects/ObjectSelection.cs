@@ -17,7 +17,8 @@ public sealed record ObjectSelection(
 
     /// <summary>
     /// The namespaces in which to list a kind; a null entry means all. If the user selects namespaces, cluster-scoped kinds are skipped,
-    /// except Namespace and the kinds named. With a label selector, APIServices are skipped: a backup's are read without an API server.
+    /// except Namespace and kinds that the user named. With a label selector, APIServices are skipped: they are read directly from the
+    /// backup's snapshot, where no API server can evaluate the selector.
     /// </summary>
     internal IReadOnlyList<string?> Scopes(ObjectKind kind) =>
         Kinds.Count > 0 && !Kinds.Any(kind.IsCalled) ? []

@@ -11,7 +11,7 @@ namespace Cpctl.Recovery.Planning;
 
 /// <summary>
 /// Finds the newest backup at a location from its listing, without a key. Anybody with write access can forge a listing, so <c>cpctl
-/// recover -f</c> also opens the backup: before ranking it where it can, and always before discarding other data.
+/// recover -f</c> also opens the backup to verify it: if possible before ranking it, and always before discarding other data.
 /// </summary>
 /// <param name="at">The point in time as the user wrote it; null for the newest.</param>
 /// <param name="cluster">The id of the cluster whose backups are wanted; null for the cluster of the newest bundle.</param>
@@ -24,7 +24,9 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
     /// <summary>Whether this machine's environment has an S3 access key.</summary>
     public static bool HasAccessKey => S3Environment.HasAccessKey;
 
-    /// <summary>Whether a search of a directory for the newest backup also lists every bundle, in case that one does not open.</summary>
+    /// <summary>
+    /// Whether the search of a directory also returns all other bundles, as fallbacks in case the newest can't be opened.
+    /// </summary>
     public bool IncludesOlder { get; init; }
 
     /// <summary>Formats a point in time as an absolute value, which means the same later and in another time zone.</summary>
@@ -61,7 +63,8 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
             var own = cluster ?? listed.Find(bundle => bundle.IsVerified)?.Record!.Cluster;
             var past = await BackupCatalog.ReadAsync(store, listed.Where(bundle => bundle.Record?.Cluster == own), cancellationToken);
 
-            // Accept a bundle without a metadata file on disk, where `backup create` writes none. In a bucket, it is an unverified upload.
+            // In a directory, accept a bundle without a metadata file: `backup create` writes none. In a bucket, it is an unverified
+            // upload.
             var loose = at is null or Latest && !BundleStoreOpener.IsBucket(place) ? listed : [];
             return
             [

@@ -84,7 +84,7 @@ internal sealed class BackupCatalog(IReadOnlyList<BaseBackup> baseBackups, IRead
     }
 
     /// <summary>
-    /// Returns, for each restorable range with changes between two points in time, its bundles in the order in which to try them.
+    /// Returns the bundles of each restorable range that has changes between two points in time, in the order in which to try them.
     /// </summary>
     public IEnumerable<IEnumerable<BaseBackup>> BundlesBetween(PointInTime since, PointInTime until)
     {
@@ -103,8 +103,9 @@ internal sealed class BackupCatalog(IReadOnlyList<BaseBackup> baseBackups, IRead
     public BaseBackup Choose(PointInTime pointInTime) => Require(Best(pointInTime) ?? throw BeginsLater(pointInTime), pointInTime);
 
     /// <summary>
-    /// Returns the bundle whose segments get closest to a point in time; null if all bundles are later. Of two etcd clusters, the one that
-    /// wrote last wins, not the higher epoch: a restore that could not read the destination may have reused an epoch and its revisions.
+    /// Returns the bundle whose segments get closest to a point in time; null if all bundles are later. Between two etcd clusters, the one
+    /// that wrote last wins. The epoch (restore counter) is not reliable for this: a restore that could not read the destination may have
+    /// reused an epoch and its revisions.
     /// </summary>
     public BaseBackup? Best(PointInTime pointInTime)
     {
@@ -251,7 +252,9 @@ internal sealed record BaseBackup(BundleMetadata Record, SegmentChains Chains)
     public bool Reaches(PointInTime pointInTime) =>
         pointInTime.Revision == Record.Revision || (End is { } end && (pointInTime.IsReachedBy(end) || pointInTime.Time == end.Until));
 
-    /// <summary>The point in time up to which a search reads this bundle's segments, after it has read a newer bundle.</summary>
+    /// <summary>
+    /// Where a newest-first search stops reading this bundle's segments: at the newer bundle, if that is of the same etcd cluster.
+    /// </summary>
     public PointInTime Until(BaseBackup? newer) => newer?.Etcd == Etcd ? new(null, newer.Record.Revision) : PointInTime.Latest;
 
     /// <summary>The segments that lead from the bundle to a point in time, or as far towards it as they go.</summary>

@@ -9,13 +9,13 @@ namespace Cpctl.Recovery.PointsInTime;
 
 /// <summary>
 /// Where a running cluster's backup is stored. If backups go to a directory on the nodes, a bundle and all its segments are on the node
-/// that wrote them. Two nodes' segments can't be merged: a node that takes over writing dates all earlier changes to its start.
+/// that wrote them. Two nodes' segments can't be merged: a node that takes over gives all earlier changes the time of the takeover.
 /// </summary>
 /// <param name="Location">The argument for a command.</param>
 /// <param name="Nodes">The nodes that have the backup; empty if it is in a bucket, or the cluster does not know.</param>
 public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes)
 {
-    /// <summary>The ranges of changes that other nodes have written. Empty if the user gave a point in time.</summary>
+    /// <summary>The restorable time ranges whose segments are on other nodes. Empty if the user gave a point in time.</summary>
     internal IReadOnlyList<RestorableRangeStatus> Elsewhere { get; private init; } = [];
 
     /// <summary>Asks the cluster where a backup is.</summary>
@@ -126,7 +126,10 @@ public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes
             : new BackupLocation(place, []);
     }
 
-    /// <summary>Returns the restorable range with a point in time, or else a neighbouring one, whose node then reports the gap.</summary>
+    /// <summary>
+    /// Returns the restorable range that contains a point in time. If none does, returns a neighbouring range, so that the command runs on
+    /// that range's node and reports the gap.
+    /// </summary>
     private static RestorableRangeStatus RangeOf(IReadOnlyList<RestorableRangeStatus> spans, PointInTime pointInTime) =>
         pointInTime.Time is { } time
             ? spans.LastOrDefault(span => span.From <= time) ?? spans[0]

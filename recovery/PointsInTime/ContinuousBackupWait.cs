@@ -28,8 +28,8 @@ internal static class ContinuousBackupWait
     }
 
     /// <summary>
-    /// Returns when the backup has the cluster's present revision, or after one interval: changes that are not stored by then are
-    /// heartbeats, for which no segment is written.
+    /// Waits until the continuous backup has the cluster's current revision, for at most one backup interval plus the upload time. Changes
+    /// that are still not stored by then are only status heartbeats, for which no segment is written.
     /// </summary>
     public static async Task RunAsync(BackupOpenDependencies access, string location, CancellationToken cancellationToken)
     {

@@ -8,10 +8,12 @@ using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.PointsInTime;
 
-/// <summary>Finds the namespaces and definitions that are being deleted at a point in time, so that a restore can warn of them.</summary>
+/// <summary>Finds the namespaces and CRDs that are being deleted at a point in time, so that a restore can warn of them.</summary>
 internal static class OngoingDeletions
 {
-    /// <summary>Records, by etcd key, the revision at which a deletion began, unless that was before the bundle.</summary>
+    /// <summary>
+    /// Records, by etcd key, the revision at which a namespace's or CRD's deletion began, unless it began before the bundle.
+    /// </summary>
     public static void Track(Dictionary<string, long> starts, SegmentChange change, DateTimeOffset bundleTime)
     {
         var pair = StoredKeyValue.Parse(change.Pair);
@@ -23,7 +25,7 @@ internal static class OngoingDeletions
             starts.Remove(Encoding.UTF8.GetString(pair.Key));
     }
 
-    /// <summary>Returns a visitor of the bundle's keys that adds a warning for each such deletion.</summary>
+    /// <summary>Returns a visitor of the bundle's etcd keys that adds a warning for each namespace or CRD that is being deleted.</summary>
     public static KeyVisitor Collect(OpenedBundle bundle, List<string> warnings) =>
         (key, value) =>
         {
@@ -31,7 +33,7 @@ internal static class OngoingDeletions
                 warnings.Add(warning);
         };
 
-    /// <returns>The warning for one key of the restored data; null unless it is a namespace or definition that is being deleted.</returns>
+    /// <returns>The warning for one key of the restored data; null unless it is a namespace or CRD that is being deleted.</returns>
     public static string? Warning(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value, IReadOnlyDictionary<string, long> starts)
     {
         if (KindOf(key) is not { } kind || StoredMetadata.Of(value)?.DeletedAt is not { } since)

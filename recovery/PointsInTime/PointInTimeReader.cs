@@ -104,7 +104,7 @@ internal static class PointInTimeReader
         CancellationToken cancellationToken
     )
     {
-        // If another bundle is better once forged files are skipped, switch to it: this one's CAs may be too old to verify later files.
+        // If another bundle is better once forged files are skipped, switch to it: this bundle's CAs may be too old to verify later files.
         var isReached = read.Reaches(pointInTime);
         if (!IsStillBest())
             return false;
@@ -186,7 +186,10 @@ internal static class PointInTimeReader
         );
     }
 
-    /// <summary>Names an etcd cluster that "latest" passed over: its epoch is not lower, but its backups end earlier; or null.</summary>
+    /// <summary>
+    /// Describes an etcd cluster that "latest" did not choose because its backups end earlier, although its epoch (restore counter) is at
+    /// least as high; null if there is none.
+    /// </summary>
     private static string? Superseded(BackupCatalog past, BaseBackup chosen, PointInTime pointInTime) =>
         pointInTime == PointInTime.Latest
         && past

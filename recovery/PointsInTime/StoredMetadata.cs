@@ -5,7 +5,7 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Recovery.PointsInTime;
 
-/// <summary>The metadata that tells of an object's deletion, read from its value in etcd without an API server.</summary>
+/// <summary>The metadata needed to track an object's deletion, read from its value in etcd without an API server.</summary>
 /// <param name="DeletedAt">The deletionTimestamp.</param>
 /// <param name="Owners">The uids of the object's owners.</param>
 internal sealed record StoredMetadata(string Uid, DateTimeOffset? DeletedAt, IReadOnlyList<string> Owners)

@@ -58,7 +58,7 @@ internal sealed record QuorumObservations(
             .ToList();
         var status = Ours.FirstOrDefault(observation => observation.Status!.MemberId == member.Id)?.Status;
 
-        // Find why a member whose port is open can't be queried. If another member answers at its address, this one counts as gone.
+        // Find why a member whose port is open can't be queried. If a different member answers at its address, the member counts as gone.
         var unasked =
             status is null && at.All(observation => observation.Status is null)
                 ? at.OrderBy(observation => member.HasPeerUrl(observation.Url)).FirstOrDefault(observation => observation.Connects)?.Problem

@@ -3,8 +3,8 @@ using Cpctl.Api.Contract;
 
 namespace Cpctl.Recovery.Rehearsal;
 
-/// <summary>How a rehearsal uses a node's memory.</summary>
-/// <param name="BytesPerCopy">The sum of the limits of one copy's pods.</param>
+/// <summary>How much of a node's memory an upgrade rehearsal gives to its two copies of the control plane.</summary>
+/// <param name="BytesPerCopy">The sum of the memory limits of one copy's pods.</param>
 /// <param name="IsConcurrent">Whether both copies run at once, instead of in turn.</param>
 internal sealed record CopyMemory(long BytesPerCopy, bool IsConcurrent)
 {

@@ -2,7 +2,7 @@ using Cpctl.Recovery.Objects;
 
 namespace Cpctl.Recovery.Rehearsal;
 
-/// <summary>What one release did with one copy of the cluster's data.</summary>
+/// <summary>What one Kubernetes release did with its copy of the cluster's data in an upgrade rehearsal.</summary>
 /// <param name="After">The workloads after the controllers have run.</param>
 internal sealed record CopyObservation(CopyContents Before, WorkloadSnapshot After)
 {
@@ -24,7 +24,9 @@ internal sealed record CopyContents
     /// <summary>The number of objects, by kind.</summary>
     public Dictionary<string, int> Counts { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The objects that clients outside Kubernetes have written, by the kind and the API version that they used.</summary>
+    /// <summary>
+    /// The objects written by clients other than Kubernetes' own components, by kind and by the API version that the client used.
+    /// </summary>
     public Dictionary<(string Kind, string ApiVersion), List<ObjectName>> Written { get; } = [];
 
     /// <summary>The kinds that could not be listed, each with the reason.</summary>
@@ -32,7 +34,9 @@ internal sealed record CopyContents
 
     public Dictionary<ObjectName, ApiObject> Samples { get; } = [];
 
-    /// <summary>Why a dry run found a sample invalid, or null if it is valid. A dry run that failed otherwise has no entry.</summary>
+    /// <summary>
+    /// The result of each dry-run write of a sample object: the validation error, or null if it is valid. Other failures are omitted.
+    /// </summary>
     public Dictionary<(ObjectName Name, string Verb), string?> DryRuns { get; } = [];
 
     public WorkloadSnapshot Workloads { get; init; } = new();

@@ -9,10 +9,14 @@ using static Cpctl.Recovery.Rehearsal.WorkloadSnapshot;
 
 namespace Cpctl.Recovery.Rehearsal;
 
-/// <summary>Observes a copy of the cluster before and after its controllers run. It writes, so it must never get a live cluster.</summary>
+/// <summary>
+/// Observes a copy of the cluster before and after its controllers run. It writes objects, so never use it on a live cluster.
+/// </summary>
 internal static class CopyObserver
 {
-    /// <summary>The name of the workloads without pods whose status shows that the controllers work, and their field manager.</summary>
+    /// <summary>
+    /// The name and field manager of the canaries: test workloads without pods, whose status shows that the controllers work.
+    /// </summary>
     public const string Canary = "cpctl-rehearsal-canary";
 
     private const int SamplesOfBuiltInKind = 30;
@@ -20,7 +24,9 @@ internal static class CopyObserver
 
     private static readonly TimeSpan SettleLimit = TimeSpan.FromMinutes(2);
 
-    /// <summary>The prefixes of Kubernetes' own field managers, which move to a newer API version with their release.</summary>
+    /// <summary>
+    /// The prefixes of Kubernetes' own field managers. They are ignored, because an upgrade moves them to newer API versions.
+    /// </summary>
     private static readonly string[] OwnManagers = ["kube-apiserver", "kube-controller", "kube-scheduler", "kubelet", "api-priority-and"];
 
     /// <summary>Refusals that depend on how far the API server has filled its caches, and say nothing about the object.</summary>
@@ -60,7 +66,7 @@ internal static class CopyObserver
                 continue;
             contents.Samples[name] = sample;
 
-            // An update tolerates many invalid values that are stored already, whereas a create does not.
+            // Dry-run a create as well as an update, because an update tolerates many invalid values that are already stored.
             var fresh = sample.Copy();
             fresh.Metadata.Remove("resourceVersion");
             await DryRunAsync(name, "update", HttpMethod.Put, sample.Path, sample.Json);
@@ -95,7 +101,7 @@ internal static class CopyObserver
             }
             catch (KubernetesApiException e)
             {
-                // The API server validates an object before it finds that the name is taken.
+                // AlreadyExists means that the object is valid, because the API server validates it before it checks the name.
                 var isInvalid = e.Status is HttpStatusCode.UnprocessableEntity or HttpStatusCode.BadRequest;
                 if (e.IsAlreadyExists || (isInvalid && !ChanceRefusals.Any(text => e.Message.Contains(text, StringComparison.Ordinal))))
                     contents.DryRuns[(name, verb)] = isInvalid ? e.ServerMessage : null;
@@ -104,8 +110,8 @@ internal static class CopyObserver
     }
 
     /// <summary>
-    /// Waits until the controllers have settled. Each round edits the canaries, which then queue behind all earlier work. The copy has
-    /// settled when the controllers have seen the edit, and have deleted and rolled out nothing more than in the round before.
+    /// Waits until the controllers have settled. Each round edits the canary workloads, which the controllers queue behind all earlier
+    /// work. They have settled once they have observed the edit, and have deleted and rolled out nothing more since the previous round.
     /// </summary>
     public static async Task<CopyObservation> AfterAsync(
         KubernetesClient client,
@@ -148,7 +154,8 @@ internal static class CopyObserver
         }
     }
 
-    /// <returns>Null if the kind's controller has seen this round's canary, else what is missing.</returns>
+    /// <returns>Null if the kind's controller has observed this round's edit of the canary workload; otherwise the reason to
+    /// wait.</returns>
     private static async Task<string?> ApplyCanaryAsync(KubernetesClient client, ObjectKind kind, int round, CancellationToken token)
     {
         var replicas = kind.Id == DaemonSets ? "" : "\"replicas\": 0,";
@@ -184,8 +191,8 @@ internal static class CopyObserver
             .Distinct(StringComparer.Ordinal);
 
     /// <summary>
-    /// Hashes the names of the fields that clients have set. The managedFields are stored, so both releases choose the same samples. Keys
-    /// of list items, labels and data are left out, because they would make every object a shape of its own.
+    /// Hashes the names of the fields that clients have set, to pick samples that differ in structure. It reads managedFields, which are
+    /// stored, so both releases pick the same samples. Keys of list items, labels and data are ignored: they would make every hash unique.
     /// </summary>
     private static int Shape(ApiObject obj)
     {

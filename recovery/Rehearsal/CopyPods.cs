@@ -9,7 +9,7 @@ using Cpctl.StaticPods.Rendering.Components;
 namespace Cpctl.Recovery.Rehearsal;
 
 /// <summary>
-/// Derives the static pods of one copy from its real settings. Pure. Every flag that is not set here reaches the program as it is.
+/// Derives the static pods of a rehearsal's control-plane copy from the real settings. Flags not set here stay unchanged. Pure.
 /// </summary>
 /// <param name="Token">Makes the names of the copy's pods and directory unique.</param>
 /// <param name="Marker">See <see cref="DrillFirewall.Marker"/>.</param>
@@ -24,7 +24,10 @@ internal sealed record CopyPods(CopySettings Settings, string Token, DrillFiles 
 
     private const int DeadlineSeconds = 1800;
 
-    /// <summary>The flags that lead out of the copy: an egress selector may use a Unix socket, which no packet filter sees.</summary>
+    /// <summary>
+    /// The flags that are dropped because they would let the copy reach outside servers. An egress selector may even use a Unix socket,
+    /// which no packet filter sees.
+    /// </summary>
     public static IReadOnlyList<string> DroppedFlags { get; } = ["egress-selector-config-file", "etcd-servers-overrides"];
 
     /// <summary>The directory with the copy's data and rendered files.</summary>
@@ -86,7 +89,7 @@ internal sealed record CopyPods(CopySettings Settings, string Token, DrillFiles 
             Labels = new Dictionary<string, string>(StringComparer.Ordinal) { [DrillPod.Label] = Files.Container(component) },
             Image = source.Image,
             Command = Command(component),
-            // Official images need the first capability to run at all. The second reads the files of the component's real user.
+            // Official images need NET_BIND_SERVICE to run at all. DAC_OVERRIDE gives access to files that the component's real user owns.
             Capabilities = ["NET_BIND_SERVICE", "DAC_OVERRIDE"],
             Directories = [.. Mounts(component).Select(mount => (mount.HostPath, mount.MountPath))],
             DeadlineSeconds = DeadlineSeconds,
@@ -196,8 +199,8 @@ internal sealed record CopyPods(CopySettings Settings, string Token, DrillFiles 
         Settings.Pods[ComponentNames.ApiServer].Flag(flag) is null ? [] : [$"{flag}={value}"];
 
     /// <summary>
-    /// Turns off the controllers that act on the missing kubelets or on the clock. They come first, because the first match counts.
-    /// Kubernetes 1.28 renamed the controllers, and 1.29 split taint eviction off.
+    /// Builds --controllers, disabling those that react to missing kubelets or to the time. The disabled names come first, because the
+    /// first match wins. Kubernetes 1.28 renamed the controllers, and 1.29 made taint eviction a separate controller.
     /// </summary>
     private string Controllers() =>
         string.Join(

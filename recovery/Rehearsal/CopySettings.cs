@@ -11,20 +11,25 @@ using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Recovery.Rehearsal;
 
-/// <summary>The real settings of one copy, before <see cref="CopyPods"/> isolates them.</summary>
+/// <summary>
+/// The real settings of one control-plane copy in an upgrade rehearsal, before <see cref="CopyPods"/> isolates the copy. The control copy
+/// runs the current release, and the candidate copy the new release.
+/// </summary>
 /// <param name="Version">The release of the binaries, such as v1.34.3.</param>
 /// <param name="Pods">The static pods, by component.</param>
-/// <param name="Files">The configuration files that cpctl has rendered for the pods; none in a cluster of kubeadm.</param>
+/// <param name="Files">The configuration files that cpctl has rendered for the pods; none in a kubeadm cluster.</param>
 internal sealed record CopySettings(string Version, IReadOnlyDictionary<string, ComponentPod> Pods, IReadOnlyList<RevisionFile> Files)
 {
-    /// <summary>Takes the control's settings from the node's manifests, and gives the candidate the same with other images.</summary>
+    /// <summary>
+    /// Reads the current release's settings from kubeadm's manifests. The new release gets the same settings with other images.
+    /// </summary>
     public static (CopySettings Control, CopySettings Candidate) OfKubeadm(KubeadmNode node, string version)
     {
         var control = Of(null, component => StaticPodManifestFile.PodOf(node.Manifests, component), []);
         return (control, (control with { Version = version }).After(control));
     }
 
-    /// <summary>Takes the control's settings from the node's applied revision, and renders the candidate's.</summary>
+    /// <summary>Reads the current release's settings from the node's applied revision, and renders those of the new release.</summary>
     public static (CopySettings Control, CopySettings Candidate) OfCpctl(RehearsalRequest request, NodeIdentity node, string version)
     {
         var paths = request.Services.Paths;
@@ -43,7 +48,7 @@ internal sealed record CopySettings(string Version, IReadOnlyDictionary<string, 
         };
         var control = Of(null, applied.Content, node);
 
-        // Render the candidate without emulation: the rehearsal is of the upgrade's end, not of its trial.
+        // Render the new release without version emulation, to rehearse the finished upgrade rather than its reversible trial period.
         var content = RevisionRenderer.Render(spec.WithTrialVersion(null) with { Version = version }, inputs);
         return (control, Of(version, content, node).After(control));
     }
@@ -63,8 +68,8 @@ internal sealed record CopySettings(string Version, IReadOnlyDictionary<string, 
     }
 
     /// <summary>
-    /// Completes a candidate. It keeps the control's etcd, encryption keys and KMS sockets, which belong to the data. An image that is
-    /// still the control's, because it is pinned or kubeadm's, gets the candidate's tag.
+    /// Completes the new release's settings with the current etcd, encryption keys and KMS sockets, which belong to the data. An image that
+    /// is still unchanged, because it is pinned or comes from kubeadm, gets the new release's tag.
     /// </summary>
     internal CopySettings After(CopySettings control) =>
         this with

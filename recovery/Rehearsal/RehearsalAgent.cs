@@ -7,8 +7,8 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Recovery.Rehearsal;
 
 /// <summary>
-/// Rehearses the upgrade that the operator holds. Every control-plane agent runs this controller, and the first that claims the status by
-/// compare-and-swap does the work. etcd's leader and a node that has failed wait longer, so that the others go first.
+/// Rehearses the upgrade that the operator is holding back. Every control-plane agent runs this controller, and the first to claim the
+/// status by compare-and-swap does the work. etcd's leader and nodes whose rehearsal has failed wait longer, so that others go first.
 /// </summary>
 /// <param name="rehearse">Rehearses a spec on this node, and returns the findings.</param>
 public sealed class RehearsalAgent(
@@ -17,18 +17,20 @@ public sealed class RehearsalAgent(
     TimeProvider time
 ) : IController
 {
-    /// <summary>The failures on one node after which an automatic update goes on, so that a small node still gets its fixes.</summary>
+    /// <summary>
+    /// After this many failed rehearsals on one node, an automatic update proceeds without one, so that small nodes get fixes too.
+    /// </summary>
     private const int MostFailures = 5;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
-    /// <summary>The time limit of a rehearsal, after which another node takes over from one that has died.</summary>
+    /// <summary>The time limit of a rehearsal. After it, the rehearsing node counts as dead and another node takes over.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
 
     /// <summary>The head start that etcd's leader gives the other nodes, and the first pause after a failure.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(30);
 
-    /// <summary>The settings whose rehearsal last failed on this node, and how often.</summary>
+    /// <summary>The hash of the spec whose rehearsal last failed on this node, and the number of its failures.</summary>
     private (string? Hash, int Count) _failures;
 
     private long? _dueSince;
@@ -48,7 +50,7 @@ public sealed class RehearsalAgent(
         var (controlPlane, node, now) = (EffectiveSpec.Of(stored), context.Node.Name, time.GetUtcNow());
         var seen = stored.Metadata.ResourceVersion;
 
-        // A rehearsal never outlasts its round, so one that is still recorded as running on this node was interrupted.
+        // A rehearsal runs within one call of this method, so one that the status still shows as running here was interrupted.
         if (status.Upgrade?.Rehearsal is { Phase: RehearsalPhases.Running } lost && lost.Node == node)
         {
             await ReportAsync(RehearsalRecorder.Failed(lost, "the agent was interrupted", now), seen, cancellationToken);
@@ -79,14 +81,16 @@ public sealed class RehearsalAgent(
         await ReportAsync(result, seen: null, cancellationToken);
     }
 
-    /// <summary>Returns the spec that is held, has no result, and is not being rehearsed by a node; null for none.</summary>
+    /// <summary>
+    /// Returns the spec whose upgrade waits for a rehearsal; null if there is none, it has a result, or a node is rehearsing it.
+    /// </summary>
     private static ControlPlaneSpec? Due(ControlPlane controlPlane, DateTimeOffset now)
     {
         var isTaken = controlPlane.Status?.Upgrade?.Rehearsal is { Phase: RehearsalPhases.Running } other && now - other.StartedAt < Limit;
         if (isTaken || RehearsalHold.HeldVersion(controlPlane) is not { } version)
             return null;
 
-        // After an edit, the operator's report is still about the previous spec for a moment.
+        // Wait until the operator has seen the latest spec: just after an edit, its status still describes the previous spec.
         var candidate = RehearsalHold.Candidate(controlPlane, version);
         return
             RolloutReportBuilder.PendingGeneration(controlPlane) is not null

@@ -27,7 +27,7 @@ internal static class RehearsalComparison
         "a new version of etcd",
     ];
 
-    /// <exception cref="CpctlException">Exit code 1: the control did not start, so there is nothing to compare with.</exception>
+    /// <exception cref="CpctlException">Exit code 1: the current release's copy did not start, so there is no baseline.</exception>
     public static RehearsalReport Of(string from, string version, CopyObservation control, CopyObservation candidate)
     {
         if (control.Failure is { } own)
@@ -110,7 +110,7 @@ internal static class RehearsalComparison
 
     private static IEnumerable<RehearsalFinding> RemovedApis(CopyContents old, CopyContents next) =>
         from api in old.Apis.ExceptBy(next.Apis.Select(one => (one.Id, one.Version)), one => (one.Id, one.Version))
-        // A kind that has moved to another group keeps its objects.
+        // Count no objects as lost if the kind has only moved to another API group.
         let lost = next.Apis.Any(one => one.Plural == api.Plural) ? 0 : old.Counts.GetValueOrDefault(api.Id)
         let written = old.Written.GetValueOrDefault((api.Id, api.ApiVersion)) ?? []
         let message = lost > 0 ? $"the kind is no longer served, and its stored objects ({lost}) would be out of reach"
@@ -134,7 +134,9 @@ internal static class RehearsalComparison
             select Finding("NodeLabel", harmful: true, $"{owner.Key}", message);
     }
 
-    /// <summary>Compares only unchanged samples: an API server rewrites its own roles and flow schemas when it starts.</summary>
+    /// <summary>
+    /// Finds changed defaults. Skips samples that were rewritten, as an API server does to its own roles and flow schemas at start.
+    /// </summary>
     private static IEnumerable<RehearsalFinding> Defaults(CopyContents old, CopyContents next) =>
         from sample in old.Samples.Values
         let other = next.Samples.GetValueOrDefault(sample.Name) ?? sample

@@ -32,7 +32,7 @@ internal sealed class RehearsalCopy(CopyPods copy, DrillPods pods, NodePaths pat
         || WellKnownEtcdKeys.IsBelow(key, $"{prefix}/validatingwebhookconfigurations/")
         || WellKnownEtcdKeys.IsBelow(key, $"{prefix}/apiregistration.k8s.io/apiservices/");
 
-    /// <returns>As soon as a component exits, the observation that says so.</returns>
+    /// <returns>What the copy did. If a component exits, the method returns at once with that failure.</returns>
     /// <exception cref="CpctlException">Exit code 1: etcd or the isolation has failed, memory ran out, or a wait timed out.</exception>
     public async Task<CopyObservation> RunAsync(string snapshot, CancellationToken cancellationToken)
     {
@@ -88,7 +88,7 @@ internal sealed class RehearsalCopy(CopyPods copy, DrillPods pods, NodePaths pat
         );
         Start(ComponentNames.Etcd);
 
-        // Skip the scheduler before 1.23, which always opens the port that the cluster's scheduler has.
+        // Skip the scheduler before Kubernetes 1.23: it always opens the port that the cluster's own scheduler already uses.
         if (copy.Minor < 23)
             _hasSchedulerPassed = true;
         else
@@ -150,7 +150,7 @@ internal sealed class RehearsalCopy(CopyPods copy, DrillPods pods, NodePaths pat
         }
     }
 
-    /// <returns>Null while no component has failed.</returns>
+    /// <returns>An observation that names the component that has failed; null while none has.</returns>
     private async Task<CopyObservation?> ExitAsync(CancellationToken cancellationToken)
     {
         foreach (var exit in await pods.ExitedAsync(copy.Token, cancellationToken))
@@ -165,7 +165,7 @@ internal sealed class RehearsalCopy(CopyPods copy, DrillPods pods, NodePaths pat
             var cause = ExitCauseFinder.Of(exit.Reason, exit.Message, ContainerLog.ReadLastLines(paths.At(exit.LogPath), LogLines))
                 ?? $"it exited with code {exit.ExitCode}";
 
-            // A program that was killed (exit code 137) or stopped (0), as for lack of memory, says nothing about the release.
+            // Do not blame the release if a component was killed (exit code 137) or stopped (0), for example for lack of memory.
             return component != ComponentNames.Etcd && exit.ExitCode is not (0 or 137)
                 ? CopyObservation.NotStarted(component, cause)
                 : throw new CpctlException(

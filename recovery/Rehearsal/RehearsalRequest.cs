@@ -5,13 +5,13 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Recovery.Rehearsal;
 
 /// <summary>The input of <see cref="UpgradeRehearsal"/>.</summary>
-/// <param name="Services">The control-plane node on which the copies run, as root. The control has the settings that it runs with.</param>
-/// <param name="Version">The candidate's Kubernetes release, such as v1.34.3.</param>
+/// <param name="Services">The control-plane node on which the copies run, as root. Its current settings are the baseline.</param>
+/// <param name="Version">The Kubernetes release to rehearse, such as v1.34.3.</param>
 public sealed record RehearsalRequest(NodeServices Services, string Version)
 {
-    /// <summary>The candidate's settings, with defaults applied; null for the cluster's. A cluster of kubeadm ignores them.</summary>
+    /// <summary>The spec to rehearse, with defaults applied; null to use the cluster's spec. Ignored in a kubeadm cluster.</summary>
     public ControlPlaneSpec? Spec { get; init; }
 
-    /// <summary>The candidate's files from Secrets and ConfigMaps; null for those that the node has.</summary>
+    /// <summary>The new release's component files from Secrets and ConfigMaps; null to use those that the node already has.</summary>
     public IReadOnlyList<RevisionFile>? SourcedFiles { get; init; }
 }

@@ -129,7 +129,9 @@ public static class UpgradeRehearsal
         }
     }
 
-    /// <summary>Issues the copies' certificates from new CAs, so that they are of no use in the cluster, nor the cluster's here.</summary>
+    /// <summary>
+    /// Issues the copies' certificates from new CAs, so that neither the copies nor the cluster accept the other's certificates.
+    /// </summary>
     private static void IssueCertificates(DrillFiles files, TimeProvider time)
     {
         var settings = new PkiSettings { Endpoint = $"127.0.0.1:{ComponentPorts.FirstOfDrills}" };

@@ -3,7 +3,7 @@ using Cpctl.Recovery.Objects;
 
 namespace Cpctl.Recovery.Rehearsal;
 
-/// <summary>The little that a rehearsal keeps of a copy's pods, workloads and nodes at one moment.</summary>
+/// <summary>A summary of the pods, workloads and nodes in a rehearsal's copy of the cluster at one moment.</summary>
 internal sealed class WorkloadSnapshot
 {
     public const string Deployments = "deployments.apps";
@@ -16,7 +16,7 @@ internal sealed class WorkloadSnapshot
 
     public Dictionary<ObjectName, WorkloadSummary> Workloads { get; } = [];
 
-    /// <summary>The keys that the scheduling rules of workloads and of their pods name, as "label KEY" or "taint KEY".</summary>
+    /// <summary>The label and taint keys in the scheduling rules of each workload and its pods, as "label KEY" or "taint KEY".</summary>
     public Dictionary<ObjectName, HashSet<string>> NamedKeys { get; } = [];
 
     /// <summary>The keys of all nodes' labels, as "label KEY".</summary>
@@ -59,8 +59,8 @@ internal sealed class WorkloadSnapshot
     }
 
     /// <summary>
-    /// The workloads that have begun to roll out since this snapshot. A new ControllerRevision alone is no sign of that: a DaemonSet keeps
-    /// pods of an older revision if they have its template's generation.
+    /// The workloads that have begun to roll out since this snapshot. A new ControllerRevision alone does not prove a rollout: a DaemonSet
+    /// keeps pods of an older revision if their template generation matches its own.
     /// </summary>
     public IEnumerable<ObjectName> RolledOut(WorkloadSnapshot later) =>
         from one in Workloads
@@ -68,11 +68,13 @@ internal sealed class WorkloadSnapshot
         where now.Revision != one.Value.Revision || now.Outdated > one.Value.Outdated
         select one.Key;
 
-    /// <summary>The pods that were deleted since this snapshot, apart from those whose deletion was only a matter of time.</summary>
+    /// <summary>
+    /// The pods deleted since this snapshot, except those already due for deletion because of a rollout, their node or namespace.
+    /// </summary>
     public IEnumerable<PodSummary> Deleted(WorkloadSnapshot later) =>
         from pod in Pods
         group pod by pod.Value.Owner into siblings
-        // The pods of one owner have several revisions if a rollout was under way already.
+        // Skip an owner whose pods have several revisions, because its rollout was already under way.
         where siblings.DistinctBy(pod => pod.Value.Revision).Take(2).Count() == 1
         from sibling in siblings
         where !later.Pods.ContainsKey(sibling.Key) && Lasting.Contains(new(ObjectKind.Namespaces, null, sibling.Value.Name.Namespace!))

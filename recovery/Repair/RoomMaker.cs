@@ -10,15 +10,15 @@ using static System.FormattableString;
 namespace Cpctl.Recovery.Repair;
 
 /// <summary>
-/// <c>cpctl etcd make-room</c>: stores the request and follows it. The agents restart the members and the operator also disarms the alarm,
-/// so the work goes on if this command ends early.
+/// <c>cpctl etcd make-room</c>: stores a request to raise etcd's quota temporarily, and follows its progress. The agents restart the
+/// members and the operator also disarms the NOSPACE alarm, so the work goes on if this command ends early.
 /// </summary>
 /// <param name="report">Prints one line of progress.</param>
 public sealed class RoomMaker(NodeServices services, Func<string, Task> report)
 {
     private static readonly TimeSpan LimitForEachMember = TimeSpan.FromMinutes(5);
 
-    /// <param name="keep">How long the room stays at least.</param>
+    /// <param name="keep">The minimum time for which the quota stays raised.</param>
     public async Task RunAsync(TimeSpan keep, bool dryRun, CancellationToken cancellationToken)
     {
         if (KubeadmNode.TryRead(services.Paths, services.Host) is not null)
@@ -63,7 +63,7 @@ public sealed class RoomMaker(NodeServices services, Func<string, Task> report)
 
     private void Check(EtcdRoom room, long quota)
     {
-        // The agents know spec.rollout.allowOutage, which decides for two voters.
+        // Assume that an outage is allowed. With two voters that depends on spec.rollout.allowOutage, which the agents check.
         foreach (var voter in room.View.Voters)
         {
             if (QuorumRules.MayRestartForQuota(room.View, voter.Id, allowOutage: true) is { IsAllowed: false, Reason: var obstacle })
@@ -76,7 +76,7 @@ public sealed class RoomMaker(NodeServices services, Func<string, Task> report)
             throw Refused(Invariant($"the disk of {directory} lacks {(missing >> 20) + 1} MiB"), "Free that space, and try again.");
     }
 
-    /// <returns>False if the operator has ended the request before every member took the room.</returns>
+    /// <returns>False if the operator withdrew the request before every member had the larger quota.</returns>
     private async Task<bool> FollowAsync(NodeEtcdAccess etcd, long quota, TimeSpan limit, CancellationToken cancellationToken)
     {
         var started = services.Time.GetTimestamp();
@@ -105,7 +105,7 @@ public sealed class RoomMaker(NodeServices services, Func<string, Task> report)
             }
             catch (Exception e) when (e is CpctlException or EtcdException)
             {
-                // A single member does not answer while it restarts.
+                // Ignore the error and poll again: a single-member etcd does not answer while it restarts.
             }
 
             await Task.Delay(TimeSpan.FromSeconds(1), services.Time, cancellationToken);

@@ -9,7 +9,7 @@ namespace Cpctl.Recovery.Restore;
 
 /// <summary>
 /// Detects that the etcd of the backed-up cluster still responds. A restore would then create a second cluster with the same keys, and
-/// clients could reach either. The check also refuses a rehearsal on a machine that can reach the production cluster.
+/// clients could reach either. The check also refuses a practice restore on a machine that can reach the production cluster.
 /// </summary>
 internal static class OldClusterProbe
 {

@@ -39,7 +39,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
 
     public IReadOnlyList<RevisionFile> SourcedFiles { get; private init; } = [];
 
-    /// <summary>A warning for each namespace and definition that is being deleted at the restored moment.</summary>
+    /// <summary>A warning for each namespace and CRD that is being deleted at the restored point in time.</summary>
     public IReadOnlyList<string> Warnings { get; private init; } = [];
 
     public void Build(RestoredSpec spec, string directory, RestoredMember member, CancellationToken cancellationToken)

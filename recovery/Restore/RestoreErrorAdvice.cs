@@ -14,7 +14,7 @@ internal static class RestoreErrorAdvice
     public static bool NamesSpec(CpctlException error) =>
         Mentions(error.Remedy) || (error.Code != ExitCode.BadInput && Mentions(error.Why));
 
-    /// <param name="error">An error from a step shared with bootstrap.</param>
+    /// <param name="error">An error from a step shared with bootstrap. The result adds advice on using --patch.</param>
     /// <param name="isBegun">Whether the restore has already begun, so that its settings can't change any more.</param>
     public static CpctlException WithPatch(CpctlException error, bool isBegun) =>
         new(

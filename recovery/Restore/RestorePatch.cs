@@ -26,7 +26,7 @@ public static class RestorePatch
         if (result.Value is not { } patched)
             throw Bad(result.Problems);
 
-        // Apply the versions from automatic updates only now, because their images depend on spec.imageRepository, which may be patched.
+        // Apply the versions from automatic updates after the patch: their images depend on spec.imageRepository, which it may change.
         var spec = EffectiveSpec.Proven(facts.ControlPlane with { Spec = patched.Spec }).Spec;
         List<ConfigProblem> problems = [.. Unchangeable(patch, before, spec)];
 

@@ -11,7 +11,10 @@ using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>The highest epoch and etcd revision that a cluster is known to have had. A restore or recovery must start above both.</summary>
+/// <summary>
+/// The highest epoch and etcd revision that a cluster is known to have had. The epoch is a counter that every restore or recovery raises. A
+/// restore or recovery must start above both values.
+/// </summary>
 internal sealed record RevisionFloor(long Epoch, long Revision)
 {
     public static RevisionFloor None { get; } = new(0, 0);
@@ -58,7 +61,7 @@ internal sealed class RevisionFloorReader(IReadOnlyList<SignerSet> signers, IByt
         );
         reader._floor = new(facts.Epoch, bundle.Revision);
 
-        // Skip the directory of a local bundle without a metadata file: that directory need not be a backup destination.
+        // Don't search the directory of a local bundle that has no metadata file, because it may not be a backup destination.
         var isBundle = BackupRepository.IsBundle(location);
         if (!isBundle || BundleStoreOpener.IsBucket(location) || File.Exists(location + BundleMetadata.Suffix))
         {

@@ -15,7 +15,7 @@ internal static class RetentionPlan
     /// <summary>The clock skew allowed between nodes.</summary>
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
-    /// <summary>How long the last backup of the previous minor version stays, as the way back from an upgrade.</summary>
+    /// <summary>How long the last backup of the previous Kubernetes minor version is kept, so that an upgrade can be reverted.</summary>
     private static readonly TimeSpan WayBack = TimeSpan.FromDays(14);
 
     /// <summary>

@@ -5,7 +5,8 @@ using Cpctl.Recovery.Segments;
 namespace Cpctl.Recovery.Retention;
 
 /// <summary>Decides which bundles and segments of one etcd cluster are needed to restore any point in the retention window. Pure.</summary>
-/// <param name="start">The window's start. Null means no window: a segment is then kept as long as a bundle before it is.</param>
+/// <param name="start">The window's start. If null, there is no window, and a segment is kept as long as any earlier bundle is
+/// kept.</param>
 /// <param name="isTrusted">Whether a bundle is known to be the cluster's. An untrusted bundle never causes another file to expire.</param>
 internal sealed class RetentionWindowPlan(BackupCatalog past, DateTimeOffset? start, Func<BundleMetadata, bool> isTrusted)
 {
@@ -25,7 +26,7 @@ internal sealed class RetentionWindowPlan(BackupCatalog past, DateTimeOffset? st
         where !isTrusted(baseBackup.Record) || baseBackup == within.Find(one => isTrusted(one.Record))
         select baseBackup;
 
-    /// <summary>Selects the segments to delete, by etcd revision only. Forged file names could fake the links between them.</summary>
+    /// <summary>Selects the segments to delete, by etcd revision only, because forged file names could fake their predecessors.</summary>
     /// <param name="removed">The file names of the bundles that are deleted.</param>
     public IEnumerable<StoredSegment> Expired(IReadOnlySet<string> removed)
     {

@@ -125,7 +125,7 @@ public sealed class BackupController : ControlPlaneController
         if (status?.Writer is null)
             return next;
 
-        // Create the backup that the continuous backup's writer requested, if any. Requeue, because a silent writer causes no event.
+        // Create the backup that the continuous backup's writer requested, if any. Requeue, because no event signals a dead writer.
         await _scheduler.CreateRequestedAsync(controlPlane, history, now, cancellationToken);
         return next.RequeueAfter < WriterPollInterval ? next : ReconcileResult.After(WriterPollInterval);
     }

@@ -11,9 +11,9 @@ namespace Cpctl.Recovery.Schedule;
 internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger logger)
 {
     /// <param name="schedule">The backup schedule; null if there is none.</param>
-    /// <param name="drills">The drill schedule; null if there is none.</param>
-    /// <param name="history">The history from the operator's cache.</param>
-    /// <param name="now">The operator's clock.</param>
+    /// <param name="drills">The schedule of test restores; null if there is none.</param>
+    /// <param name="history">The EtcdBackups from the operator's cache.</param>
+    /// <param name="now">The current time by the operator's clock.</param>
     /// <returns>When to reconcile again; null if the schedules have ended.</returns>
     public async Task<ReconcileResult?> CreateDueAsync(
         CronSchedule? schedule,

@@ -44,7 +44,7 @@ internal static class ContinuousBackupPlan
         if (reporting.Exists(node => node.Metadata.Name == present?.Node))
             return present;
 
-        // Choose another writer, but keep Since. Otherwise repeated moves would keep postponing the report that the backup is stale.
+        // Choose another writer, but keep the Since timestamp, or repeated changes of writer would keep postponing the staleness report.
         return BackupNodeChooser.Choose(reporting, controlPlane.Status?.Etcd, history, now) is { } chosen
             ? new BackupSegmentWriterStatus { Node = chosen, Since = present?.Since ?? Rfc3339.WholeSecond(now) }
             : present;

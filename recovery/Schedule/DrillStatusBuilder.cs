@@ -5,7 +5,7 @@ namespace Cpctl.Recovery.Schedule;
 /// <summary>Computes ControlPlane.status.backup.drill, the state of test restores, from the EtcdBackups.</summary>
 internal static class DrillStatusBuilder
 {
-    /// <returns>Null when no drill is scheduled and none was made.</returns>
+    /// <returns>Null if no test restore is scheduled and none has run.</returns>
     public static RestoreDrillStatus? Of(RestoreDrillStatus? before, CronSchedule? schedule, DrillHistory history, DateTimeOffset now)
     {
         var (last, failed) = (history.LastPassed, history.Failed);

@@ -89,7 +89,10 @@ public sealed class UpgradeBackupCoordinator(
         }
     }
 
-    /// <summary>The start of a trial and its commit are both upgrades, so each waits for a backup.</summary>
+    /// <summary>
+    /// Lists a revision's versions. It includes the emulated and the binary Kubernetes version, so that both starting and committing an
+    /// upgrade trial count as upgrades and wait for a backup.
+    /// </summary>
     private static string ReleaseOf(Revision revision)
     {
         var settings = NodeSettings.Of(revision);

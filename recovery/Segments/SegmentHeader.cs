@@ -5,7 +5,8 @@ using Cpctl.Recovery.Bundles;
 namespace Cpctl.Recovery.Segments;
 
 /// <summary>
-/// The first line of a segment: signed by the cluster CA, and not encrypted, so that the next writer can continue from it.
+/// The first line of a segment. It is signed by the cluster CA, but not encrypted, so that another node can read it and continue the
+/// backup.
 /// </summary>
 internal sealed record SegmentHeader
 {
@@ -69,7 +70,7 @@ internal sealed record EtcdLineage(Guid Cluster, string EtcdClusterId, long Epoc
             ? history
             : null;
 
-    /// <returns>Null for a bundle of an earlier release, which no segments follow.</returns>
+    /// <returns>Null for a bundle from an earlier cpctl release, which has no continuous backup segments.</returns>
     public static EtcdLineage? Of(BundleMetadata record) =>
         record is { EtcdClusterId: { } id, Epoch: { } epoch } && id.All(char.IsAsciiHexDigit) ? new(record.Cluster, id, epoch) : null;
 }

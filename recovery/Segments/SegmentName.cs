@@ -32,7 +32,7 @@ internal sealed partial record SegmentName(long After, long Last, DateTimeOffset
 
     public static string Short(string? sha256) => sha256?[..Math.Min(sha256.Length, NoHash.Length)] ?? NoHash;
 
-    /// <summary>Whether this segment continues the chain of the other.</summary>
+    /// <summary>Whether this segment is the direct successor of the other, by etcd revision and header hash.</summary>
     public bool Follows(SegmentName other) => After == other.Last && Previous == other.Hash;
 
     public override string ToString() =>

@@ -14,9 +14,9 @@ internal static class BackupStatusPatch
     public static JsonObject Phase(string phase) => new() { ["phase"] = phase };
 
     /// <summary>
-    /// The status patch for a stored and verified backup. The start time stays as the operator wrote it: the node's clock may differ.
+    /// The status patch for a stored and verified backup. It keeps the operator's start time, because the node's clock may differ.
     /// </summary>
-    /// <param name="isDrilled">Whether a drill follows.</param>
+    /// <param name="isDrilled">Whether a test restore follows.</param>
     public static JsonObject Verified(BundleMetadata record, string location, bool isDrilled) =>
         new()
         {
@@ -72,10 +72,10 @@ internal static class BackupStatusPatch
     public static JsonObject Drilled(string? node, bool passed, string message, DateTimeOffset now) =>
         new() { ["phase"] = BackupPhases.Succeeded, ["drill"] = Drill(node, passed, message, now) };
 
-    /// <param name="node">The node that ran the drill.</param>
-    /// <param name="passed">Whether the restored data is what the bundle says.</param>
+    /// <param name="node">The node that ran the test restore.</param>
+    /// <param name="passed">Whether the restored data matches what the backup records.</param>
     /// <param name="message">What was compared, or what went wrong.</param>
-    /// <param name="now">The drill's completion time.</param>
+    /// <param name="now">The test restore's completion time.</param>
     public static JsonObject Drill(string? node, bool passed, string message, DateTimeOffset now) =>
         new()
         {

@@ -17,7 +17,7 @@ internal sealed class ContinuousBackupLagRule(Func<string, TimeSpan?> clockOffse
     /// <summary>How far the continuous backup may lag beyond its segment interval. It leaves time for another node to take over.</summary>
     private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(90);
 
-    /// <summary>How long a new continuous backup may wait for its first bundle, without which no segment can be restored.</summary>
+    /// <summary>How long a new continuous backup may wait for its first full backup, without which nothing can be restored.</summary>
     private static readonly TimeSpan FirstWithin = TimeSpan.FromMinutes(10);
 
     /// <summary>The time up to which every backup destination has all etcd writes; null if a destination has nothing yet.</summary>

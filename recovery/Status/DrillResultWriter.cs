@@ -12,11 +12,11 @@ internal static class DrillResultWriter
     /// Records a test restore's result in the EtcdBackup that has the backup file's SHA-256. Status, conditions and metrics derive from
     /// that object.
     /// </summary>
-    /// <param name="file">The bundle.</param>
-    /// <param name="node">Where the drill ran.</param>
-    /// <param name="passed">Whether the restored data is what the bundle says.</param>
+    /// <param name="file">The backup file.</param>
+    /// <param name="node">The node that ran the test restore.</param>
+    /// <param name="passed">Whether the restored data matches what the backup records.</param>
     /// <param name="message">What was compared, or what went wrong.</param>
-    /// <param name="now">The drill's completion time.</param>
+    /// <param name="now">The test restore's completion time.</param>
     /// <returns>The name of the EtcdBackup; null when the cluster has none for this file.</returns>
     public static async Task<string?> NoteAsync(
         IKubernetesClient client,

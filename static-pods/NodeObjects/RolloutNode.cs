@@ -44,8 +44,8 @@ public sealed record RolloutNode
     public bool IsHeldUp { get; init; }
 
     /// <summary>
-    /// Whether the node's agent last reported that it applies its target revision, or has sent a heartbeat after that was set. If the
-    /// agent then went silent, that revision may be the cause.
+    /// Whether the agent may have seen its target revision: it last reported applying it, or sent a heartbeat after the target was set. If
+    /// the agent then went silent, that revision may be the cause.
     /// </summary>
     public bool SawTarget { get; init; }
 
@@ -181,7 +181,7 @@ public static class RolloutNodeList
         if (node.Status?.LastHeartbeat is not { } heartbeat)
             return false;
 
-        // The agent's report holds also when the operator's clock has stepped, which makes the times below incomparable.
+        // Check the agent's reported phase first: if the operator's clock has jumped, the timestamps below can't be compared.
         var isApplying = node.Status.Phase is AgentPhases.Applying or AgentPhases.Verifying;
         return (isApplying && node.Status.HighestRevision >= node.Spec.TargetRevision)
             || node.Metadata.Annotations?.TryGetValue(TargetSetAt, out var text) != true

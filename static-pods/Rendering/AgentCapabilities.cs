@@ -44,13 +44,13 @@ public static class AgentCapabilities
     /// </summary>
     public const string PortRewrite = "port-rewrite";
 
-    /// <summary>The capability of an agent to rehearse an upgrade that the operator holds.</summary>
+    /// <summary>The capability of an agent to rehearse a pending Kubernetes upgrade on a copy of the cluster's data.</summary>
     public const string Rehearsal = "rehearsal";
 
     /// <summary>The capability of an agent to start a pod only if the kubelet can admit it without evicting another.</summary>
     public const string RoomCheck = "room-check";
 
-    /// <summary>The capability of an agent, and of the operator beside it, to keep the emulated version of a trial.</summary>
+    /// <summary>The capability of an agent, and of the operator on its node, to keep --emulated-version during an upgrade trial.</summary>
     public const string UpgradeTrial = "upgrade-trial";
 
     /// <summary>The agent capabilities of this cpctl release, sorted.</summary>

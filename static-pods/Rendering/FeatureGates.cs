@@ -11,7 +11,9 @@ internal static class FeatureGates
     public static IEnumerable<KeyValuePair<string, bool>> Ordered(ControlPlaneSpec spec) =>
         spec.ApiServer.FeatureGates.OrderBy(gate => gate.Key, StringComparer.Ordinal);
 
-    /// <summary>Adds the gates to a component's flags, and in a trial the emulated version that sets their defaults.</summary>
+    /// <summary>
+    /// Adds --feature-gates to the flags, and during an upgrade trial --emulated-version, which sets the gates' defaults.
+    /// </summary>
     public static void AddTo(FlagSet flags, ControlPlaneSpec spec)
     {
         if (spec.EmulatedVersion is { } emulated)

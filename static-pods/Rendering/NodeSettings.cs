@@ -13,7 +13,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// </summary>
 public static class NodeSettings
 {
-    /// <summary>The prefix of the comment line that records <see cref="ControlPlaneSpec.TrialVersion"/>.</summary>
+    /// <summary>The prefix of the comment line that records an upgrade trial's <see cref="ControlPlaneSpec.TrialVersion"/>.</summary>
     private const string TrialMark = "# Release on trial: ";
 
     /// <summary>Caches parsed settings, because every heartbeat makes several controllers read the same few revisions.</summary>

@@ -23,7 +23,7 @@ internal sealed record PodDescription
     /// <summary>A hash that changes when the pod must restart to load new keys or CAs; null until a key is rotated.</summary>
     public string? Trust { get; init; }
 
-    /// <summary>An <see cref="AgentCapabilities"/> value that needs a new pod. It becomes a label, so the pod is replaced.</summary>
+    /// <summary>An <see cref="AgentCapabilities"/> value that takes effect only in a new pod. It is set as a label to force one.</summary>
     public string? AgentFeature { get; init; }
 
     public required string Image { get; init; }

@@ -130,7 +130,7 @@ public sealed record EndpointMove(string From, string To, string? Obstacle)
     {
         var missing = reporting.Where(node => ApiReachabilityReports.Of(node, to) is not { Problem: null }).ToList();
 
-        // A switch although some nodes can't reach the endpoint requires that all kubelets and kube-proxies use a loopback API proxy.
+        // A switch while some nodes can't reach the endpoint is allowed only if all kubelets and kube-proxies use the loopback API proxy.
         if (missing.Count == 0 || (isPartial && missing.Count < reporting.Count && !reporting.Any(AgentCapabilities.LacksLocalEndpoint)))
             return null;
         return ApiReachabilityReports.Failures(missing, to) ?? $"waiting for {ApiReachabilityReports.Names(missing)} to try it";

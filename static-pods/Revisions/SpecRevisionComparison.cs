@@ -100,7 +100,7 @@ public sealed class SpecRevisionComparison(ClusterRenderInputs facts, Func<IRead
         return pools;
     }
 
-    /// <summary>The message that a generation of the spec has no revision yet.</summary>
+    /// <summary>The message that no revision has been created yet for this metadata.generation of the ControlPlane.</summary>
     internal static string Pending(long? generation) => $"generation {generation} of the spec has no revision yet";
 
     /// <summary>Why the newest revision does not match the spec, as a clause; null if it does.</summary>

@@ -46,7 +46,7 @@ public static class BatchRolloutPlan
 
         var hasWorker = given.Any(node => !node.IsControlPlane && node.Has(wanted) && node.IsReady);
 
-        // Update all new workers at once, but not while a node is being drained: a step without that node would cancel its drain.
+        // Update all new workers at once, unless a node is being drained: a step that omitted that node would cancel its drain.
         if (hasWorker && !outdated.Any(node => node.IsCordoned) && outdated.Where(AwaitsFirstSettings).ToArray() is { Length: > 0 } joined)
             return Give(joined);
 

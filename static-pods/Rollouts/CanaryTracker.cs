@@ -43,7 +43,7 @@ public sealed record CanaryTracker(
     /// <summary>The canary node that failed or went silent and was then removed from the cluster or pool; null if there is none.</summary>
     public CanaryNodeRecord? Failed => Departed().FirstOrDefault();
 
-    /// <summary>The step that holds the rollout because of <see cref="Failed"/>; null if there is none.</summary>
+    /// <summary>The step that stops the rollout because of the canary in <see cref="Failed"/>; null if there is no such canary.</summary>
     public BatchRolloutStep.Stopped? Stop => Failed is { } failed ? new($"the change {Describe(failed)}") { HasNodeLeft = true } : null;
 
     private IEnumerable<CanaryNodeRecord> Current =>

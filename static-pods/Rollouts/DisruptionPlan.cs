@@ -12,7 +12,7 @@ namespace Cpctl.StaticPods.Rollouts;
 /// </summary>
 internal static class DisruptionPlan
 {
-    /// <summary>How long a reboot (shutdown and boot) may delay a waiting revision that might repair the same, unhealthy node.</summary>
+    /// <summary>How long the reboot of an unhealthy node may delay a revision that is waiting for that node and might repair it.</summary>
     private static readonly TimeSpan RebootSettles = TimeSpan.FromMinutes(3);
 
     public static DisruptionDecision Next(RolloutPlanInputs state)
@@ -150,7 +150,7 @@ internal static class DisruptionPlan
 }
 
 /// <summary>What the operator does next for the control-plane nodes.</summary>
-/// <param name="Record">Which operation may disrupt a node and which wait. Store it before any node is told.</param>
+/// <param name="Record">Which operation may disrupt a node, and which are queued. Store it before updating any node.</param>
 /// <param name="Step">The rollout's next step.</param>
 /// <param name="Approved">The request to write into its node's spec.allowedRestart; null for none.</param>
 /// <param name="Withdrawn">The node whose spec.allowedRestart is removed; null for none.</param>

@@ -10,20 +10,24 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
-/// Decides whether an upgrade of Kubernetes waits for its rehearsal. An edit waits in the rollout. An automatic update waits before it
-/// begins, so that it blocks no other change. The operator only reports the wait, which is the agents' signal to rehearse. Every method
-/// takes a ControlPlane with its effective spec. Pure.
+/// Decides whether a Kubernetes upgrade must wait for its rehearsal, a test of the new version on a copy of the cluster's data. An upgrade
+/// from a spec edit waits in the rollout. An automatic update waits before it begins, so that it blocks no other change. The operator only
+/// reports the wait, which tells the agents to rehearse. Every method takes a ControlPlane with its effective spec. Pure.
 /// </summary>
 public static class RehearsalHold
 {
-    /// <summary>The annotation that <c>cpctl upgrade approve</c> sets. Its value names one version with one set of settings.</summary>
+    /// <summary>
+    /// The annotation that <c>cpctl upgrade approve</c> sets. Its value is the approved version and a hash of its settings.
+    /// </summary>
     public const string ApprovalAnnotation = "cpctl.dev/upgrade-approved";
 
-    /// <summary>How long a result counts. The cluster's data changes meanwhile.</summary>
+    /// <summary>How long a rehearsal's result stays valid. It expires because the cluster's data keeps changing.</summary>
     private static readonly TimeSpan ResultLifetime = TimeSpan.FromDays(1);
 
-    /// <summary>Returns what an upgrade to this version waits for; null once its rehearsal is passed, skipped or overruled.</summary>
-    /// <param name="otherwise">A clause that tells the user's alternative to an approval.</param>
+    /// <summary>
+    /// Returns why an upgrade to this version must wait; null if its rehearsal passed or was skipped, or a user approved it.
+    /// </summary>
+    /// <param name="otherwise">A clause for the message that tells what the user can do instead of approving.</param>
     public static UpdateObstacle? Of(
         ControlPlane controlPlane,
         string version,
@@ -54,7 +58,7 @@ public static class RehearsalHold
         static UpdateObstacle NeedsApproval(string message) => new() { Reason = ConditionReasons.ApprovalNeeded, Message = message };
     }
 
-    /// <summary>Returns the version that the operator reports as held; null for none.</summary>
+    /// <summary>Returns the Kubernetes version that the status reports as waiting for a rehearsal or an approval; null for none.</summary>
     public static string? HeldVersion(ControlPlane controlPlane) =>
         controlPlane.Status?.Conditions.Any(one => one.Type == ConditionTypes.Progressing && IsReason(one.Reason)) == true
             ? controlPlane.Spec.BinaryVersion
@@ -64,8 +68,8 @@ public static class RehearsalHold
     public static bool IsReason(string? reason) => reason is ConditionReasons.Rehearsing or ConditionReasons.ApprovalNeeded;
 
     /// <summary>
-    /// Returns the spec with which a version is rehearsed. An image with its own name gets the version as its tag, and the release that an
-    /// automatic update would install keeps its digests.
+    /// Returns the spec with which a Kubernetes version is rehearsed. A custom image in spec.images gets the version as its tag. If an
+    /// automatic update would install the version, the default images are pinned to that release's digests.
     /// </summary>
     public static ControlPlaneSpec Candidate(ControlPlane controlPlane, string version)
     {
@@ -106,7 +110,7 @@ public static class RehearsalHold
     /// <summary>The value of <see cref="ApprovalAnnotation"/> that approves a <see cref="Candidate"/>.</summary>
     public static string Approval(ControlPlaneSpec candidate) => $"{candidate.Version}/{Hash(candidate)}";
 
-    /// <summary>Returns the rehearsal in the status if it is recent and of this <see cref="Candidate"/>; otherwise null.</summary>
+    /// <summary>Returns the rehearsal in the status if it is recent and was run for this <see cref="Candidate"/>; otherwise null.</summary>
     public static RehearsalStatus? Latest(ControlPlane controlPlane, ControlPlaneSpec candidate, DateTimeOffset now) =>
         controlPlane.Status?.Upgrade?.Rehearsal is { } last
         && last.Version == candidate.Version
@@ -117,10 +121,10 @@ public static class RehearsalHold
             : null;
 
     /// <summary>
-    /// Returns the step that holds the latest revision; null if the next node may begin. Only a version that is later than all that nodes
-    /// run or were told is held, so an upgrade that has begun, a return to an older version and a first install never are.
+    /// Returns the step that delays the latest revision; null if the next node may begin. A version waits only if it is later than every
+    /// version that nodes run or have as their target. So an upgrade in progress, a downgrade and a first install never wait.
     /// </summary>
-    /// <param name="versionOf">The release of a revision's API server; null if the revision is gone.</param>
+    /// <param name="versionOf">Returns a revision's API server version; null if the revision is gone.</param>
     internal static RolloutStep? ForRollout(
         ControlPlane controlPlane,
         RolloutPlanInputs state,
@@ -137,7 +141,7 @@ public static class RehearsalHold
         if (running.Count == 0 || !running.TrueForAll(one => EffectiveSpec.IsLater(version, one)))
             return null;
 
-        // An edit gets its revision a moment later, or never if it is invalid. It must not release the revision that it replaces.
+        // The spec now has another version, whose revision comes later, or never if it is invalid. The outdated revision must still wait.
         if (version != controlPlane.Spec.BinaryVersion)
             return isAsked || rehearsed == version ? new RolloutStep.Wait($"the spec no longer asks for {version}") : null;
 

@@ -26,7 +26,7 @@ public sealed partial class RolloutController : ControlPlaneController
     /// <summary>The poll interval: etcd's health and expiring heartbeats produce no watch events.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(3);
 
-    /// <summary>The pause before a decision that could not be stored is made again.</summary>
+    /// <summary>The delay before deciding again after a decision could not be stored.</summary>
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>

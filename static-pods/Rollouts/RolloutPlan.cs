@@ -28,8 +28,8 @@ internal static class RolloutPlan
     }
 
     /// <summary>
-    /// Takes an unproved revision back from a node that went silent before it saw it, so that another node can be the only canary.
-    /// Otherwise the silent node would start it on its return, even if it has failed meanwhile.
+    /// Resets the target of a node that went silent before it saw an untested revision, so that another node can be the only canary.
+    /// Otherwise the silent node would apply the revision when it returns, even if the revision has failed elsewhere meanwhile.
     /// </summary>
     private static RolloutStep.SetTarget? Withdrawal(RolloutPlanInputs state) =>
         state.Nodes.FirstOrDefault(node =>
@@ -58,7 +58,7 @@ internal static class RolloutPlan
     {
         var failed = state.Nodes.Select(node => node.Failed).ToHashSet();
 
-        // If a failed canary was removed, pick the oldest last good revision: other nodes may run the revision that failed there.
+        // If a failed canary was removed, pick the oldest of the nodes' last good revisions: a newer one may be the one that failed.
         var serving = state.Nodes.Where(node => node is { Reachable: true, Target: > 0 });
         if (state.Trial?.Failed is not null && serving.Min(node => node.LastGood) is { } earlier)
             return earlier;
@@ -187,7 +187,9 @@ public abstract record RolloutStep(string Reason)
     /// <summary>The request for permission to disrupt a node that this rollout step needs; null if the step disrupts no node.</summary>
     public DisruptionRequest? Claim { get; init; }
 
-    /// <summary>The reason of the Progressing condition while <see cref="RehearsalHold"/> holds the rollout; otherwise null.</summary>
+    /// <summary>
+    /// The Progressing condition's reason while the upgrade waits for its rehearsal (<see cref="RehearsalHold"/>); else null.
+    /// </summary>
     public string? RehearsalReason { get; init; }
 
     public sealed record Settled() : RolloutStep("every node runs the latest revision");

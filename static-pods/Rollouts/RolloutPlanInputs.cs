@@ -26,8 +26,8 @@ internal sealed record RolloutPlanInputs
     public required IReadOnlyDictionary<long, string> EtcdHashes { get; init; }
 
     /// <summary>
-    /// The minor version of a node's kubelet in a revision; null unless it comes from an image. Another minor version may restart all
-    /// static pods: 1.31 hashes containers differently, and 1.34 computes other UIDs, which an older agent does not pin.
+    /// Returns the minor version of a node's kubelet in a revision; null unless the kubelet comes from an image. Changing it may restart
+    /// all static pods: 1.31 hashes containers differently, and 1.34 computes other pod UIDs, which only newer agents prevent.
     /// </summary>
     public Func<long, string, int?> KubeletMinor { get; init; } = (_, _) => null;
 
@@ -41,7 +41,7 @@ internal sealed record RolloutPlanInputs
     /// </summary>
     public CanaryTracker? Trial { get; init; }
 
-    /// <summary>The wait or pause that an update, a rehearsal or a backup imposes before the next node changes; null for none.</summary>
+    /// <summary>The step that delays the next node for an automatic update, an upgrade rehearsal or a backup; null for none.</summary>
     public RolloutStep? UpdateDelay { get; init; }
 
     /// <summary>How many nodes have successfully applied the latest revision.</summary>
@@ -57,7 +57,7 @@ internal sealed record RolloutPlanInputs
     /// <summary>How long one node may keep the cluster's single permission to be disrupted while other work waits for it.</summary>
     public TimeSpan LongestHold { get; init; } = TimeSpan.MaxValue;
 
-    /// <summary>Whether the latest revision restarts the node's etcd. Also true if that or the node's revision is unknown.</summary>
+    /// <summary>Whether the latest revision restarts the node's etcd. Also true if the latest or the node's revision is unknown.</summary>
     public bool RestartsEtcd(RolloutNode node) =>
         !EtcdHashes.TryGetValue(Latest, out var after)
         || (node.Current ?? node.LastGood) is not { } running

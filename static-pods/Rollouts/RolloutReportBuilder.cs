@@ -31,7 +31,7 @@ public static class RolloutReportBuilder
         if (phase == RolloutPhase.Paused && !IsHeld(controlPlane, now))
             (phase, reason) = (RolloutPhase.RollingOut, "the rollout is no longer paused");
 
-        // An upgrade that needs a person ends the wait like a failure. The condition can be stale after an approval or a new rehearsal.
+        // Report an upgrade that needs approval as failed. Recheck, as the condition can be stale after an approval or a new rehearsal.
         var isRehearsed = phase == RolloutPhase.RollingOut && progressing?.Reason == ConditionReasons.ApprovalNeeded;
         if (isRehearsed && RehearsalHold.Of(controlPlane, controlPlane.Spec.BinaryVersion, nodes, "", now)?.Reason == progressing!.Reason)
             phase = RolloutPhase.Failed;
@@ -47,7 +47,7 @@ public static class RolloutReportBuilder
             (phase, reason) = (RolloutPhase.RollingOut, $"{other.Metadata.Name} does not run revision {latest}");
         }
 
-        // Use the condition, not status.rollouts: after a downgrade, the older operator removes the former but leaves the latter stale.
+        // Use the condition: after a cpctl downgrade, the older operator removes it, but leaves a stale status.rollouts in place.
         var waves = status?.Conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.RolloutsComplete);
         if (phase == RolloutPhase.Complete && waves is { Status: not ConditionStatus.True })
             (phase, reason) = (PhaseOfWaves(waves, controlPlane), waves.Message ?? "");

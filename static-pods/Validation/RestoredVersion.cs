@@ -4,8 +4,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Validation;
 
 /// <summary>
-/// The annotation by which a restore in place allows the return to the minor version of its backup. It names the newest revision at the
-/// time of the restore, so it allows nothing once the nodes run later ones. Pure.
+/// The annotation with which an in-place restore permits a downgrade to its backup's Kubernetes minor version. It records the newest
+/// revision at the time of the restore, and has no effect once the nodes run later revisions. Pure.
 /// </summary>
 public static class RestoredVersion
 {
@@ -13,7 +13,9 @@ public static class RestoredVersion
 
     public static string Value(long revision, string version) => string.Create(CultureInfo.InvariantCulture, $"{revision}/{version}");
 
-    /// <summary>Returns a running revision's settings, with the restored data's version if the revision precedes the restore.</summary>
+    /// <summary>
+    /// Returns a running revision's settings. If the revision predates the restore, the version is replaced by the backup's.
+    /// </summary>
     /// <param name="annotation">The annotation's value; null if there is none.</param>
     public static ControlPlaneSpec Baseline(string? annotation, long revision, ControlPlaneSpec settings) =>
         annotation?.Split('/') is [var newest, var version]

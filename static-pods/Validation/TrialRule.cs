@@ -4,10 +4,13 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Validation;
 
-/// <summary>Decides which version changes a trial allows, and which of them must wait for the trial's controller. Pure.</summary>
+/// <summary>
+/// Decides which version changes are allowed in an upgrade trial, and which must wait for the trial controller. In a trial, a new minor
+/// version emulates the old one, so that the upgrade can be undone until it is committed. Pure.
+/// </summary>
 public static class TrialRule
 {
-    /// <summary>Explains what is left after a commit.</summary>
+    /// <summary>The advice on how to return to the old version after an upgrade trial has been committed.</summary>
     public const string WayBack = "To go back, restore the backup from before the commit: `cpctl restore --in-place --with-versions`.";
 
     private const string Field = "spec.version";
@@ -15,12 +18,12 @@ public static class TrialRule
     /// <summary>The first minor version whose API server, controller manager and scheduler can emulate the one before.</summary>
     private const int SinceMinor = 32;
 
-    /// <summary>The first release of cpctl that knows trials.</summary>
+    /// <summary>The first cpctl release that supports upgrade trials.</summary>
     private const string SinceCpctl = "0.3.0";
 
     /// <summary>
-    /// Whether the next revision waits. A revision leaves the old minor version only after a recorded commit, so a lost or late status
-    /// commits nothing. A trial's first revision waits until the cluster has been verified without it.
+    /// Whether creating the next revision must wait. Emulation ends only after the status records a commit, so a lost or late status can't
+    /// make an upgrade final. An upgrade trial's first revision waits until the cluster has been verified on the old version.
     /// </summary>
     /// <param name="controlPlane">Must carry the effective spec.</param>
     /// <param name="latest">The settings of the newest revision.</param>
@@ -34,7 +37,7 @@ public static class TrialRule
             && (trial is not { Phase: TrialPhases.Committing } || TrialVersions.IsNewerMinor(spec.Version, trial.Version));
     }
 
-    /// <summary>Whether the step from the newest revision's settings to the wanted spec goes through a trial.</summary>
+    /// <summary>Whether changing from the newest revision's settings to the wanted spec is a minor upgrade that needs a trial.</summary>
     public static bool IsDue(ControlPlaneSpec wanted, ControlPlaneSpec latest) =>
         TrialVersions.IsNewerMinor(wanted.Version, latest.Version)
         && (wanted.Upgrade?.Trial is not null || latest.TrialVersion() is not null);
@@ -50,7 +53,7 @@ public static class TrialRule
             return [new(Field, $"{spec.Version} can't be put on trial", why, "Remove spec.upgrade.trial to upgrade without one.")];
         }
 
-        // An image's capabilities are unknown until it runs, so its tag has to tell.
+        // Judge the cpctl image by its tag, because its capabilities are unknown until it runs.
         var isTried = spec.TrialVersion() is not null || (before is not null && IsDue(spec, before));
         if (isTried && spec.Images.Cpctl is { } image && EffectiveSpec.IsLater(SinceCpctl, ImageTag.Of(image)))
         {
@@ -66,12 +69,14 @@ public static class TrialRule
             return [new(Field, $"can't be {spec.BinaryVersion} during a trial", $"{spec.EmulatedVersion} is still emulated", Remedy)];
         }
 
-        // The other rules go by the emulated version. The new binaries must know the flags and feature gates too.
+        // The other rules check the emulated version. Check the flags and feature gates against the new binaries' version too.
         var binaries = spec with { Version = spec.BinaryVersion };
         return [.. FeatureGateRule.Check(binaries, []), .. ComponentFlagRule.Check(binaries)];
     }
 
-    /// <summary>Rejects a trial with agents of an earlier release, and a return to the old minor version after a commit.</summary>
+    /// <summary>
+    /// Rejects an upgrade trial while an agent is too old for it, and a return to the old minor version after its commit.
+    /// </summary>
     internal static IEnumerable<ConfigProblem> CheckInCluster(
         ControlPlaneSpec spec,
         TrialStatus? trial,

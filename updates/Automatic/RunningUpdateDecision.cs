@@ -76,7 +76,7 @@ internal static class RunningUpdateDecision
         : situation.Status.Target?.CompletedAt is null ? situation.Outcome.Failure
         : situation.Kubelets.Failure;
 
-    /// <summary>The trial of the update's release; null if the update has none.</summary>
+    /// <summary>The status of the upgrade trial (an undoable minor upgrade) that belongs to this update; null if there is none.</summary>
     private static TrialStatus? TrialOf(UpdateDecisionInput situation) =>
         (situation.ControlPlane.Status?.Upgrade?.Trial, situation.Status.Target) is ({ } trial, { } target)
         && trial.Version == target.Kubernetes

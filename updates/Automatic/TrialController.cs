@@ -13,8 +13,9 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Updates.Automatic;
 
 /// <summary>
-/// Begins, verifies and ends the trial of a minor version, as <see cref="TrialDecision"/> decides. It only writes status.upgrade.trial,
-/// which changes the <see cref="EffectiveSpec"/>; other controllers roll that out. Runs in the leading operator.
+/// Starts, verifies and ends upgrade trials, as <see cref="TrialDecision"/> decides. In a trial, a new minor version emulates the old one,
+/// so the upgrade can be undone. The controller only writes status.upgrade.trial, which changes the <see cref="EffectiveSpec"/>; other
+/// controllers roll that out. Runs in the leading operator.
 /// </summary>
 public sealed partial class TrialController : ControlPlaneController
 {
@@ -61,7 +62,7 @@ public sealed partial class TrialController : ControlPlaneController
         if (isOver && !TrialRule.IsDue(controlPlane.Spec, NodeSettings.Of(latest)))
             return ReconcileResult.Done;
 
-        // The cache has the effective spec, which hides the version that is asked for.
+        // Read the stored object: the cache has the effective spec, in which an upgrade trial replaces the requested version.
         var stored = await _client.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
         var wanted = stored with { Spec = EffectiveSpec.Of(stored.Spec, stored.Status?.Updates?.Target) };
         var now = Time.GetUtcNow();
@@ -78,7 +79,7 @@ public sealed partial class TrialController : ControlPlaneController
         if (step is null || (result is not null && TrialDecision.Problems(next, result).Count == 0))
             return ReconcileResult.After(PollInterval);
 
-        // Every change of the status comes here, so a failing verification needs a pause of its own.
+        // Delay the retry of a failed verification here, because every status change triggers a reconcile at once.
         if (result is not null)
             await Task.Delay(result.Attempts < 30 ? PollInterval : TimeSpan.FromMinutes(1), Time, cancellationToken);
         await _verifier.RunAsync(step, IsExcused, cancellationToken);
@@ -103,7 +104,7 @@ public sealed partial class TrialController : ControlPlaneController
             ControlPlane.OnlyName,
             new JsonObject
             {
-                // The precondition keeps a commit from overtaking an undo that was asked for a moment ago.
+                // The resourceVersion precondition prevents committing an upgrade whose undo was requested a moment ago.
                 ["metadata"] = new JsonObject { ["resourceVersion"] = stored.Metadata.ResourceVersion },
                 ["status"] = new JsonObject { ["upgrade"] = new JsonObject { ["trial"] = patch } },
             },

@@ -6,14 +6,15 @@ using Cpctl.StaticPods.Validation;
 namespace Cpctl.Updates.Automatic;
 
 /// <summary>
-/// Decides the next status.upgrade.trial. Invariants: where status and revisions disagree, the revisions are right; a commit is final; a
-/// release is blamed only for problems that the cluster did not have before. Pure.
+/// Decides the next status.upgrade.trial, the state of a minor upgrade that can be undone until it is committed. Invariants: if the status
+/// and the revisions disagree, the revisions win; a commit is final; a release is blamed only for problems that the cluster did not have
+/// before. Pure.
 /// </summary>
 internal static class TrialDecision
 {
     private const int MostProblemsNamed = 3;
 
-    /// <summary>The shortest interval between passed verifications. Each of them starts a pod on every node.</summary>
+    /// <summary>The minimum interval between successful cluster verifications, each of which starts a pod on every node.</summary>
     private static readonly TimeSpan VerifyInterval = TimeSpan.FromMinutes(30);
 
     public static TrialStatus? Next(TrialInput input)
@@ -35,7 +36,7 @@ internal static class TrialDecision
         var isRejected = trial is { Rejected: true } && trial.Version == wanted.Version;
         if (!isRejected && TrialRule.IsDue(wanted, latest) && (input.IsAccepted || latest.TrialVersion() is not null))
         {
-            // Prefer a patch release that has run to one that only the newest revision has, which may have failed.
+            // As the version to return to, prefer a patch release that a node has run. The newest revision's may have failed.
             var good = input.Nodes.Max(node => node.LastGood) is { } number ? input.SettingsOf(number) : null;
             var emulated = TrialVersions.MinorOf(latest.Version);
             var old = good is not null && latest.TrialVersion() is null && TrialVersions.MinorOf(good.Version) == emulated ? good : latest;
@@ -57,8 +58,8 @@ internal static class TrialDecision
     }
 
     /// <summary>
-    /// The verification that the trial needs now; null for none. The cluster is verified before the trial, at intervals, at the end of its
-    /// time, and when a node that answers is not ready.
+    /// The cluster verification that the upgrade trial needs now; null for none. The cluster is verified before the trial, at intervals,
+    /// when the trial's duration ends, and when a reachable node is not ready.
     /// </summary>
     public static VerificationStep? DueVerification(TrialInput input)
     {
@@ -69,13 +70,13 @@ internal static class TrialDecision
         if (trial.RunningSince is not { } since || input.Nodes.Any(node => node is { IsBusy: true, Reachable: true }))
             return null;
 
-        // An interval must be long enough for a problem to outlast spec.rollout.verifyTimeout.
+        // Each interval must exceed spec.rollout.verifyTimeout, because only a problem that lasts that long undoes the upgrade.
         var round = (int)((input.Now - since) / (VerifyInterval + (3 * Timeout(input))));
         var isAiling = input.Nodes.Any(node => node is { Reachable: true, Ready: false });
         return new(since, input.Now >= trial.EndsAt ? trial.EndsAt : null, (2 * round) + (isAiling ? 1 : 0));
     }
 
-    /// <summary>The problems that speak against the release. A check that could not run always does.</summary>
+    /// <summary>The problems that count against the new release: new ones, and any check that could not run.</summary>
     public static IReadOnlyList<Finding> Problems(TrialStatus trial, VerificationResult result) =>
         [.. result.Problems.Where(problem => problem.Severity == Severity.Unchecked || IsNew(problem, trial))];
 
@@ -89,7 +90,7 @@ internal static class TrialDecision
         if (TrialRequest.IsMade(input.ControlPlane, TrialRequest.Undo, trial))
             return Undo(trial, "`cpctl upgrade undo` asked for it");
 
-        // The operator refuses a further minor version, and the trial waits for the spec to be corrected.
+        // The spec requests an even later minor version, which the operator rejects. Keep the trial as it is until the spec is corrected.
         if (TrialVersions.IsNewerMinor(wanted.Version, trial.Version))
             return trial;
         if (wanted.Version != trial.Version)
@@ -101,7 +102,7 @@ internal static class TrialDecision
         if (trial.RunningSince is { } since)
             return Judge(trial, since, input);
 
-        // Neither a missing image nor a failed join is a fault of the release. After the former, `cpctl rollout retry` goes on.
+        // Don't blame the release for a missing image or a failed join. After a missing image, `cpctl rollout retry` resumes the rollout.
         var failed = input.Nodes.FirstOrDefault(node => node is { IsNew: false, MissingImage: null } && node.Failed == input.Latest);
         if (failed is not null && input.Settings.TrialVersion() == trial.Version)
             return Undo(trial, $"revision {input.Latest} failed on {failed.Name}: {failed.FailureReason}");
@@ -110,7 +111,9 @@ internal static class TrialDecision
             : trial;
     }
 
-    /// <summary>Records the problems from before the trial. A check that could not run is repeated first, as it may hide some.</summary>
+    /// <summary>
+    /// Records the problems that predate the upgrade trial. A check that could not run may hide some, so it is retried first.
+    /// </summary>
     private static TrialStatus NoteProblems(TrialStatus trial, VerificationResult result, TrialInput input) =>
         Problems(trial, result) is [var obstacle, ..] && result.Elapsed < Timeout(input)
             ? trial with
@@ -123,10 +126,10 @@ internal static class TrialDecision
                 Message = null,
             };
 
-    /// <summary>Undoes a running trial whose problems last, and commits a healthy one whose time is over.</summary>
+    /// <summary>Undoes a running upgrade trial if new problems persist, and commits a healthy one once its duration has passed.</summary>
     private static TrialStatus Judge(TrialStatus trial, DateTimeOffset since, TrialInput input)
     {
-        // Without spec.upgrade.trial the trial has no end: removing the field must not commit it.
+        // Without spec.upgrade.trial there is no end time, because removing that field must not commit the upgrade.
         DateTimeOffset? end = GoDuration.TryParse(input.ControlPlane.Spec.Upgrade?.Trial?.Duration, out var time) ? since + time : null;
         var next = trial with { RunningSince = since, EndsAt = end is { } at ? Rfc3339.WholeSecond(at) : null };
         if (next.EndsAt != trial.EndsAt || input.Verification is not { } result)

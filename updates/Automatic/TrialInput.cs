@@ -3,10 +3,10 @@ using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.Updates.Automatic;
 
-/// <summary>Everything that the next step of a trial depends on.</summary>
-/// <param name="ControlPlane">Carries the spec that is asked for: with the versions of an automatic update, without a trial's.</param>
+/// <summary>The inputs for the next step of an upgrade trial, a minor upgrade that can still be undone.</summary>
+/// <param name="ControlPlane">Has the requested spec. An automatic update's versions are applied to it, but the trial's are not.</param>
 /// <param name="Latest">The number of the newest revision.</param>
-/// <param name="SettingsOf">Returns a revision's settings; null if the revision is gone. The newest one exists.</param>
+/// <param name="SettingsOf">Returns a revision's settings; null if the revision is gone. The newest revision always exists.</param>
 /// <param name="Nodes">The control-plane nodes.</param>
 internal sealed record TrialInput(
     ControlPlane ControlPlane,
@@ -16,17 +16,17 @@ internal sealed record TrialInput(
     DateTimeOffset Now
 )
 {
-    /// <summary>Whether the operator accepts the spec, so that a trial of it may begin.</summary>
+    /// <summary>Whether the spec passes the operator's validation, so that an upgrade trial may begin.</summary>
     public bool IsAccepted { get; init; } = true;
 
-    /// <summary>The result of <see cref="TrialDecision.DueVerification"/>; null if that has not run yet.</summary>
+    /// <summary>The result of the verification that <see cref="TrialDecision.DueVerification"/> asks for; null until it has run.</summary>
     public VerificationResult? Verification { get; init; }
 
     public TrialStatus? Trial => ControlPlane.Status?.Upgrade?.Trial;
 
     public ControlPlaneSpec Settings => SettingsOf(Latest)!;
 
-    /// <summary>Whether the newest revision, and all that a node runs, is to run or may fall back to, have such settings.</summary>
+    /// <summary>Whether the predicate holds for the newest revision, and for every joined node's target and last good revision.</summary>
     public bool Everywhere(Func<ControlPlaneSpec, bool> has) =>
         Nodes
             .Where(node => !node.IsNew)

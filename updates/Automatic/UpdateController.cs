@@ -30,7 +30,8 @@ public sealed partial class UpdateController : ControlPlaneController
     private static readonly TimeSpan VerifyRetryDelay = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long the cluster's verification may fail before it is retried less often. If it can't run at all, the retries never end.
+    /// How long a cluster verification may keep failing before it is retried less often. A verification that can't run at all is retried
+    /// indefinitely.
     /// </summary>
     private static readonly TimeSpan LongVerification = TimeSpan.FromMinutes(10);
 

@@ -31,7 +31,10 @@ internal static class UpdateDecision
         return chosen.Target != target || RehearsalHold.IsReason(chosen.Blocked?.Reason) ? chosen : next;
     }
 
-    /// <summary>Returns the rehearsal that the next release waits for; null for none, as when only etcd or cpctl would change.</summary>
+    /// <summary>
+    /// Returns why the next release must wait for its rehearsal, a test on a copy of the cluster's data. Null if it need not wait, for
+    /// example because only etcd or cpctl would change.
+    /// </summary>
     public static UpdateObstacle? Rehearsal(UpdateDecisionInput situation, IEnumerable<ControlPlaneNode> nodes)
     {
         var controlPlane = situation.ControlPlane;
@@ -68,7 +71,8 @@ internal static class UpdateDecision
 
         var obstacles = UpdateObstacles.Of(situation, release).ToArray();
 
-        // Ask for a rehearsal only when nothing else is in the way, so that its data is fresh. Report harm before all other obstacles.
+        // Request the upgrade rehearsal only when nothing else blocks the update, so that it tests fresh data. If the update needs the
+        // user's approval, report that before all other obstacles.
         if (situation.Rehearsal is { } hold && (obstacles.Length == 0 || hold.Reason == ConditionReasons.ApprovalNeeded))
             obstacles = [hold, .. obstacles];
         return obstacles.Length > 0

@@ -23,7 +23,9 @@ internal sealed record UpdateDecisionInput
     /// <summary>The obstacles that `cpctl upgrade plan` finds for the release.</summary>
     public IReadOnlyList<UpdateObstacle> Objections { get; init; } = [];
 
-    /// <summary>What <see cref="UpdateDecision.Rehearsal"/> finds for the release.</summary>
+    /// <summary>
+    /// Why the release must wait for its upgrade rehearsal (<see cref="UpdateDecision.Rehearsal"/>); null if it need not.
+    /// </summary>
     public UpdateObstacle? Rehearsal { get; init; }
 
     /// <summary>The control-plane nodes' progress in installing the update's versions.</summary>

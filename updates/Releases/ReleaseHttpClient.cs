@@ -15,8 +15,8 @@ namespace Cpctl.Updates.Releases;
 
 /// <summary>Sends requests to web servers and registries, with timeouts, retries and errors that explain the failure.</summary>
 /// <param name="trust">The trusted CAs; null for the system's.</param>
-/// <param name="credentials">For registries; null for none.</param>
-/// <param name="proxies">Choose the proxy of each request.</param>
+/// <param name="credentials">The registry credentials; null for none.</param>
+/// <param name="proxies">The rules that choose each request's proxy.</param>
 internal sealed class ReleaseHttpClient(TrustAnchors? trust, DockerConfigCredentials? credentials, ProxyRules proxies, TimeProvider time)
     : IDisposable
 {

@@ -16,12 +16,14 @@ public static class TestPodProgram
 {
     internal const int Port = 8080;
 
-    /// <summary>The port that answers with <see cref="Filler"/>. Older probes accept only the run's name on <see cref="Port"/>.</summary>
+    /// <summary>
+    /// The port that sends <see cref="Filler"/>. It is separate because older probes accept only the run's name on <see cref="Port"/>.
+    /// </summary>
     private const int FillerPort = 8081;
 
     private const int Usage = 2;
 
-    /// <summary>Enough for three jumbo frames, and little enough for a socket's buffer, so that sending never waits.</summary>
+    /// <summary>The payload that tests the MTU. It fills three jumbo frames, but fits a socket's buffer, so sending never blocks.</summary>
     internal static readonly string Filler = new('x', 27_000);
 
     private static readonly TimeSpan Again = TimeSpan.FromMilliseconds(100);
@@ -176,7 +178,7 @@ public static class TestPodProgram
         }
         catch (SocketException e) when (e.SocketErrorCode == SocketError.ConnectionRefused)
         {
-            // The pod runs an older image, which does not listen on this port.
+            // Skip the MTU test: the peer pod runs an older cpctl image, which does not listen on this port.
         }
         catch (OperationCanceledException e)
         {

@@ -46,7 +46,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     /// <summary>How long a failed verification is retried, because the cluster's components may still be reconnecting to the API.</summary>
     public TimeSpan ReconnectLimit { get; init; }
 
-    /// <summary>Waits for the rollout before a verification, which would otherwise judge the old settings.</summary>
+    /// <summary>Waits for the rollout before the cluster is verified, so that the verification tests the new settings.</summary>
     public Func<CancellationToken, Task> FollowRollout { get; set; } = _ => Task.CompletedTask;
 
     /// <summary>Whether nodes missing from the cluster file are drained before removal. False in a recovery, where they are dead.</summary>
@@ -142,7 +142,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         );
         await PrepareAsync(plan.Joins.Select(join => join.Host), configuration: null, cancellationToken);
 
-        // With spares, keep the roles: the operator promotes workers by itself, so the roles in the file may be out of date.
+        // With spec.controlPlane set, keep the roles: the operator promotes spare workers itself, so the file's roles may be outdated.
         var changesRoles = FollowsFile && !found.HasSpares && _file.Spec.ControlPlane is null;
         var following = found.Members.Where(member => changesRoles && member.FollowsRole).ToList();
         var removed = await new MembershipChanger(this, apiHost, _isDryRun, _time).RunAsync(plan, following, cancellationToken);
@@ -159,7 +159,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         if (_isDryRun)
             return;
 
-        // Store the kubeconfig only now: that tests the endpoint, and a load balancer takes a while to route to a new API server.
+        // Store the kubeconfig late, because doing so tests the endpoint, and a load balancer needs time to route to a new API server.
         await StoreKubeconfigAsync(apiHost, cancellationToken);
         var answer = FollowsFile && !HasChanged ? found : await apiHost.AskAsync(Request(null, isDryRun: false), cancellationToken);
         Changes.AddRange(answer.Changes);

@@ -23,13 +23,16 @@ internal sealed class ClusterSpecApplier(
     TimeProvider time
 )
 {
-    /// <summary>How long a failure may still be that of an earlier kubelet. Staging one does not change metadata.generation.</summary>
+    /// <summary>
+    /// How long a reported rollout failure is ignored as possibly left over from an earlier kubelet or upgrade trial. metadata.generation
+    /// can't tell, because staging a kubelet does not change it.
+    /// </summary>
     private static readonly TimeSpan StaleFailureLimit = TimeSpan.FromSeconds(20);
 
     /// <summary>When this run requested the rollout of a kubelet that it copied to hosts; null if it has not.</summary>
     private long? _staged;
 
-    /// <summary>When this run applied the file after an undone trial, whose status may remain for a moment; null if it has not.</summary>
+    /// <summary>When this run reapplied the file after an undone upgrade trial, whose status lingers briefly; null if it has not.</summary>
     private long? _retriedAt;
 
     /// <summary>The version that this run asks the cluster to run.</summary>
@@ -37,14 +40,15 @@ internal sealed class ClusterSpecApplier(
 
     private bool _hasWaited;
 
-    /// <summary>Makes a complete rollout pending until the nodes that got a new kubelet run it. Pure.</summary>
+    /// <summary>Reports a complete rollout as Pending until every node that got a new kubelet binary runs it. Pure.</summary>
     public static RolloutReport WithKubelets(RolloutReport complete, IEnumerable<Member> staged, string version) =>
         staged.FirstOrDefault(member => member.Kubelet is not null && !EffectiveSpec.IsSame(member.Kubelet, version)) is { } behind
             ? new(complete.LatestRevision, RolloutPhase.Pending, $"{behind.Name} does not run kubelet {version}", Paused: false, [])
             : complete;
 
     /// <summary>
-    /// What a trial makes of a complete rollout; null if no trial holds the kubelets back. The rollout ends once the trial runs. Pure.
+    /// Adjusts a complete rollout's report for an upgrade trial (an undoable minor upgrade), in which kubelets keep their version. The
+    /// rollout is complete once the trial is running. Returns null if no trial delays the kubelets. Pure.
     /// </summary>
     public static RolloutReport? WithTrial(RolloutReport complete, TrialStatus? trial, string version) =>
         (trial?.Version == version ? trial.Phase : null) switch
@@ -55,7 +59,7 @@ internal sealed class ClusterSpecApplier(
             _ => null,
         };
 
-    /// <summary>The version that the cluster is to run: the file's, unless an automatic update has gone beyond it. Pure.</summary>
+    /// <summary>The Kubernetes version to run: the cluster file's, unless an automatic update has installed a later one. Pure.</summary>
     public static string VersionOf(ControlPlaneSpec spec, string? running) =>
         running is not null && (spec.Version.Length == 0 || (spec.Updates is not null && EffectiveSpec.IsLater(running, spec.Version)))
             ? running
@@ -239,7 +243,7 @@ internal sealed class ClusterSpecApplier(
             && members.All(member => member.IsReady)
         )
         {
-            // Poll from here: a `rollout status --watch` on the host would outlive an interrupted run, and keep the host's lock.
+            // Poll from the workstation: `rollout status --watch` on the host would outlive an interrupted run and keep the host's lock.
             _hasWaited = true;
             await new Polling(time, TimeSpan.FromSeconds(1)).UntilAsync(
                 "the rollout",

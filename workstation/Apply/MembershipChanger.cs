@@ -6,7 +6,7 @@ namespace Cpctl.Workstation.Apply;
 /// <summary>Joins, promotes, demotes and removes nodes, as <see cref="MembershipChanges"/> has planned it.</summary>
 internal sealed class MembershipChanger(ApplyAndRecoverSteps steps, KubectlHost apiHost, bool isDryRun, TimeProvider time)
 {
-    /// <param name="following">The nodes whose role is changed if the cluster file gives them another.</param>
+    /// <param name="following">The nodes whose role may be changed to match the cluster file.</param>
     /// <returns>The nodes that were removed because the cluster file does not list them.</returns>
     public async Task<List<Member>> RunAsync(MembershipChanges plan, List<Member> following, CancellationToken cancellationToken)
     {

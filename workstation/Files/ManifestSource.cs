@@ -81,7 +81,7 @@ internal sealed record ManifestSource(
 
     private async Task<string> RenderAsync(Func<string, string> beside, string kubernetes, string helm, CancellationToken cancellationToken)
     {
-        // Leave out hooks, which would be applied like any object: some of them uninstall the chart.
+        // Leave out Helm hooks: they would be applied like any other object, and some of them uninstall the chart.
         var ns = Namespace ?? "kube-system";
         List<string> arguments = ["template", $"--namespace={ns}", $"--kube-version={kubernetes}", "--include-crds", "--no-hooks"];
         if (Repo is not null)
@@ -92,7 +92,7 @@ internal sealed record ManifestSource(
             arguments.Add($"--values={beside(Values)}");
         arguments.AddRange(["--", Name!, IsLocal(beside) ? beside(Chart!) : Chart!]);
 
-        // Render twice to find random values, such as generated passwords. The hash omits them, so they don't count as a change.
+        // Render twice to find random values, such as passwords. The manifests' hash omits them, so they don't count as a change.
         var (text, again) = (await RunAsync(), await RunAsync());
         var repeated = again.Split('\n').ToHashSet(StringComparer.Ordinal);
         var stable = Encoding.UTF8.GetBytes(string.Join('\n', text.Split('\n').Where(repeated.Contains).Append(ns)));

@@ -88,7 +88,7 @@ internal sealed class Fleet(IEnumerable<HostEntry> entries, SshOptions ssh, Time
         }
     }
 
-    /// <summary>Logs in to a host again after its connection dropped, as in a reboot, retakes its lock, and waits for the probe.</summary>
+    /// <summary>Reconnects to a host, for example after a reboot, retakes its lock, and waits until the probe script succeeds.</summary>
     public Task ReconnectAsync(RemoteHost host, RemoteScript probe, CancellationToken cancellationToken) =>
         new Polling(time, TimeSpan.FromSeconds(2)).UntilAsync(
             $"{host.Label} to return",

@@ -37,7 +37,7 @@ internal sealed class HostPreflight(RemoteHost host, ClusterFile file, string? c
         if (host.IsNode)
             arguments.Add("--firewall");
 
-        // A joining host's preflight gets no configuration, so it would require the systemd cgroup driver and turn swap off.
+        // A joining host's preflight lacks the spec, so skip its cgroup driver and swap checks where the spec differs from the defaults.
         if (configuration is null && !ContainerdConfiguration.UsesSystemd(file.Spec))
             arguments.Add("--ignore=cgroup-driver");
         if (configuration is null && file.Spec.Kubelet?.Configuration?["failSwapOn"]?.ToString() == "false")

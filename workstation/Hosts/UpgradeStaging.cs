@@ -29,7 +29,7 @@ internal sealed class UpgradeStaging(HostSetup setup, string version, DateTimeOf
             .Any(named => !present[named.Key].Any(digest => named.Any(wanted => wanted is null || wanted == digest)));
     }
 
-    /// <param name="hasSource">Whether spec.kubelet.source of the cluster or of a pool decides the node's kubelet.</param>
+    /// <param name="hasSource">Whether the node's kubelet comes from spec.kubelet.source of the cluster or its pool.</param>
     public async Task RunAsync(RemoteHost host, bool hasSource, CancellationToken cancellationToken)
     {
         var facts = host.Facts!;

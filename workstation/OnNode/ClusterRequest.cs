@@ -42,10 +42,10 @@ internal sealed record ClusterResponse(
     /// </summary>
     public bool IsRefused { get; init; }
 
-    /// <summary>The Kubernetes version that all API servers run or, in a trial, emulate; null until they report it.</summary>
+    /// <summary>The Kubernetes version that all API servers run or, in an upgrade trial, emulate; null until they report it.</summary>
     public string? Version { get; init; }
 
-    /// <summary>The latest trial of an upgrade; null before the first.</summary>
+    /// <summary>The status of the latest upgrade trial (a minor upgrade that can be undone); null if there has been none.</summary>
     public TrialStatus? Trial { get; init; }
 
     /// <summary>The endpoint that the cluster uses, as host:port.</summary>
@@ -57,7 +57,10 @@ internal sealed record ClusterResponse(
     /// <summary>Whether spec.controlPlane is set, so that the operator itself promotes spare workers to replace lost nodes.</summary>
     public bool HasSpares { get; init; }
 
-    /// <summary>The operation that is stuck without a third control-plane node or spec.rollout.allowOutage; null for none.</summary>
+    /// <summary>
+    /// Describes an operation that is blocked until a third control-plane node joins or spec.rollout.allowOutage is set; null if there is
+    /// none.
+    /// </summary>
     public string? Deadlock { get; init; }
 
     /// <summary>The newest backup; null if the cluster does not back up to a directory.</summary>
@@ -77,8 +80,8 @@ internal sealed record Member(string Name, string Ip, bool IsControlPlane, bool 
     public bool WasListed { get; init; }
 
     /// <summary>
-    /// Whether cpctl may change the node's role to match the cluster file. That is allowed once a run has seen the two agree: earlier
-    /// releases ignored the role of an existing node, so older files may have a wrong one.
+    /// Whether cpctl may change the node's role to match the cluster file. That is allowed once a run has seen the node in the role that
+    /// the file gives it. Earlier releases ignored the file's role for an existing node, so older files may have a wrong one.
     /// </summary>
     public bool FollowsRole { get; init; }
 
@@ -87,10 +90,10 @@ internal sealed record Member(string Name, string Ip, bool IsControlPlane, bool 
     /// <summary>The version of the running kubelet; null if the Node is missing.</summary>
     public string? Kubelet { get; init; }
 
-    /// <summary>Whether spec.kubelet.source of the cluster or of the node's pool decides its kubelet.</summary>
+    /// <summary>Whether the node's kubelet comes from spec.kubelet.source of the cluster or of the node's pool.</summary>
     public bool HasKubeletSource { get; init; }
 
-    /// <summary>The address at which API servers reach the kubelet. A cloud provider may set it to another than the node's.</summary>
+    /// <summary>The Node's InternalIP, at which API servers reach the kubelet. With a cloud provider, it may differ from Ip.</summary>
     public string? InternalIp { get; init; }
 
     /// <returns>Why API servers can't verify the kubelet, and what to do; null if they reach it at the node's address.</returns>

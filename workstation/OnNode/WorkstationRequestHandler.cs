@@ -23,7 +23,9 @@ public static class WorkstationRequestHandler
     /// <summary>The annotation that marks a ControlPlaneNode which a cluster file has listed.</summary>
     private const string ListedAnnotation = "cpctl.dev/listed";
 
-    /// <summary>The <see cref="ListedAnnotation"/> value that means <see cref="Member.FollowsRole"/>. The other is "true".</summary>
+    /// <summary>
+    /// The <see cref="ListedAnnotation"/> value if <see cref="Member.FollowsRole"/> holds; otherwise the value is "true".
+    /// </summary>
     private const string WithRole = "with-role";
 
     public static string Describe(SurvivingMember survivor) =>
@@ -75,7 +77,7 @@ public static class WorkstationRequestHandler
             }
         }
 
-        // Annotate the ControlPlane last: that starts the kubelet's rollout, which drains only nodes that are already annotated.
+        // Annotate the ControlPlane after the nodes: it starts the kubelet rollout, which drains only nodes that are already annotated.
         if (!isRefused && request.Placements.FirstOrDefault(placement => placement.Kubelet is not null)?.Kubelet is { } staged)
         {
             var patch = Metadata("annotations", StagedKubelet.Annotation, staged);

@@ -47,7 +47,10 @@ internal sealed class BackupSearch
     /// <summary>What the workstation needs to open a backup in a bucket itself; null to let a host open it.</summary>
     public BackupOpenDependencies? Access { get; init; }
 
-    /// <summary>Whether a host has this cpctl. Another release may fail to open a good backup, so its listing is used instead.</summary>
+    /// <summary>
+    /// Whether a host has the workstation's cpctl. Another release may fail to open a good backup, so on other hosts backups are only
+    /// listed, not verified.
+    /// </summary>
     public Func<RemoteHost, bool> HasCpctl { get; set; } = _ => false;
 
     /// <summary>The errors from backup locations that could not be listed or verified.</summary>
@@ -107,7 +110,9 @@ internal sealed class BackupSearch
         return found;
     }
 
-    /// <summary>Opens backups, newest first by their listing, until a good one is as new as all that are left claim to be.</summary>
+    /// <summary>
+    /// Verifies backups, newest first by their listed time, until a valid one is at least as new as all the remaining ones.
+    /// </summary>
     internal static async Task<List<InventoryBackup>> OpenNewestAsync(
         IEnumerable<InventoryBackup> listed,
         Func<InventoryBackup, Task<InventoryBackup>> open
@@ -125,7 +130,8 @@ internal sealed class BackupSearch
             }
             catch (CpctlException e)
             {
-                // Drop the claimed revision, which would change the ranks of others. An objection, such as a gap, is the user's to resolve.
+                // Mark the backup as damaged, and drop its unverified etcd revision, which would affect how other backups rank. A backup
+                // with an objection, such as a gap, stays unchanged, because the user must resolve that.
                 found.Add(next.Objection is null ? next with { LastWrite = new(claimed), Damage = $"{e.Why}. {e.Remedy}" } : next);
             }
         }

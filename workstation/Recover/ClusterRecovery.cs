@@ -123,7 +123,9 @@ public sealed class ClusterRecovery(
 
     private RemoteHost Named(string? name) => Hosts.First(host => host.Facts is not null && (host.Name ?? host.Label) == name);
 
-    /// <summary>Whether a host may have etcd data. With spares, that includes unreachable workers, which may have been promoted.</summary>
+    /// <summary>
+    /// Whether a host may have etcd data. With spec.controlPlane set, an unreachable worker may have been promoted and so counts.
+    /// </summary>
     private bool MayHaveData(RemoteHost host) =>
         host.IsControlPlane
         || host.Facts is { IsNode: true, Node.Role: NodeRole.ControlPlane }
@@ -279,7 +281,8 @@ public sealed class ClusterRecovery(
             }
             catch (CpctlException)
             {
-                // Go on: the host may only lack packages that it gets next, such as CA certificates. The restore reports a lasting error.
+                // Continue: the host may only lack packages that are installed next, such as CA certificates. The restore reports other
+                // errors.
                 return option.Backup!;
             }
         }

@@ -110,7 +110,7 @@ public sealed class ClusterReset(ClusterFile file, SshOptions ssh, bool isDryRun
             throw new CpctlException(ExitCode.Failed, "the reset has stopped", "a host failed", "Correct its error, and run it again.");
     }
 
-    /// <returns>The nodes that the file does not list; null if there are none.</returns>
+    /// <returns>A phrase that names the nodes missing from the cluster file, for a message; null if there are none.</returns>
     private async Task<string?> UnlistedAsync(CancellationToken cancellationToken)
     {
         try

@@ -75,7 +75,8 @@ public sealed class RemoteCommandRunner(
     }
 
     /// <summary>
-    /// Opens another connection to the running command. Does nothing while disconnected: it might start the command anew.
+    /// Opens another connection to the running command. Does nothing while disconnected, because connecting then might start the command
+    /// again.
     /// </summary>
     internal Task ConnectAsync(Stream input, Stream output, CancellationToken cancellationToken) =>
         _attached?.RelayAsync(_id, _node, input, output, cancellationToken) ?? Task.CompletedTask;
@@ -125,7 +126,7 @@ public sealed class RemoteCommandRunner(
                 throw end;
             await streams.Error.WriteLineAsync($"note: {end.Message}; trying another node");
 
-            // Delete the failed node's pod, which would lead a repeated command there.
+            // Delete the relay pod on the failed node, or a repeated command would choose that node again.
             await CleanUpAsync();
         }
     }

@@ -131,7 +131,9 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
         return (best.Host, best.Name);
     }
 
-    /// <summary>Throws for a host of another cluster. Its CA or its endpoint must match; the other may have been changed.</summary>
+    /// <summary>
+    /// Throws if the host belongs to another cluster. A matching CA or endpoint is enough, because either may have changed.
+    /// </summary>
     private void RequireOwn(HostSurveyResult facts)
     {
         var known = RemoteCredentialCheck.Authorities(Cluster?.AuthorityPem).Select(AuthorityPin.Of).ToList();

@@ -17,7 +17,7 @@ internal static partial class JumpHosts
     public static Task<string[]> ArgumentsAsync(SshTarget target, SshOptions options, CancellationToken cancellationToken) =>
         RouteAsync(target, options, [], OperatingSystem.IsWindows() ? 0 : MostHops, cancellationToken);
 
-    /// <param name="given">If the target is itself a jump host in a list, the option -J with the hosts before it.</param>
+    /// <param name="given">If the target is itself in a list of jump hosts, the -J option with the hosts that precede it.</param>
     private static async Task<string[]> RouteAsync(SshTarget target, SshOptions options, string[] given, int hops, CancellationToken token)
     {
         if (hops == 0)

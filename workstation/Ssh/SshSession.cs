@@ -128,7 +128,7 @@ internal sealed class SshSession : IDisposable
     {
         await using var interruption = cancellationToken.Register(Kill);
 
-        // The login gets its own end-of-output marker, because other users can see it in sudo's arguments. The scripts' stays secret.
+        // Use a separate end-of-output marker for the login, because other users see it in sudo's arguments. The scripts' marker is secret.
         var marker = NewMarker();
 
         // sudo drops SSH_CONNECTION, which tells at which of its addresses the host was reached.

@@ -6,7 +6,7 @@ public abstract class Check<TSubject>(string name, string description)
     /// <summary>The stable name, which <c>--ignore</c> takes and reports show.</summary>
     public string Name { get; } = name;
 
-    /// <summary>The check's text in the manual, in Markdown. A test writes the table of checks from it.</summary>
+    /// <summary>The check's description for the manual, in Markdown. A test generates the manual's table of checks from it.</summary>
     public string Description { get; } = description;
 
     /// <summary>Decides whether the check runs on a given machine or cluster state; by default it always runs.</summary>

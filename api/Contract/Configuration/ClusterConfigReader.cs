@@ -145,7 +145,7 @@ public static class ClusterConfigReader
                 CheckEquals("apiVersion", CpctlApiGroup.Current);
             }
 
-            // The object is created in the API version that cpctl uses for its requests.
+            // Set the API version that cpctl uses for its requests, because the object is created through that version.
             _root["apiVersion"] = CpctlApiGroup.Requested;
         }
 

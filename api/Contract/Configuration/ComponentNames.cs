@@ -1,8 +1,8 @@
 namespace Cpctl.Api.Contract.Configuration;
 
 /// <summary>
-/// The names of a node's components, such as etcd or the kubelet. Each is a part of a revision (a numbered set of the node's manifests and
-/// configuration files) that is applied independently.
+/// The names of a node's components, such as etcd or the kubelet. A revision (a numbered set of the node's manifests and configuration
+/// files) is divided by component, and each component is applied independently.
 /// </summary>
 public static class ComponentNames
 {

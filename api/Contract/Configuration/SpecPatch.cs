@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>A JSON merge patch (RFC 7386) of a ControlPlane's spec, from a file as <c>kubectl patch --type merge</c> takes it.</summary>
+/// <summary>A JSON merge patch (RFC 7386) of a ControlPlane's spec, read from a file like those for <c>kubectl patch</c>.</summary>
 public sealed class SpecPatch
 {
     private readonly ParsedYamlDocument _document;
@@ -43,7 +43,7 @@ public sealed class SpecPatch
     }
 
     /// <summary>
-    /// Applies a merge patch. Mappings merge field by field, null removes a field, and all else replaces. Neither argument is changed.
+    /// Applies a merge patch without changing its arguments: objects are merged, null removes a field, and other values overwrite it.
     /// </summary>
     public static JsonObject Merge(JsonObject? target, JsonObject patch)
     {

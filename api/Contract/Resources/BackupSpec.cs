@@ -89,7 +89,7 @@ public sealed record S3CredentialsReference
 }
 
 /// <summary>
-/// Which backups to keep. A backup is kept if any count below covers it. A count of 0 covers none, but if all are 0, every backup is kept.
+/// Which backups to keep: those that any of the counts below selects. A count of 0 selects none, but if all are 0, every backup is kept.
 /// </summary>
 public sealed record BackupRetention
 {

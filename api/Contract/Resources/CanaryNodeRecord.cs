@@ -20,7 +20,7 @@ public sealed record CanaryNodeRecord
     /// <summary>What was wrong with the node when it was last observed; null if nothing was.</summary>
     public string? Problem { get; set; }
 
-    /// <summary>Whether the node stopped being a target of the rollout while it still had a problem. That halts the rollout.</summary>
+    /// <summary>Whether the node left the rollout, such as by being removed, while it had a problem. If so, the rollout halts.</summary>
     public bool HasLeft { get; set; }
 
     /// <summary>

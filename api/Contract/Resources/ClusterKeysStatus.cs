@@ -64,10 +64,10 @@ public sealed record KeyRotationStatus
     /// <summary>When the key rotation's current step began.</summary>
     public DateTimeOffset? Since { get; set; }
 
-    /// <summary>When all nodes had begun to trust the rotation's new key.</summary>
+    /// <summary>The time by which all nodes trusted the rotation's new key.</summary>
     public DateTimeOffset? TrustedAt { get; set; }
 
-    /// <summary>When every node had stopped signing and encrypting with the old key.</summary>
+    /// <summary>The time by which all nodes had stopped signing and encrypting with the old key.</summary>
     public DateTimeOffset? MovedAt { get; set; }
 
     public DateTimeOffset? StartedAt { get; set; }

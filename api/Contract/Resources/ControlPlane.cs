@@ -99,12 +99,12 @@ public sealed record ControlPlaneSpec
     /// <summary>Settings of automatic updates. Null disables checking for releases; nodes then run the versions of this spec.</summary>
     public UpdatesSpec? Updates { get; set; }
 
-    /// <summary>The precautions of upgrades; null for none.</summary>
+    /// <summary>Optional safety steps for Kubernetes upgrades: a rehearsal on copied data, and a reversible trial; null for none.</summary>
     public UpgradeSpec? Upgrade { get; set; }
 
     /// <summary>
-    /// Returns the release that API server, controller manager and scheduler run in a trial; null outside one. In a trial, an effective
-    /// spec and a revision keep the previous release in <see cref="Version"/>, so kubelets, add-ons, etcd and all rules go by that one.
+    /// Returns the new release of API server, controller manager and scheduler during a trial (a reversible minor upgrade); otherwise null.
+    /// The effective spec and revisions then keep the old release in <see cref="Version"/>, for kubelets, add-ons, etcd and all rules.
     /// </summary>
     public string? TrialVersion() => _trialVersion;
 
@@ -167,7 +167,7 @@ public sealed record KubeletSpec
     /// </summary>
     public IReadOnlyDictionary<string, string>? ExtraArgs { get; set; }
 
-    /// <summary>Where the kubelet binary comes from; null uses the machine's. ExtraArgs explains why the default must be null.</summary>
+    /// <summary>Where the kubelet binary comes from; null uses the machine's. As for ExtraArgs, older agents need a null default.</summary>
     public KubeletSourceSpec? Source { get; set; }
 
     /// <summary>The KubeletConfiguration fields of spec.kubelet, which override those that cpctl generates.</summary>

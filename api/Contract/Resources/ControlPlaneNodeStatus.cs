@@ -84,8 +84,8 @@ public sealed record ControlPlaneNodeStatus
     public MachineStatus? Machine { get; set; }
 
     /// <summary>
-    /// The id of the registry settings that the node uses; null if its agent does not take part in their rollout, and applies each change
-    /// of them without waiting for the node's turn.
+    /// The id of the registry settings that the node uses. Null if the node's agent does not take part in registry rollouts, and so applies
+    /// every change of these settings at once, without waiting for its turn.
     /// </summary>
     public string? RegistriesId { get; set; }
 
@@ -121,7 +121,7 @@ public sealed record ControlPlaneNodeStatus
     /// <summary>The features that the agent supports; null for workers, and when the agent does not report them.</summary>
     public AgentCapabilitiesStatus? Capabilities { get; set; }
 
-    /// <summary>How fresh this status is, and what keeps failing in the agent; null when the agent does not report it.</summary>
+    /// <summary>How fresh this status is, and which of the agent's activities keep failing; null if the agent does not report it.</summary>
     public NodeDiagnostics? Diagnostics { get; set; }
 
     public DateTimeOffset? LastHeartbeat { get; set; }

@@ -89,7 +89,7 @@ public sealed record ControlPlaneStatus
     /// <summary>The state of automatic updates; null without spec.updates.</summary>
     public UpdatesStatus? Updates { get; set; }
 
-    /// <summary>The latest rehearsal and trial of an upgrade; null before the first.</summary>
+    /// <summary>The latest upgrade rehearsal (a test on copied data) and trial (a reversible upgrade); null before the first.</summary>
     public UpgradeStatus? Upgrade { get; set; }
 
     /// <summary>The state of spare workers and of nodes that change their role; null if there are none.</summary>

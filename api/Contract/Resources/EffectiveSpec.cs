@@ -6,7 +6,7 @@ namespace Cpctl.Api.Contract.Resources;
 /// </summary>
 public static class EffectiveSpec
 {
-    /// <summary>Returns the ControlPlane with the versions of its automatic update and trial; the same instance without them.</summary>
+    /// <summary>Applies the versions of an automatic update or upgrade trial; returns the same instance if there is neither.</summary>
     public static ControlPlane Of(ControlPlane controlPlane) =>
         TrialVersions.Apply(controlPlane, Of(controlPlane.Spec, controlPlane.Status?.Updates?.Target)) is var spec
         && ReferenceEquals(spec, controlPlane.Spec)

@@ -124,7 +124,7 @@ public sealed record BackupStatus
     /// <summary>When the next scheduled backup is due.</summary>
     public DateTimeOffset? NextAt { get; set; }
 
-    /// <summary>When the newest verified backup will count as stale: after one whole interval of the schedule is missed.</summary>
+    /// <summary>When the newest verified backup will count as stale: at the second scheduled backup time after it started.</summary>
     public DateTimeOffset? StaleAt { get; set; }
 
     /// <summary>The number of failed attempts since the newest verified backup.</summary>
@@ -183,7 +183,7 @@ public sealed record RestoreDrillStatus
     /// <summary>When the next scheduled test restore is due.</summary>
     public DateTimeOffset? NextAt { get; set; }
 
-    /// <summary>When test restores will count as overdue: after one whole interval of their schedule without a success.</summary>
+    /// <summary>When test restores will count as overdue: at the second scheduled time after the last successful test restore.</summary>
     public DateTimeOffset? OverdueAt { get; set; }
 
     /// <summary>The number of failed test restores since the last successful one.</summary>

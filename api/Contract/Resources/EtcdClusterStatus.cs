@@ -29,27 +29,27 @@ public sealed record EtcdClusterStatus
     /// <summary>The latency of etcd's voting members; null before the first measurement.</summary>
     public EtcdLatencyStatus? Latency { get; set; }
 
-    /// <summary>The forecast for etcd's quota; null unless the database reaches it within a day.</summary>
+    /// <summary>The forecast of when etcd's database will reach its quota; null unless that is expected within a day.</summary>
     public EtcdGrowthStatus? Growth { get; set; }
 }
 
-/// <summary>When etcd's database reaches its quota, and who writes most. It stays for ten minutes after the growth has ended.</summary>
+/// <summary>A forecast of when etcd will reach its quota, and its top writer. It is kept for ten minutes after growth ends.</summary>
 public sealed record EtcdGrowthStatus
 {
-    /// <summary>When the database reaches its quota at its recent growth.</summary>
+    /// <summary>When the database will reach its quota if it keeps growing at its recent rate.</summary>
     public DateTimeOffset? FullAt { get; set; }
 
-    /// <summary>The field manager with the most bytes in samples of the newest writes; empty before the first sample.</summary>
+    /// <summary>The field manager that wrote the most bytes in samples of recent etcd writes; empty before the first sample.</summary>
     public string Writer { get; set; } = "";
 
-    /// <summary>The resource that it writes.</summary>
+    /// <summary>The resource type that the top writer (the field manager with the most bytes) writes.</summary>
     public string Resource { get; set; } = "";
 
-    /// <summary>The namespace that gets most of those writes; empty for none.</summary>
+    /// <summary>The namespace that receives most of the top writer's writes; empty if they have no namespace.</summary>
     public string Namespace { get; set; } = "";
 }
 
-/// <summary>The latency of etcd's voters. The operator updates it after a large change, and every five minutes.</summary>
+/// <summary>The latency of etcd's voting members. The operator updates this status every five minutes, and after large changes.</summary>
 public sealed record EtcdLatencyStatus
 {
     public DateTimeOffset? ObservedAt { get; set; }
@@ -73,7 +73,9 @@ public sealed record EtcdMemberLatency
     /// <summary>The member's round-trip time to the nearest voters that form a quorum with it.</summary>
     public int NetworkMilliseconds { get; set; }
 
-    /// <summary>The mean delay of requests from stalls of this member's process; 0 unless clearly above the lowest member's.</summary>
+    /// <summary>
+    /// The mean request delay caused by this member's process stalling; 0 unless clearly above the least stalled member's.
+    /// </summary>
     public int StallMilliseconds { get; set; }
 
     /// <summary>Whether the etcd member has been slow in consecutive measurements.</summary>

@@ -4,8 +4,8 @@ using System.Text;
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// Durations as Go writes them ("1h30m", "100ms"), which is what every Kubernetes and etcd flag takes.
-/// A sequence of decimal numbers with units h, m, s, ms, us, µs or ns; resolution here is 100 ns, finer digits are cut.
+/// Parses and formats Go durations ("1h30m", "100ms"), which all Kubernetes and etcd duration flags take. A duration is a sequence of
+/// decimal numbers with the units h, m, s, ms, us, µs or ns. Values are truncated to 100 ns.
 /// </summary>
 public static class GoDuration
 {
@@ -45,7 +45,7 @@ public static class GoDuration
         return true;
     }
 
-    /// <summary>Writes hours, minutes and seconds as Go's Duration.String does, without zero terms: 1h30m, 5s, 100ms, 1.5s.</summary>
+    /// <summary>Formats a duration like Go's Duration.String, but omits units whose value is zero: 1h30m, 5s, 100ms, 1.5s.</summary>
     public static string Format(TimeSpan value)
     {
         if (value == TimeSpan.Zero)

@@ -14,7 +14,7 @@ public static class ImageTag
     /// <summary>The name without tag and digest.</summary>
     public static string Repository(string image) => Of(image) is { } tag ? image.Split('@')[0][..^(tag.Length + 1)] : image.Split('@')[0];
 
-    /// <summary>Gives the name another tag, and drops its digest. A name that already has the tag stays as it is.</summary>
+    /// <summary>Replaces an image name's tag and drops its digest. A name that already has this tag is returned unchanged.</summary>
     public static string With(string image, string tag) => Of(image) == tag ? image : $"{Repository(image)}:{tag}";
 
     /// <summary>Returns the version in the tag; null if the tag is not a version.</summary>

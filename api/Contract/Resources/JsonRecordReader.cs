@@ -7,11 +7,11 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>Deserializes records from JSON that may be missing or damaged.</summary>
 public static class JsonRecordReader
 {
-    /// <returns>Null if there is no text, or it is malformed.</returns>
+    /// <returns>The deserialized record; null if the JSON text is null or malformed.</returns>
     public static T? TryRead<T>(string? json, JsonTypeInfo<T> type)
         where T : class => json is null ? null : TryRead(Encoding.UTF8.GetBytes(json), type);
 
-    /// <returns>Null if the JSON is malformed.</returns>
+    /// <returns>The deserialized record; null if the JSON is malformed.</returns>
     public static T? TryRead<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> type)
         where T : class
     {

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>core/v1 Event. The name has a prefix because event is a C# keyword.</summary>
+/// <summary>core/v1 Event. The type is named KubeEvent because event is a C# keyword.</summary>
 public sealed record KubeEvent : IKubeObject
 {
     public string? ApiVersion { get; set; } = "v1";

@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>core/v1 Node; the prefix distinguishes it from cpctl's own node types.</summary>
+/// <summary>core/v1 Node. The type is named KubeNode to distinguish it from cpctl's own node types.</summary>
 public sealed record KubeNode : IKubeObject
 {
     public string? ApiVersion { get; set; } = "v1";
@@ -56,7 +56,7 @@ public sealed record NodeAddress
     public string Address { get; set; } = "";
 }
 
-/// <summary>Versions a kubelet reports.</summary>
+/// <summary>A Node's status.nodeInfo: the versions and the boot id that its kubelet reports.</summary>
 public sealed record NodeSystemInfo
 {
     public string? KubeletVersion { get; set; }

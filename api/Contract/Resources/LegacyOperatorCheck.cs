@@ -9,7 +9,7 @@ public static class LegacyOperatorCheck
     /// <summary>Whether an operator of the first release wrote the status. Every later release sets renewedAt.</summary>
     public static bool Manages(ControlPlane? controlPlane) => controlPlane?.Status is { ObservedGeneration: not null, RenewedAt: null };
 
-    /// <summary>Builds the error for a feature that this operator lacks; <paramref name="what"/> is like "cp3 can't be evicted".</summary>
+    /// <summary>Builds the error for a feature that the old operator lacks, with a message such as "cp3 can't be evicted".</summary>
     public static CpctlException Refusal(string what) =>
         new(
             ExitCode.Refused,

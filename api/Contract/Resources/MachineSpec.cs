@@ -168,6 +168,6 @@ public sealed record MachineUpdatesStatus
     /// <summary>Why the check for OS updates failed or is incomplete.</summary>
     public string? Problem { get; set; }
 
-    /// <summary>Why the last installation of OS updates failed. It is cleared once the node is healthy after a later one.</summary>
+    /// <summary>Why the last installation of OS updates failed. Cleared once the node is healthy after a later installation.</summary>
     public string? Failure { get; set; }
 }

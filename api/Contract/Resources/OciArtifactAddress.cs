@@ -12,7 +12,7 @@ public sealed partial record OciArtifactAddress(string Registry, string Reposito
     /// <summary>Whether a text starts with oci://, even if the rest is invalid.</summary>
     public static bool HasOciScheme(string text) => text.StartsWith("oci://", StringComparison.Ordinal);
 
-    /// <returns>Null when the text is not a valid address.</returns>
+    /// <returns>The parsed oci:// address; null if the text is not a valid one.</returns>
     public static OciArtifactAddress? TryParse(string text) =>
         Pattern().Match(text) is { Success: true, Groups: var parts } && IsRegistry(parts["registry"].Value)
             ? new(parts["registry"].Value, parts["repository"].Value, parts["tag"].Value)

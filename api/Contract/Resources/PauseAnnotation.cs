@@ -22,8 +22,8 @@ public static class PauseAnnotation
         controlPlane.Spec.Backup is { Paused: true } || IsSet(controlPlane, Backup);
 
     /// <summary>
-    /// Returns the ControlPlane patch for <c>cpctl rollout pause</c> or <c>resume</c>. If a <see cref="LegacyOperatorCheck"/> manages the
-    /// cluster, the patch pauses through the spec, because that operator ignores the annotation.
+    /// Returns the ControlPlane patch for <c>cpctl rollout pause</c> or <c>resume</c>. If the cluster runs the operator of cpctl's first
+    /// release (<see cref="LegacyOperatorCheck"/>), which ignores the annotation, pausing sets spec.rollout.paused instead.
     /// </summary>
     public static JsonObject OfRollout(ControlPlane controlPlane, bool paused) =>
         paused && LegacyOperatorCheck.Manages(controlPlane)

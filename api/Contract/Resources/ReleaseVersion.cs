@@ -24,8 +24,8 @@ public sealed partial record ReleaseVersion(int Major, int Minor, int Patch) : I
         static int Number(Group group) => int.Parse(group.ValueSpan, NumberStyles.None, CultureInfo.InvariantCulture);
     }
 
-    /// <summary>The version, with all its suffixes, in what <c>kubelet --version</c> prints: "Kubernetes v1.20.2".</summary>
-    /// <returns>Null for any other output.</returns>
+    /// <summary>Extracts the version, with any suffixes, from the output of <c>kubelet --version</c>: "Kubernetes v1.20.2".</summary>
+    /// <returns>Null if the output has another format.</returns>
     public static string? InKubeletOutput(string? output) => output?.Split(' ', 2) is ["Kubernetes", var version] ? version.Trim() : null;
 
     /// <summary>Whether this version has a later minor version than the other, ignoring patch versions.</summary>

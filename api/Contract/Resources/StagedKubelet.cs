@@ -1,9 +1,9 @@
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// A kubelet binary that <c>cpctl apply</c> has copied to hosts, for the machine service to install when the rollout reaches each node. Its
-/// name is its version plus the time of the apply, as in v1.20.2-20300101T000000Z. Because each apply uses a new name, a binary that
-/// reaches a host late starts a new rollout; under the old name, drift correction would install it outside any rollout.
+/// A kubelet binary that <c>cpctl apply</c> has copied to hosts. cpctl's machine service installs it when the rollout reaches the node. Its
+/// name is its version plus the time of the apply, as in v1.20.2-20300101T000000Z, so a binary that a later apply copies to a host starts a
+/// new rollout. If the name were reused, drift correction would install that binary outside any rollout.
 /// </summary>
 public static class StagedKubelet
 {

@@ -12,7 +12,7 @@ namespace Cpctl.Api.Contract.Resources;
 /// </summary>
 public static class StrictJson
 {
-    /// <summary>The API server stores objects that are nested up to 10,000 levels deep, and a list adds its own levels.</summary>
+    /// <summary>The JSON depth limit for API objects: the API server stores up to 10,000 levels, and a list response adds more.</summary>
     private const int ObjectDepth = 10_100;
 
     /// <returns>Null for the JSON literal null.</returns>
@@ -27,7 +27,7 @@ public static class StrictJson
     public static JsonObject ParseObject(ReadOnlySpan<byte> json) =>
         Parse(json, ObjectDepth) as JsonObject ?? throw new JsonException("it is no object");
 
-    /// <summary>Serializes all that <see cref="ParseObject"/> accepts. ToJsonString and the serializer have lower limits.</summary>
+    /// <summary>Serializes JSON as deep as <see cref="ParseObject"/> accepts. ToJsonString and JsonSerializer allow less depth.</summary>
     public static byte[] ToUtf8(JsonNode node)
     {
         var buffer = new ArrayBufferWriter<byte>();
@@ -47,7 +47,7 @@ public static class StrictJson
 #pragma warning restore RS0030
     }
 
-    /// <returns>Null if there is no text, or it is not valid JSON.</returns>
+    /// <returns>The parsed JSON; null if the text is null or not valid JSON.</returns>
     public static JsonNode? TryParse(string? json) => json is null ? null : TryParse(Encoding.UTF8.GetBytes(json));
 
     /// <inheritdoc cref="TryParse(string)"/>

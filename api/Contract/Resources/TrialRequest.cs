@@ -3,7 +3,8 @@ using System.Globalization;
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// The annotation of the ControlPlane by which a person ends a trial. Its value names the trial's start, so it never ends a later trial.
+/// The ControlPlane annotation with which a user commits or undoes a trial (a reversible minor upgrade). Its value includes the trial's
+/// start time, so that a leftover annotation can't end a later trial.
 /// </summary>
 public static class TrialRequest
 {

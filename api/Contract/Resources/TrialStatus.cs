@@ -1,15 +1,15 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>A minor upgrade whose control plane first emulates the previous minor version.</summary>
+/// <summary>The state of a trial: a reversible minor upgrade in which the new control plane emulates the old minor version.</summary>
 public sealed record TrialStatus
 {
-    /// <summary>The release on trial, in the format of spec.version.</summary>
+    /// <summary>The new Kubernetes version that the trial runs, in the format of spec.version.</summary>
     public string Version { get; set; } = "";
 
-    /// <summary>The release to which an undo returns, in the format of spec.version.</summary>
+    /// <summary>The Kubernetes version before the trial, in the format of spec.version. Undoing the trial returns to it.</summary>
     public string From { get; set; } = "";
 
-    /// <summary>The minor version of <see cref="From"/>, such as 1.33.</summary>
+    /// <summary>The minor version that the new control plane emulates, such as 1.33. It is that of <see cref="From"/>.</summary>
     public string EmulatedVersion { get; set; } = "";
 
     /// <summary>One of <see cref="TrialPhases"/>.</summary>
@@ -17,21 +17,23 @@ public sealed record TrialStatus
 
     public DateTimeOffset? StartedAt { get; set; }
 
-    /// <summary>When the operator commits the trial if the cluster is healthy; null if it waits for a person.</summary>
+    /// <summary>When the operator will make the upgrade final (commit it) if the cluster is healthy; null if a user must decide.</summary>
     public DateTimeOffset? EndsAt { get; set; }
 
     public string? Message { get; set; }
 
-    /// <summary>The etcd version from before the trial. Its minor version stays until the commit.</summary>
+    /// <summary>The etcd version before the trial. etcd stays at this minor version until the upgrade is made final (committed).</summary>
     public string? Etcd { get; set; }
 
-    /// <summary>Since when every control-plane node runs <see cref="Version"/>; null until then.</summary>
+    /// <summary>The time since which every control-plane node has run <see cref="Version"/>; null until all of them do.</summary>
     public DateTimeOffset? RunningSince { get; set; }
 
-    /// <summary>The checks that failed before the trial, as in <see cref="UpdateTarget.KnownProblems"/>; null until they ran.</summary>
+    /// <summary>
+    /// The health checks that already failed before the trial (see <see cref="UpdateTarget.KnownProblems"/>); null until they have run.
+    /// </summary>
     public IReadOnlyList<string>? KnownProblems { get; set; }
 
-    /// <summary>Whether nodes stay at <see cref="From"/> after an undo, although <see cref="Version"/> is still asked for.</summary>
+    /// <summary>Whether the trial was undone, so nodes stay at <see cref="From"/> while <see cref="Version"/> is still requested.</summary>
     public bool Rejected { get; set; }
 }
 
@@ -46,7 +48,7 @@ public static class TrialPhases
 
     extension(TrialStatus trial)
     {
-        /// <summary>Whether the trial has been neither committed nor undone.</summary>
+        /// <summary>Whether the upgrade trial is still undecided: neither made final (committed) nor undone.</summary>
         public bool IsOpen => trial.Phase is TrialPhases.RollingOut or TrialPhases.Running;
 
         public bool IsCommitted => trial.Phase is TrialPhases.Committing or TrialPhases.Committed;

@@ -1,21 +1,21 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>The versions of an effective spec or of a revision's settings; see <see cref="ControlPlaneSpec.TrialVersion"/>.</summary>
+/// <summary>The versions in a spec during a trial (a reversible upgrade); see <see cref="ControlPlaneSpec.TrialVersion"/>.</summary>
 public static class TrialVersions
 {
     extension(ControlPlaneSpec spec)
     {
-        /// <summary>The release of the binaries of API server, controller manager and scheduler.</summary>
+        /// <summary>The Kubernetes version of the API server, controller manager and scheduler binaries.</summary>
         public string BinaryVersion => spec.TrialVersion() ?? spec.Version;
 
-        /// <summary>The minor version that those binaries emulate, such as 1.33; null outside a trial.</summary>
+        /// <summary>The minor version that the control-plane binaries emulate in an upgrade trial, such as 1.33; otherwise null.</summary>
         public string? EmulatedVersion => spec.TrialVersion() is null ? null : MinorOf(spec.Version);
     }
 
     /// <summary>Whether the first version has a later minor version than the second; false if either text is not a version.</summary>
     public static bool IsNewerMinor(string? version, string? than) => ReleaseVersion.IfNewerMinor(version, than) is not null;
 
-    /// <summary>Keeps the release from before a trial, while the trial is open or its release is rejected.</summary>
+    /// <summary>Keeps the spec at the old release while an upgrade trial is undecided, or was undone but is still requested.</summary>
     /// <param name="wanted">The spec with the versions of its automatic update.</param>
     internal static ControlPlaneSpec Apply(ControlPlane controlPlane, ControlPlaneSpec wanted)
     {
@@ -28,7 +28,7 @@ public static class TrialVersions
             return wanted;
         }
 
-        // If an automatic update began the trial, the release before it still has its pinned images.
+        // If an automatic update started the trial, use the previous update's spec, which keeps the old release's pinned images.
         var previous = EffectiveSpec.Of(controlPlane.Spec, controlPlane.Status.Updates?.Previous);
         var kept = previous.Version == trial.From ? previous : Before(wanted, trial.From, trial.Etcd);
         if (!trial.IsOpen)
@@ -45,7 +45,7 @@ public static class TrialVersions
         };
     }
 
-    /// <summary>Puts the versions from before an upgrade into the spec, also into the tags of the images that it names.</summary>
+    /// <summary>Returns the spec with its versions, and the tags of its image overrides, set back to those before an upgrade.</summary>
     public static ControlPlaneSpec Before(ControlPlaneSpec spec, string release, string? oldEtcd)
     {
         var etcd = IsNewerMinor(spec.EtcdVersion, oldEtcd) ? oldEtcd! : spec.EtcdVersion;

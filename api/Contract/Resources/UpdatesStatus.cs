@@ -50,7 +50,7 @@ public sealed record AvailableRelease
 
     public IReadOnlyList<string> SecurityFixes { get; set; } = [];
 
-    /// <summary>The pinned images, as in <see cref="UpdateTarget.Images"/>. A rehearsal of the release runs these.</summary>
+    /// <summary>The pinned images, as in <see cref="UpdateTarget.Images"/>. A rehearsal (a test on copied data) runs them.</summary>
     public IReadOnlyList<string> Images { get; set; } = [];
 }
 
@@ -89,8 +89,8 @@ public sealed record UpdateTarget
     public DateTimeOffset? SetAt { get; set; }
 
     /// <summary>
-    /// The number of updated nodes at the time when the update's health checks last passed: control-plane nodes until
-    /// <see cref="CompletedAt"/> is set, kubelets afterwards. Null until the checks first run, which is before any node is updated.
+    /// How many nodes had been updated when the update's health checks last passed. It counts control-plane nodes until
+    /// <see cref="CompletedAt"/> is set, and kubelets afterwards. Null until the checks first run, which is before any node is updated.
     /// </summary>
     public int? Verified { get; set; }
 

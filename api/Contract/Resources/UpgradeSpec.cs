@@ -1,17 +1,17 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>The precautions that an upgrade of Kubernetes takes. They are not part of a revision.</summary>
+/// <summary>Optional safety steps for Kubernetes upgrades. These settings are not part of a control-plane revision.</summary>
 public sealed record UpgradeSpec
 {
-    /// <summary>Whether an edit of spec.version is rehearsed on a copy of the data before it is rolled out.</summary>
+    /// <summary>Whether a new spec.version is first tested on a copy of the cluster's data (a rehearsal) before it is rolled out.</summary>
     public bool Rehearse { get; set; }
 
-    /// <summary>Makes a minor upgrade begin with a trial that can be undone; null for none.</summary>
+    /// <summary>Starts each minor upgrade as a reversible trial, in which the new release emulates the old one; null for none.</summary>
     public TrialSpec? Trial { get; set; }
 }
 
 public sealed record TrialSpec
 {
-    /// <summary>How long a trial runs before the operator commits it, as a Go duration.</summary>
+    /// <summary>How long a trial runs before the operator makes the upgrade final (commits it), as a Go duration.</summary>
     public string Duration { get; set; } = "24h";
 }

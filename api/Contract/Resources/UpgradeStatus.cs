@@ -1,6 +1,6 @@
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>The latest rehearsal and the latest trial of an upgrade. Each has one writer.</summary>
+/// <summary>The latest upgrade rehearsal (a test on copied data) and trial (a reversible upgrade). Each is patched separately.</summary>
 public sealed record UpgradeStatus
 {
     public RehearsalStatus? Rehearsal { get; set; }
@@ -15,7 +15,7 @@ public sealed record RehearsalStatus
 
     public string From { get; set; } = "";
 
-    /// <summary>Identifies the settings that were rehearsed.</summary>
+    /// <summary>A hash of the control-plane components' settings and images that the rehearsal (a test on copied data) ran with.</summary>
     public string? SpecHash { get; set; }
 
     /// <summary>One of <see cref="RehearsalPhases"/>.</summary>
@@ -32,7 +32,7 @@ public sealed record RehearsalStatus
     public IReadOnlyList<RehearsalFinding> Findings { get; set; } = [];
 }
 
-/// <summary>One way in which the new release treats the cluster differently from the present one.</summary>
+/// <summary>A difference between the new and the current release, found by running the new release on a copy of the data.</summary>
 public sealed record RehearsalFinding
 {
     public string Kind { get; set; } = "";
@@ -51,9 +51,9 @@ public static class RehearsalPhases
     public const string Passed = "Passed";
     public const string Harmful = "Harmful";
 
-    /// <summary>The rehearsal could not be done, so it says nothing about the release.</summary>
+    /// <summary>The rehearsal (a test on copied data) could not be run, so it says nothing about the new release.</summary>
     public const string Failed = "Failed";
 
-    /// <summary>The rehearsal has failed repeatedly, and the spec does not insist on one, so an automatic update goes on.</summary>
+    /// <summary>The rehearsal repeatedly could not run, and spec.upgrade.rehearse is off, so the automatic update proceeds.</summary>
     public const string Skipped = "Skipped";
 }

@@ -68,7 +68,7 @@ public static class WellKnownNames
     /// <summary>Records on a limited-use bootstrap token which worker and key joined last, so a retried join counts once.</summary>
     public const string LastAdmittedAnnotation = "cpctl.dev/last-admitted";
 
-    /// <summary>Set by <c>cpctl adopt</c> on a bootstrap token: the one existing worker whose name the holder may join under.</summary>
+    /// <summary>Set by <c>cpctl adopt</c> on a bootstrap token. It names the existing worker that alone may join with the token.</summary>
     public const string AdoptsAnnotation = "cpctl.dev/adopts";
 
     /// <summary>The annotation on a worker's ControlPlaneNode with the fingerprint of the key with which the worker joined.</summary>

@@ -3,10 +3,10 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Api.Contract.Status;
 
-/// <summary>Describes trials and rehearsals in one line each. Pure.</summary>
+/// <summary>Formats an upgrade's trial (a reversible upgrade) or rehearsal (a test on copied data) as one line. No I/O.</summary>
 public static class UpgradeText
 {
-    /// <returns>Null if there is no trial, or it was committed.</returns>
+    /// <returns>The status line; null if there is no upgrade trial, or the upgrade was made final (committed).</returns>
     public static string? OfTrial(TrialStatus? trial)
     {
         if (trial is null or { Phase: TrialPhases.Committed })
@@ -25,7 +25,7 @@ public static class UpgradeText
         return $"{trial.Version} {state}{Remark(trial.Message)}";
     }
 
-    /// <returns>Null if there has been no rehearsal.</returns>
+    /// <returns>The status line; null if there has been no upgrade rehearsal.</returns>
     public static string? OfRehearsal(RehearsalStatus? rehearsal) =>
         rehearsal is null
             ? null

@@ -11,8 +11,8 @@ namespace Cpctl.Api.Contract.Text;
 public static class EscapedText
 {
     /// <summary>
-    /// Code points that have no glyph though their category does not say so: Unicode's Default_Ignorable_Code_Point outside the category
-    /// Format, and the empty Braille pattern.
+    /// Invisible code points that their Unicode category does not reveal as such: the Default_Ignorable_Code_Point characters outside the
+    /// category Format, and the blank Braille pattern.
     /// </summary>
     private static readonly (int First, int Last)[] Blank =
     [

@@ -60,7 +60,7 @@ public sealed class BootstrapVirtualIPHolder : IAsyncDisposable
         var isHere = false;
         string? said = null;
 
-        // Hold the virtual IP until the agent has applied the first revision. The node's etcd then runs, which the agent needs to hold it.
+        // Hold the virtual IP until the first revision is applied. The agent can take it over only then, because it needs the node's etcd.
         while (!installation.Journal.IsDone(PhaseNames.Revision))
         {
             var problem = isHere ? null : await address.FindProblemAsync(cancellationToken);

@@ -15,7 +15,7 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        // Redirect port 6443 to the first API server's port if no redirect exists, as after a reboot. Don't once the temporary etcd has
+        // Redirect port 6443 to the first API server's port if no redirect exists, as after a reboot. Skip this once the temporary etcd has
         // been replaced: from then on the agent manages the redirect, and may have pointed it at a newer API server.
         var podName = StaticPod.ApiServer.PodName(installation.Revision.ComponentRevisions[ComponentNames.ApiServer]);
         if (
@@ -44,9 +44,9 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
     }
 
     /// <summary>
-    /// Returns why the API server can't accept objects yet; null if it can. In a new cluster it only has to reach etcd, so that cpctl's
-    /// CRDs get a head start on the default RBAC roles, which it begins to create a second later. With restored data or a KMS it must be
-    /// fully ready, because its start can then take longer than the next phase keeps retrying its requests.
+    /// Returns why the API server can't accept objects yet; null if it can. In a new cluster the server only has to reach etcd, so that
+    /// cpctl can create its CRDs before the server gets busy with the default RBAC roles a second later. With restored data or a KMS, the
+    /// server must be fully ready, because its startup can then outlast the next phase's retries.
     /// </summary>
     private Task<string?> FaultAsync(CancellationToken cancellationToken) =>
         installation is { Record.Restored: null, Signers.Encryption.KmsEndpoints.Count: 0 }

@@ -53,7 +53,7 @@ public sealed class KubeletPhase(Installation installation) : IPhase
         {
             progress.Report("manifests and configuration");
             await kubelet.StopPackagedAsync(cancellationToken);
-            // Give the agent its first revision to apply, except in a restore: it would start the operator, which must not run yet.
+            // Give the agent its first revision, except in a restore, where applying the revision would start the operator too early.
             if (installation.Record.Restored is null)
                 FirstRevisionSeeder.Assign(files.Revision, FirstNodeFiles.SlotPort, installation.Identity, paths);
             files.Write(installation.Paths);

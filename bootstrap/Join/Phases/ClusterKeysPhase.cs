@@ -157,7 +157,7 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
                     joining.Authority,
                     cancellationToken
                 );
-            // An older operator does not sign the CA keys that it sends, so a new node can't verify their origin.
+            // Refuse to join under cpctl's first operator release: it does not sign the CA keys it sends, so this node can't verify them.
             if (joining.Signers is null && LegacyOperatorCheck.Manages(controlPlane))
                 throw LegacyOperatorCheck.Refusal("this cpctl can't join a control-plane node");
             return joining.Signers is null ? "the operator has not sealed the signers to this node yet" : null;

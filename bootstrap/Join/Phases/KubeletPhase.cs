@@ -35,7 +35,7 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        // Install the registry credentials before the first pull. The agent pulls the other images before it starts anything.
+        // Install the registry credentials before this phase pulls images. The agent pulls the remaining images before it starts any pod.
         if ((joining.Input.RegistryCredentials ?? await ClustersCredentialsAsync(cancellationToken)) is { } credentials)
             new KubeletRegistryCredentials(joining.Paths, joining.Time).Add(credentials);
         await PutRegistriesInPlaceAsync(progress, cancellationToken);

@@ -13,7 +13,7 @@ internal sealed class RevisionPhase(JoinContext joining) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
 
-    /// <summary>How often etcd's membership is read from the ControlPlane: rarely, as it is large and only shown as progress.</summary>
+    /// <summary>How often etcd's membership is polled. It is only shown as progress, and requires reading the large ControlPlane.</summary>
     private static readonly TimeSpan MembershipInterval = TimeSpan.FromSeconds(2);
 
     private (string Text, long At)? _membership;

@@ -39,8 +39,8 @@ internal static class PodNetworkCheck
             );
         }
 
-        // Warn if Docker makes iptables-legacy drop forwarded packets. The agent exempts pod traffic from that policy, but can't do so in
-        // iptables-legacy. With ufw there is no problem, because ufw gets separate rules that allow pod traffic.
+        // Warn if Docker has set the FORWARD policy of iptables-legacy to DROP. The agent exempts pod traffic from such a policy, but can't
+        // in iptables-legacy. Skip the warning if ufw is enabled, because ufw gets separate rules that allow pod traffic.
         if (
             machine.Host.FindProgram("dockerd") is not null
             && Ufw.Read(subject.Paths, null) is null

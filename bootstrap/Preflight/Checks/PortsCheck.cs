@@ -18,7 +18,7 @@ internal static class PortsCheck
 
     private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
-        // Count only ports found in two scans: a crash-looping kubelet may exit mid-scan, and its port would then seem another process's.
+        // Count only ports found in two scans: if a crash-looping kubelet exits mid-scan, its port is not recognized as the kubelet's.
         var (first, second) = (Taken(machine.Host), Taken(machine.Host));
         var taken = first.IntersectBy(second.Select(port => port.Port), port => port.Port).ToDictionary(port => port.Port);
         return from need in ComponentPorts.All

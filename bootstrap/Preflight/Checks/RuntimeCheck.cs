@@ -38,7 +38,7 @@ internal static class RuntimeCheck
             if ((await machine.Cri.SettingsAsync(token)).RuntimeWithoutType is { } runtime)
                 return [WithoutType(runtime)];
 
-            // Skip the slow `kubelet --version` if the cluster's Kubernetes version supports containerd 1: the kubelet can't be newer.
+            // Skip the slow `kubelet --version` if the cluster's version supports containerd 1: the kubelet can't be newer than that.
             var isOlder =
                 ReleaseVersion.TryParse(subject.KubernetesVersion)?.Minor < SupportedReleases.NeedsContainerd2SinceKubernetesMinor;
             return version.IsContainerd1 && !isOlder && await KubeletVersion.ReadAsync(machine.Host, token) is { } kubelet

@@ -36,7 +36,7 @@ internal sealed record FirewallChange(Finding Finding, IReadOnlyList<string[]> C
         );
         var udp = Closed("udp", subject.IsWorker ? [ComponentPorts.ServerAnnouncements] : []);
 
-        // Look for fully trusted sources. They may be the other nodes, and opening ports to everybody would then undo that restriction.
+        // Look for sources that may reach every port. If they are the other nodes, opening ports to everybody would weaken the firewall.
         var trusted = firewall.Rules.FirstOrDefault(rule =>
             rule is { IsForAllPorts: true, Source: not null } && !rule.IsFrom(node) && !pods.Exists(range => rule.IsFrom(range.Written))
         );

@@ -6,7 +6,9 @@ namespace Cpctl.Pki.Rotation.Hooks;
 /// </summary>
 internal interface IRotationHooks
 {
-    /// <summary>Reports which rotated keys are accepted and used by parties other than control-plane nodes, such as workers.</summary>
+    /// <summary>
+    /// Reports which of the old and new keys are accepted and used by parties other than control-plane nodes, such as workers.
+    /// </summary>
     Task<IReadOnlyList<NodeTrustState>> OthersAsync(RotationContext context, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<NodeTrustState>>([]);
 
@@ -17,7 +19,7 @@ internal interface IRotationHooks
     Task PublishAsync(RotationContext context, CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>
-    /// How long to wait after all nodes accept the next key, for consumers that reload it by themselves and report nothing.
+    /// How long to wait after all nodes accept the new key, so that consumers that report no status have time to reload it.
     /// </summary>
     TimeSpan Settling => TimeSpan.Zero;
 

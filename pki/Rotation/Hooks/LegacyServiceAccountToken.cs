@@ -22,7 +22,8 @@ internal sealed record LegacyServiceAccountToken(string Content, string Claims, 
     private const string Issuer = "kubernetes/serviceaccount";
     private const string ClaimPrefix = "kubernetes.io/serviceaccount/";
 
-    /// <returns>Null unless the Secret holds a token that was issued for this very Secret; API servers reject any other token.</returns>
+    /// <returns>The Secret's token; null if it has none, or the token was not issued for this Secret, in which case API servers reject
+    /// it.</returns>
     internal static LegacyServiceAccountToken? Of(Secret secret)
     {
         if (

@@ -36,15 +36,15 @@ internal sealed partial class ReencryptionHooks(ReencryptionClients storage, Tim
     private readonly ConcurrentDictionary<EncryptedObject, string> _refusals = new();
 
     /// <summary>
-    /// The retired encryption key for which a scan found no objects. It is remembered to skip further scans until the old API servers,
-    /// which could still write with that key, have exited.
+    /// The retired encryption key that no object used at the last scan. Further scans for it are skipped until the old API servers, which
+    /// could still write with that key, have exited.
     /// </summary>
     private string? _unused;
 
     public async Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync(RotationContext context, CancellationToken cancellationToken)
     {
         // A node counts as switched to the new key once its new API server serves, but the old server still encrypts with the old key until
-        // it exits. So compute when it must have exited; the rotation does not trust a scan that finds nothing before then.
+        // it exits. Compute the latest time of that exit. Before then, a scan that finds no object with the old key proves nothing.
         var delay = GoDuration.Parse(context.ControlPlane.Spec.ApiServer.ShutdownDelayDuration);
         var end = context.Rotation.MovedAt!.Value + delay + LongestRequest;
         var isEnding = time.GetUtcNow() < end;
@@ -165,7 +165,7 @@ internal sealed partial class ReencryptionHooks(ReencryptionClients storage, Tim
             }
         }
 
-        // Fail unless a Secret that is known to exist was found: a wrong etcd prefix would make it seem that nothing uses the old key.
+        // Fail unless the scan saw cpctl's own signers Secret: with a wrong etcd prefix, it would seem that nothing uses the old key.
         return isWhole
             ? (total, old)
             : throw new InvalidDataException(

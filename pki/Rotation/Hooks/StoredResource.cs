@@ -1,9 +1,7 @@
 namespace Cpctl.Pki.Rotation.Hooks;
 
-/// <summary>
-/// A resource by its name in the API server's EncryptionConfiguration: its plural, and its group unless that is the core group.
-/// </summary>
-/// <param name="Name">"secrets", "deployments.apps".</param>
+/// <summary>A resource as the API server's EncryptionConfiguration names it: its plural name, followed by its API group, if any.</summary>
+/// <param name="Name">The name, such as "secrets" or "deployments.apps".</param>
 internal sealed record StoredResource(string Name)
 {
     /// <summary>Resources whose etcd path is not their plural name. Source: kube-apiserver's default_storage_factory_builder.go.</summary>

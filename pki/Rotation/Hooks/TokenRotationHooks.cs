@@ -28,8 +28,8 @@ internal sealed partial class TokenRotationHooks(IKubernetesClient client, TimeP
 
     public async Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync(RotationContext context, CancellationToken cancellationToken)
     {
-        // Skip re-signing once every API server uses an external token signer: it decides which tokens are accepted, and would reject
-        // re-signed tokens. Until then the old key is needed.
+        // Skip re-signing once every API server uses an external token signer, which decides what tokens are accepted and would reject
+        // re-signed ones. Until all servers use that signer, the old key is still needed.
         if (
             context.ControlPlane is { Spec.ApiServer.ServiceAccountSigningEndpoint: not null, Status.ProvenGeneration: { } proven }
             && proven == context.ControlPlane.Metadata.Generation

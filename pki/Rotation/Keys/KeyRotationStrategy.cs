@@ -5,7 +5,7 @@ namespace Cpctl.Pki.Rotation.Keys;
 
 /// <summary>
 /// The rotation logic for one kind of key, such as the etcd CA. It finds the kind's <see cref="KeyRing"/> among the cluster's CAs and keys,
-/// applies rotation steps, and reads a node's progress from its status. Pure: each step returns a new generation of the keys.
+/// applies rotation steps, and reads a node's progress from its status. Pure: each step returns an updated copy of the keys.
 /// </summary>
 /// <param name="name">One of <see cref="RotationName"/>.</param>
 /// <param name="title">The key's name in messages, without an article, such as "etcd CA".</param>

@@ -50,7 +50,7 @@ internal sealed class RotationQueue(
     /// that unfinished rotation comes first.
     /// </summary>
     /// <param name="controlPlane">A ControlPlane with pending rotation work.</param>
-    /// <param name="signers">The published signers.</param>
+    /// <param name="signers">The cluster's published CAs and keys.</param>
     public KeyRotationStatus Next(ControlPlane controlPlane, SignerSet signers)
     {
         if (Running(controlPlane) is { } running)
@@ -58,8 +58,8 @@ internal sealed class RotationQueue(
         var last = RotationRequest.Of(controlPlane);
         var unfinished = RotationStrategies.All.FirstOrDefault(rotated => rotated.Of(signers).Phase != RotationPhase.Stable);
 
-        // The keys may be mid-rotation although a restored ControlPlane shows none. A user's request counts as done once the status has its
-        // id, so choose an id that keeps a completed request completed, and a pending one pending while another rotation runs first.
+        // The keys may be mid-rotation although a restored ControlPlane shows no rotation. A user's request counts as done once the status
+        // has its id. So an automatic rotation reuses the id of a completed request, but never takes the id of a pending request.
         var byItself = NextByItself(controlPlane);
         var isAsked = last is not null && RotationRequest.IsPending(controlPlane);
         var request =
@@ -75,7 +75,8 @@ internal sealed class RotationQueue(
             }
             : new KeyRotationStatus
             {
-                // Imported kubeadm keys (generation 0) may include retired ones. Dropping those must not use up a user's request id.
+                // Keys imported from kubeadm (generation 0) may include retired keys. The rotation that drops them must not take the id of
+                // a user's request, which would then count as done.
                 Id =
                     unfinished.Name == request.Name && !(isAsked && signers.Generation == 0) ? request.Id : $"resumed-{signers.Generation}",
                 Name = unfinished.Name,

@@ -39,7 +39,8 @@ internal sealed class S3ObjectStream(S3Connection connection, string name, TimeP
             Key = connection.Location.KeyOf(name),
             EtagToMatch = _tag,
 
-            // Always request a range, or the SDK checks the ETag as an MD5, and Dispose may throw. cpctl verifies a SHA-256 instead.
+            // Always request a range; otherwise the SDK verifies the ETag as an MD5, which can make Dispose throw. cpctl verifies a SHA-256
+            // instead.
             ByteRange = _length is { } length ? new ByteRange(_position, length - 1) : new ByteRange("bytes=0-"),
         };
         try

@@ -116,7 +116,7 @@ internal sealed record ForeignSnapshotContent(
 
     public IEnumerable<ForeignNode> Workers => Nodes.Where(node => !node.IsControlPlane);
 
-    /// <summary>Marks the node that is restored onto as a control-plane node, so that an old worker of that name is removed too.</summary>
+    /// <summary>Marks the restore's target node as a control-plane node, so that an old worker of the same name is removed too.</summary>
     public ForeignSnapshotContent RestoredOn(string? name) =>
         this with
         {

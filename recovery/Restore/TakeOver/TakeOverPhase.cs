@@ -62,7 +62,7 @@ internal sealed class TakeOverPhase(Installation installation, OpenedBackup back
         );
     }
 
-    /// <returns>False when no member of the old cluster answered within the limit.</returns>
+    /// <returns>False if no etcd member of the old cluster completed the step within the time limit.</returns>
     private async Task<bool> StepAsync(
         string step,
         Func<EtcdMemberClient, CancellationToken, Task<bool>> attempt,

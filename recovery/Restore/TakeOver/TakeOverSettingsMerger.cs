@@ -25,8 +25,8 @@ internal static class TakeOverSettingsMerger
         return Encoding.UTF8.GetBytes(stored.ToJsonString() + "\n");
     }
 
-    /// <summary>Formats the list of revoked access and finished work that a restore on a new machine brings back.</summary>
-    /// <param name="present">The cluster that is taken over; null if there is none.</param>
+    /// <summary>Formats the warning that lists the revoked access and finished Jobs that a restore on a new machine brings back.</summary>
+    /// <param name="present">The running cluster that is taken over; null if there is none.</param>
     public static string RevivedAccess(SecurityObjectHashes backup, SecurityObjectHashes? present, string? patch)
     {
         var restored = Patched(backup.ControlPlane?["spec"] as JsonObject ?? [], patch);
@@ -39,7 +39,7 @@ internal static class TakeOverSettingsMerger
     {
         var spec = SettingsKeptOnRestore.Apply(restored, Patched(present, patch), SettingsKeptOnRestore.Revocable);
 
-        // If the running cluster has no spec.updates, keep the field but set hold: removing it would undo past automatic upgrades.
+        // If the running cluster has no spec.updates, set updates.hold instead of removing the field, which would undo past updates.
         if (present["updates"] is null && restored["updates"] is JsonObject updates)
             spec["updates"] = SpecPatch.Merge(updates, new JsonObject { ["hold"] = true });
         return spec;

@@ -39,8 +39,8 @@ internal static class AgentManifest
                 GracePeriodSeconds = 10,
                 HookSeconds = role == NodeRole.ControlPlane ? GracefulShutdown.HookSeconds(spec, facts) : null,
 
-                // On a worker, request little: an agent's replacement starts beside it, and on a full node must wait for room. 30m is just
-                // above 29m, below which cgroup v2 assigns the lowest possible CPU weight.
+                // Request little CPU on a worker, because a new agent starts beside the old one and must wait if the node is full. 30m is
+                // just above 29m, below which cgroup v2 assigns the lowest possible CPU weight.
                 CpuRequest = role == NodeRole.ControlPlane ? "100m" : "30m",
                 MemoryRequest = "48Mi",
 

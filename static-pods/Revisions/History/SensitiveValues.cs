@@ -17,11 +17,10 @@ public static partial class SensitiveValues
     public static bool Is(string name, string value) =>
         (SecretName().IsMatch(name) && !Harmless().IsMatch(value)) || UrlPasswordRedactor.AreIn($"{name}={value}");
 
-    /// <summary>The text without confidential values.</summary>
+    /// <summary>Returns the text with its confidential values hidden.</summary>
     /// <param name="text">A file's content.</param>
-    /// <param name="known">
-    /// For a diff, the confidential values in the other version of the file; any other value is marked as changed. Otherwise null.
-    /// </param>
+    /// <param name="known">For a diff, the confidential values in the file's other version; a value not among them is marked as changed.
+    /// Null if not a diff.</param>
     public static string Hide(string text, IReadOnlySet<string>? known = null)
     {
         return Setting().Replace(Variable().Replace(text, Shown), Shown);

@@ -161,7 +161,7 @@ internal sealed class RegistryClient(ReleaseHttpClient remote, CredentialSource 
         }
     }
 
-    /// <returns>Null when the registry has no such manifest, or does not show it.</returns>
+    /// <returns>The manifest's digest; null if the registry has no such manifest or refuses to return it.</returns>
     private async Task<string?> DigestAtAsync(string name, Uri manifest, CancellationToken cancellationToken)
     {
         using var head = await SendAsync(name, HttpMethod.Head, manifest, body: null, cancellationToken);

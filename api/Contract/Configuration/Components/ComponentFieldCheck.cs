@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Compares the configuration of a component with the fields that its release has, and collects everything that differs.</summary>
+/// <summary>Checks a component's configuration against the fields that its Kubernetes release has, and collects all mismatches.</summary>
 internal sealed class ComponentFieldCheck
 {
     /// <summary>The maximum number of valid field names that an error message lists; with more, it lists none.</summary>
@@ -81,7 +81,7 @@ internal sealed class ComponentFieldCheck
         kind.Schema.Enum.Count > 0 && value.GetValueKind() == JsonValueKind.String && (_isNewer || value.GetValue<string>().Length == 0);
 
     /// <summary>
-    /// Returns the name of an object's type. For a third-party plugin the name is not in the table, so its fields are not checked.
+    /// Returns the name of an object's type. A third-party plugin's type is not in ComponentFieldTable, so it is not checked.
     /// </summary>
     private static string? TypeOf(ConfigFieldValueType kind, JsonObject siblings) =>
         kind.NamedBy is { } field ? siblings[field] + kind.Type : kind.Type;

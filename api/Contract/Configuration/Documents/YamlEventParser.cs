@@ -24,7 +24,7 @@ internal static class YamlEventParser
         }
         catch (YamlException e)
         {
-            // Strip the position from the start of the parser's message, because it counts from zero.
+            // Strip the position from the start of the parser's message, because the parser counts lines and columns from zero.
             return TryVersion12(text) ?? throw new YamlFormatException(e.Message.Split("): ", 2)[^1], PositionOf(e.End), e);
         }
         catch (Exception e) when (IsParserFault(e))

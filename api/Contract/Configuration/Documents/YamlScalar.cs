@@ -87,7 +87,7 @@ internal static partial class YamlScalar
     )]
     private static partial Regex Safe();
 
-    // Matches YAML 1.1's booleans, octals, sexagesimals, dates, infinities and merge key, because kubectl and many tools still follow it.
+    // Matches YAML 1.1's booleans, octals, sexagesimals, dates, infinities and merge key, because kubectl and many tools use YAML 1.1.
     [GeneratedRegex(
         @"^(y|Y|yes|Yes|YES|n|N|no|No|NO|on|On|ON|off|Off|OFF|<<|=|[-+]?0[0-9_xob][0-9a-fA-F_]*|[-+]?[0-9][0-9_]*(:[0-5]?[0-9])+(\.[0-9_]*)?|[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}.*|[-+]?\.(inf|Inf|INF|nan|NaN|NAN)|[-+]?[0-9][0-9_.]*)\z",
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,

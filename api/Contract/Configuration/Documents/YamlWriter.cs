@@ -6,7 +6,7 @@ using YamlDotNet.Core.Events;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Writes JSON nodes as block-style YAML, keys in the order they have. Text that looks like another type is quoted.</summary>
+/// <summary>Writes JSON nodes as block-style YAML and preserves the key order. Strings that look like another type are quoted.</summary>
 internal static class YamlWriter
 {
     public static string Write(JsonNode? root)

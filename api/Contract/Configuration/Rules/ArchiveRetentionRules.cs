@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Validates spec.archives: nodes must keep replaced data directories and files long enough for someone to miss them.</summary>
+/// <summary>Validates spec.archives: nodes must keep replaced data and files long enough for a user to notice the loss.</summary>
 internal static class ArchiveRetentionRules
 {
     private static readonly TimeSpan Longest = TimeSpan.FromDays(365 * 100);

@@ -59,7 +59,7 @@ internal static class ExtraArgsRules
         }
     }
 
-    /// <summary>Whether a flag serves etcd's metrics on all addresses, which include the one that its probes use.</summary>
+    /// <summary>Whether a flag makes etcd serve metrics on all addresses, and so also on the address that its probes use.</summary>
     private static bool OpensEtcdMetrics(string flag, string value) =>
         flag == "listen-metrics-urls" && (value is "http://0.0.0.0:2381" or "http://[::]:2381");
 

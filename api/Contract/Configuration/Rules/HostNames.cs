@@ -21,7 +21,7 @@ public static partial class HostNames
         var labels = text.Split('.');
         if (labels[^1].Length > 0 && labels[^1].All(char.IsAsciiDigit))
         {
-            // Reject the name: resolvers read a name that ends in a number as an IPv4 address, and this is not a valid one.
+            // Resolvers read a name that ends in a number as an IPv4 address, so report the name as an invalid IPv4 address.
             return "it is not an IPv4 address";
         }
 

@@ -13,8 +13,8 @@ internal static class KubeletFieldRules
     private const string Watched = "the node's agent uses it to check the kubelet after a configuration change";
 
     /// <summary>
-    /// containerd's default socket. Users set the socket for each node with --cri-socket, so <c>spec.kubelet.containerRuntimeEndpoint</c>
-    /// is rejected unless it has this value, which is allowed so that existing specs stay valid.
+    /// containerd's default socket, the only value accepted in <c>spec.kubelet.containerRuntimeEndpoint</c>. Users set the socket for each
+    /// node with --cri-socket instead; this value is allowed so that existing specs stay valid.
     /// </summary>
     private const string UsualRuntime = "unix://" + RuntimeSockets.Containerd;
 

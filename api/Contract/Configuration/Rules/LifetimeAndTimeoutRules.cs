@@ -56,8 +56,8 @@ internal static class LifetimeAndTimeoutRules
     }
 
     /// <summary>
-    /// Checks the intervals of automatic key rotation. Tokens signed with a replaced service-account key stay valid for
-    /// <c>tokenRetirement</c>, but the next rotation drops that key. That key's interval must therefore be at least as long.
+    /// Checks the intervals of automatic key rotation. The service-account key's interval must be at least <c>tokenRetirement</c>: tokens
+    /// signed with the old key must stay valid for that long, and the next rotation drops the old key.
     /// </summary>
     private static IEnumerable<ConfigProblem> CheckRotations(CertificatesSpec certificates)
     {

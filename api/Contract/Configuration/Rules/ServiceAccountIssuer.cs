@@ -29,7 +29,7 @@ public static class ServiceAccountIssuer
 
     internal static IEnumerable<ConfigProblem> CheckChange(ControlPlaneSpec from, ControlPlaneSpec to)
     {
-        // Use the old spec's default issuer for both specs: it depends on the DNS domain, whose change another rule already rejects.
+        // Use the old spec's default issuer for both specs. It depends on the DNS domain, and another rule rejects changing that domain.
         var byDefault = Default(from);
         var signs = All(from, byDefault)[0];
         if (!All(to, byDefault).Contains(signs, StringComparer.Ordinal))

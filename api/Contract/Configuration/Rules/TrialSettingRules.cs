@@ -2,7 +2,10 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>Validates spec.upgrade.trial, and rejects the flags with which a trial could store what the old release can't read.</summary>
+/// <summary>
+/// Validates spec.upgrade.trial (a reversible minor upgrade in which the new release emulates the old one). Rejects the flags that could
+/// make the new release store data that the old release can't read.
+/// </summary>
 internal static class TrialSettingRules
 {
     private static readonly string[] Flags =

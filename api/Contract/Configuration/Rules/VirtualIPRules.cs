@@ -67,7 +67,7 @@ internal static class VirtualIPRules
     /// </summary>
     public static IEnumerable<ConfigProblem> CheckChange(ControlPlaneSpec from, ControlPlaneSpec to)
     {
-        // Check the old endpoint even if the new spec names another: the cluster keeps using the old one until the new one works.
+        // Check the old spec's endpoint even if the new spec changes it: the cluster uses the old endpoint until the new one works.
         var endpoint = from.ControlPlaneEndpoint ?? "";
         var host = endpoint[..Math.Max(endpoint.LastIndexOf(':'), 0)].Trim('[', ']');
         if (from.VirtualAddresses.Contains(host, StringComparer.Ordinal) && !to.VirtualAddresses.Contains(host, StringComparer.Ordinal))

@@ -7,7 +7,7 @@ public static class SpellingSuggestion
     public static string? Closest(string written, IEnumerable<string> candidates) =>
         candidates
             .Select(candidate => (candidate, distance: Distance(written.ToUpperInvariant(), candidate.ToUpperInvariant())))
-            // Two swapped letters have the distance 2, but are one mistake.
+            // Allow a distance of 2 if both names have the same letters: swapping two letters is one typo, but counts as two edits.
             .Where(pair =>
                 pair.distance <= Math.Max(written.Order().SequenceEqual(pair.candidate.Order()) ? 2 : 1, pair.candidate.Length / 3)
             )
