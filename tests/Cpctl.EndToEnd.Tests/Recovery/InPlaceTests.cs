@@ -60,17 +60,33 @@ public sealed class InPlaceTests(FreshNodes nodes)
     }
 
     [Fact]
-    public async Task InPlace_ThreeNodesWithWorkloadsAndInformers_NobodyMissesADeletion()
+    public async Task InPlace_ThreeNodesWatchedAndThenKilledInEveryPhase_NobodyMissesADeletionAndItFinishes()
     {
         var all = await InstallAsync(3);
-        List<LiveInformer> informers = [];
         try
         {
             var node = all[0]; // the node behind the endpoint
             await FillAsync(node);
             var then = await ObjectsAsync(node);
             await BackUpAsync(node);
-            await ChangeAsync(node);
+
+            await Log.Progress.StepAsync("a restore with workloads and informers", () => NobodyMissesADeletionAsync(all, then));
+            await Log.Progress.StepAsync("a restore that is killed in every phase", () => KilledInEveryPhaseAsync(all, then));
+        }
+        finally
+        {
+            await EndAsync(all);
+        }
+    }
+
+    /// <param name="then">The objects at the time of the backup.</param>
+    private static async Task NobodyMissesADeletionAsync(List<Node> all, string then)
+    {
+        var node = all[0];
+        await ChangeAsync(node);
+        List<LiveInformer> informers = [];
+        try
+        {
             foreach (var through in all)
                 informers.Add(await LiveInformer.StartAsync(through, "/api/v1/configmaps"));
             await Eventually.HoldsAsync("informers that know what was created since", TimeSpan.FromMinutes(1), () =>
@@ -108,39 +124,27 @@ public sealed class InPlaceTests(FreshNodes nodes)
         {
             foreach (var informer in informers)
                 await informer.DisposeAsync();
-            await EndAsync(all);
         }
     }
 
-    [Fact]
-    public async Task InPlace_KilledInEveryPhase_FinishesWithTheSameCommand()
+    /// <param name="then">The objects at the time of the backup.</param>
+    private static async Task KilledInEveryPhaseAsync(List<Node> all, string then)
     {
-        var all = await InstallAsync(3);
-        try
-        {
-            var node = all[0];
-            await FillAsync(node);
-            var then = await ObjectsAsync(node);
-            await BackUpAsync(node);
-            await ChangeAsync(node);
+        var node = all[0];
+        await ChangeAsync(node);
 
-            // The restore is aborted after the other members were removed: the current objects stay, and the members rejoin.
-            var now = await ObjectsAsync(node);
-            await node.KillAtAsync("recovery", "read", [.. Restore, "--yes"]);
-            Log.Progress.Say((await node.CpctlAsync("restore", "--in-place", "--abort")).EnsureSuccess().Output);
-            await ControlPlaneHealth.IsWholeAsync(all);
-            Assert.Equal(now, await ObjectsAsync(all[2]));
+        // The restore is aborted after the other members were removed: the current objects stay, and the members rejoin.
+        var now = await ObjectsAsync(node);
+        await node.KillAtAsync("recovery", "read", [.. Restore, "--yes"]);
+        Log.Progress.Say((await node.CpctlAsync("restore", "--in-place", "--abort")).EnsureSuccess().Output);
+        await ControlPlaneHealth.IsWholeAsync(all);
+        Assert.Equal(now, await ObjectsAsync(all[2]));
 
-            foreach (var moment in new[] { "data", "fence", "removed", "swap", "objects", "start", "admission", "rejoin" })
-                await node.KillAtAsync("recovery", moment, [.. Restore, "--yes"]);
-            Log.Progress.Say((await node.CpctlAsync([.. Restore, "--yes"])).EnsureSuccess().Error);
-            await ControlPlaneHealth.IsWholeAsync(all);
-            Assert.Equal(then, await ObjectsAsync(all[2]));
-        }
-        finally
-        {
-            await EndAsync(all);
-        }
+        foreach (var moment in new[] { "data", "fence", "removed", "swap", "objects", "start", "admission", "rejoin" })
+            await node.KillAtAsync("recovery", moment, [.. Restore, "--yes"]);
+        Log.Progress.Say((await node.CpctlAsync([.. Restore, "--yes"])).EnsureSuccess().Error);
+        await ControlPlaneHealth.IsWholeAsync(all);
+        Assert.Equal(then, await ObjectsAsync(all[2]));
     }
 
     private static async Task ReturnAsync(Node node)

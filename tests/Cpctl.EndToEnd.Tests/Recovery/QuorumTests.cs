@@ -14,84 +14,19 @@ public sealed class QuorumTests(FreshNodes nodes)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Recover_TwoOfThreeDestroyed_TheThirdServesAndTwoNewOnesJoin()
-    {
-        var all = await InstallAsync(3);
-        try
+    public Task Recover_TheOthersBootAgainAndThenAreDestroyed_TheThirdServesAndAllJoinIt() =>
+        WithClusterAsync(3, async all =>
         {
-            var (left, lost) = (all[0], all[1..3]);
-            var writes = await WriteAsync(left, lost[0]);
-            await Task.WhenAll(lost.Select(node => node.KillAsync(Cancellation)));
-            foreach (var node in lost)
-            {
-                await nodes.RemoveAsync(node);
-                all.Remove(node);
-            }
-
-            await writes.StopAsync();
-            await RecoverAsync(left, lost);
-
-            // The client wrote through a lost node, so at most one write may not have reached the surviving member.
-            var missing = await writes.LostAsync();
-            var acknowledged = await writes.AcknowledgedAsync();
-            Log.Progress.Say(string.Create(CultureInfo.InvariantCulture, $"{acknowledged.Count} acknowledged, {missing.Count} lost"));
-            Assert.True(missing.Count <= 1, string.Join(", ", missing));
-            await ControlPlaneHealth.IsWholeAsync([left]);
-
-            await ForgetAsync(left, lost);
-            Node[] fresh = [await nodes.AddAsync("new1"), await nodes.AddAsync("new2")];
-            all.AddRange(fresh);
-            await nodes.Installer.JoinAsync(left, fresh, cancellationToken: Cancellation);
-            await ControlPlaneHealth.IsWholeAsync([left, .. fresh]);
-            Assert.Equal(missing, await writes.LostAsync());
-        }
-        finally
-        {
-            await EndAsync(all);
-        }
-    }
+            await Log.Progress.StepAsync("the old majority boots after the recovery", () => OldMajorityYieldsAsync(all));
+            await Log.Progress.StepAsync("two of three are destroyed", () => NewNodesJoinAsync(all));
+        });
 
     [Fact]
-    public async Task Recover_TheOldMajorityBootsAfterwards_YieldsAndJoinsAnew()
-    {
-        var all = await InstallAsync(3);
-        try
-        {
-            var (left, lost) = (all[0], all[1..3]);
-            var before = await WriteAsync(left, lost[0]);
-            await before.StopAsync();
-            var refused = await left.CpctlAsync("recover", "quorum", "--yes", "--absent-are-off", Names(lost));
-            Assert.Equal(3, refused.ExitCode);
-            await Task.WhenAll(lost.Select(node => node.StopAsync(Cancellation)));
-            await RecoverAsync(left, lost);
-
-            // Whatever an old API server acknowledges from now on must be in the one cluster.
-            var after = new AcknowledgedWrites(left, "after");
-            await after.StartAsync(lost[0]);
-            await Task.WhenAll(lost.Select(node => node.StartAsync(Cancellation)));
-
-            await ControlPlaneHealth.IsWholeAsync(all);
-            await after.ReachAsync(Enough);
-            await after.StopAsync();
-            foreach (var node in lost)
-                Assert.Contains(await MemberFaults.ArchivedAsync(node), name => name.EndsWith("-etcd", StringComparison.Ordinal));
-            Assert.Empty(await after.LostAsync());
-            Assert.Empty(await before.LostAsync());
-        }
-        finally
-        {
-            await EndAsync(all);
-        }
-    }
-
-    [Fact]
-    public async Task Recover_KilledInEveryPhase_FinishesWithTheSameCommandAndLosesNothing()
-    {
-        var all = await InstallAsync(2);
-        try
+    public Task Recover_KilledInEveryPhase_FinishesWithTheSameCommandAndLosesNothing() =>
+        WithClusterAsync(2, async all =>
         {
             var (left, other) = (all[0], all[1]);
-            var writes = await WriteAsync(left, left);
+            var writes = await WriteAsync(left, left, "before");
             await writes.StopAsync();
             await other.StopAsync(Cancellation);
             await LostAsync(left, [other]);
@@ -108,119 +43,146 @@ public sealed class QuorumTests(FreshNodes nodes)
             await other.StartAsync(Cancellation);
             await ControlPlaneHealth.IsWholeAsync(all);
             Assert.Empty(await writes.LostAsync());
-        }
-        finally
-        {
-            await EndAsync(all);
-        }
-    }
+        });
 
     [Fact]
-    public async Task Recover_BrokenOffAndTheOthersComeBack_IsRefusedAndGivenUp()
+    public Task Recover_TheOthersComeBackOrStillServe_IsRefused() =>
+        WithClusterAsync(3, async all =>
+        {
+            await Log.Progress.StepAsync("the others come back during the recovery", () => RecoveryIsAbortedAsync(all));
+            await Log.Progress.StepAsync("only the own member is down", () => OwnMemberIsDownAsync(all));
+        });
+
+    private static async Task OldMajorityYieldsAsync(List<Node> all)
     {
-        var all = await InstallAsync(3);
-        try
-        {
-            var (left, others) = (all[0], all[1..3]);
-            var writes = await WriteAsync(left, left);
-            await writes.StopAsync();
-            await Task.WhenAll(others.Select(node => node.StopAsync(Cancellation)));
-            await LostAsync(left, others);
-            await left.KillAtAsync("recovery", "replay", "recover", "quorum", "--yes", "--absent-are-off", Names(others));
+        var (left, lost) = (all[0], all[1..3]);
+        var before = await WriteAsync(left, lost[0], "before");
+        await before.StopAsync();
+        var refused = await left.CpctlAsync("recover", "quorum", "--yes", "--absent-are-off", Names(lost));
+        Assert.Equal(3, refused.ExitCode);
+        await Task.WhenAll(lost.Select(node => node.StopAsync(Cancellation)));
+        await RecoverAsync(left, lost);
 
-            await Task.WhenAll(others.Select(node => node.StartAsync(Cancellation)));
-            await Eventually.HoldsAsync("the others to serve", TimeSpan.FromMinutes(2), async () =>
-                await others[0].EtcdctlAsync("endpoint health 2>&1") is var health
-                && health.Contains("is healthy", StringComparison.Ordinal)
-                    ? null
-                    : health
-            );
-            var refused = await left.CpctlAsync("recover", "quorum", "--yes");
-            Assert.Equal(3, refused.ExitCode);
-            Assert.Contains("--abort", refused.Error, StringComparison.Ordinal);
+        // Whatever an old API server acknowledges from now on must be in the one cluster.
+        var after = new AcknowledgedWrites(left, "after");
+        await after.StartAsync(lost[0]);
+        await Task.WhenAll(lost.Select(node => node.StartAsync(Cancellation)));
 
-            Log.Progress.Say((await left.CpctlAsync("recover", "quorum", "--abort")).EnsureSuccess().Output);
-            await ControlPlaneHealth.IsWholeAsync(all);
-            Assert.Empty(await writes.LostAsync());
-        }
-        finally
+        await ControlPlaneHealth.IsWholeAsync(all);
+        await after.ReachAsync(Enough);
+        await after.StopAsync();
+        foreach (var node in lost)
+            Assert.Contains(await MemberFaults.ArchivedAsync(node), name => name.EndsWith("-etcd", StringComparison.Ordinal));
+        Assert.Empty(await after.LostAsync());
+        Assert.Empty(await before.LostAsync());
+    }
+
+    private async Task NewNodesJoinAsync(List<Node> all)
+    {
+        var (left, lost) = (all[0], all[1..3]);
+        var writes = await WriteAsync(left, lost[0], "destroyed");
+        await Task.WhenAll(lost.Select(node => node.KillAsync(Cancellation)));
+        foreach (var node in lost)
         {
-            await EndAsync(all);
+            await nodes.RemoveAsync(node);
+            all.Remove(node);
         }
+
+        await writes.StopAsync();
+        await RecoverAsync(left, lost);
+
+        // The client wrote through a lost node, so at most one write may not have reached the surviving member.
+        var missing = await writes.LostAsync();
+        var acknowledged = await writes.AcknowledgedAsync();
+        Log.Progress.Say(string.Create(CultureInfo.InvariantCulture, $"{acknowledged.Count} acknowledged, {missing.Count} lost"));
+        Assert.True(missing.Count <= 1, string.Join(", ", missing));
+        await ControlPlaneHealth.IsWholeAsync([left]);
+
+        await ForgetAsync(left, lost);
+        Node[] fresh = [await nodes.AddAsync("new1"), await nodes.AddAsync("new2")];
+        all.AddRange(fresh);
+        await nodes.Installer.JoinAsync(left, fresh, cancellationToken: Cancellation);
+        await ControlPlaneHealth.IsWholeAsync([left, .. fresh]);
+        Assert.Equal(missing, await writes.LostAsync());
+    }
+
+    private static async Task RecoveryIsAbortedAsync(List<Node> all)
+    {
+        var (left, others) = (all[0], all[1..3]);
+        var writes = await WriteAsync(left, left, "aborted");
+        await writes.StopAsync();
+        await Task.WhenAll(others.Select(node => node.StopAsync(Cancellation)));
+        await LostAsync(left, others);
+        await left.KillAtAsync("recovery", "replay", "recover", "quorum", "--yes", "--absent-are-off", Names(others));
+
+        await Task.WhenAll(others.Select(node => node.StartAsync(Cancellation)));
+        await Eventually.HoldsAsync("the others to serve", TimeSpan.FromMinutes(2), async () =>
+            await others[0].EtcdctlAsync("endpoint health 2>&1") is var health && health.Contains("is healthy", StringComparison.Ordinal)
+                ? null
+                : health
+        );
+        var refused = await left.CpctlAsync("recover", "quorum", "--yes");
+        Assert.Equal(3, refused.ExitCode);
+        Assert.Contains("--abort", refused.Error, StringComparison.Ordinal);
+
+        Log.Progress.Say((await left.CpctlAsync("recover", "quorum", "--abort")).EnsureSuccess().Output);
+        await ControlPlaneHealth.IsWholeAsync(all);
+        Assert.Empty(await writes.LostAsync());
     }
 
     /// <summary>
     /// A node whose own etcd member is down finds the other members in its files, and refuses a quorum recovery while they serve.
     /// </summary>
-    [Fact]
-    public async Task Recover_OwnMemberIsDownAndTheOthersServe_IsRefusedAndResetFindsThem()
+    private static async Task OwnMemberIsDownAsync(List<Node> all)
     {
-        var all = await InstallAsync(3);
-        try
+        var (first, others) = (all[0], all[1..3]);
+        var writes = await WriteAsync(others[0], others[0], "refused");
+        await writes.StopAsync();
+        await first.BashAsync(
+            "systemctl stop cpctl-repair && mkdir -p /root/aside && "
+                + "mv /etc/kubernetes/manifests/cpctl-agent-*.yaml /etc/kubernetes/manifests/etcd-*.yaml /root/aside/"
+        );
+        await Eventually.HoldsAsync("an etcd that has ended", TimeSpan.FromMinutes(1), async () =>
+            await first.BashAsync("pgrep -x etcd || true") is { Length: > 0 } running ? running : null
+        );
+
+        string[][] commands =
+        [
+            ["recover", "quorum"],
+            ["recover", "quorum", "--yes"],
+            ["recover", "quorum", "--yes", "--absent-are-off", Names(others)],
+        ];
+        foreach (var command in commands)
         {
-            var (first, others) = (all[0], all[1..3]);
-            var writes = await WriteAsync(others[0], others[0]);
-            await writes.StopAsync();
-            await first.BashAsync(
-                "systemctl stop cpctl-repair && mkdir -p /root/aside && "
-                    + "mv /etc/kubernetes/manifests/cpctl-agent-*.yaml /etc/kubernetes/manifests/etcd-*.yaml /root/aside/"
-            );
-            await Eventually.HoldsAsync("an etcd that has ended", TimeSpan.FromMinutes(1), async () =>
-                await first.BashAsync("pgrep -x etcd || true") is { Length: > 0 } running ? running : null
-            );
-
-            string[][] commands =
-            [
-                ["recover", "quorum"],
-                ["recover", "quorum", "--yes"],
-                ["recover", "quorum", "--yes", "--absent-are-off", Names(others)],
-            ];
-            foreach (var command in commands)
-            {
-                var refused = await first.CpctlAsync(command);
-                Log.Progress.Say(refused.Error);
-                Assert.Equal(3, refused.ExitCode);
-            }
-
-            var members = (await first.CpctlAsync("etcd", "members")).EnsureSuccess().Output;
-            Assert.Contains("2 of 3 voters are healthy", members, StringComparison.Ordinal);
-            Assert.Equal("", await first.BashAsync("ls /var/lib/cpctl/recovery 2>/dev/null || true"));
-
-            await first.BashAsync("mv /root/aside/*.yaml /etc/kubernetes/manifests/ && systemctl start cpctl-repair");
-            await ControlPlaneHealth.IsWholeAsync(all);
-            Assert.Empty(await writes.LostAsync());
-
-            // After the removal the node's etcd has exited, so only the others know that it is no member. The endpoint was this node's
-            // address.
-            (await others[0].CpctlAsync("node", "remove", first.Name)).EnsureSuccess();
-            await Eventually.HoldsAsync("an etcd that has ended", TimeSpan.FromMinutes(2), async () =>
-                await first.BashAsync("pgrep -x etcd || true") is { Length: > 0 } running ? running : null
-            );
-            (await first.CpctlAsync("reset", "--yes")).EnsureSuccess();
-            Assert.Contains(
-                "2 of 2 voters are healthy",
-                (await others[0].CpctlAsync("etcd", "members")).EnsureSuccess().Output,
-                StringComparison.Ordinal
-            );
+            var refused = await first.CpctlAsync(command);
+            Log.Progress.Say(refused.Error);
+            Assert.Equal(3, refused.ExitCode);
         }
-        finally
-        {
-            await EndAsync(all);
-        }
-    }
 
-    private async Task<List<Node>> InstallAsync(int count)
-    {
-        List<Node> all = [.. await Task.WhenAll(Enumerable.Range(1, count).Select(i => nodes.AddAsync($"quorum{i}")))];
-        await nodes.Installer.BootstrapAsync(all[0], cancellationToken: Cancellation);
-        await nodes.Installer.JoinAsync(all[0], all[1..], cancellationToken: Cancellation);
+        var members = (await first.CpctlAsync("etcd", "members")).EnsureSuccess().Output;
+        Assert.Contains("2 of 3 voters are healthy", members, StringComparison.Ordinal);
+        Assert.Equal("", await first.BashAsync("ls /var/lib/cpctl/recovery 2>/dev/null || true"));
+
+        await first.BashAsync("mv /root/aside/*.yaml /etc/kubernetes/manifests/ && systemctl start cpctl-repair");
         await ControlPlaneHealth.IsWholeAsync(all);
-        return all;
+        Assert.Empty(await writes.LostAsync());
+
+        // After the removal the node's etcd has exited, so only the others know that it is no member. The endpoint was this node's address.
+        (await others[0].CpctlAsync("node", "remove", first.Name)).EnsureSuccess();
+        await Eventually.HoldsAsync("an etcd that has ended", TimeSpan.FromMinutes(2), async () =>
+            await first.BashAsync("pgrep -x etcd || true") is { Length: > 0 } running ? running : null
+        );
+        (await first.CpctlAsync("reset", "--yes")).EnsureSuccess();
+        Assert.Contains(
+            "2 of 2 voters are healthy",
+            (await others[0].CpctlAsync("etcd", "members")).EnsureSuccess().Output,
+            StringComparison.Ordinal
+        );
     }
 
-    private static async Task<AcknowledgedWrites> WriteAsync(Node on, Node through)
+    private static async Task<AcknowledgedWrites> WriteAsync(Node on, Node through, string name)
     {
-        var writes = new AcknowledgedWrites(on, "before");
+        var writes = new AcknowledgedWrites(on, name);
         await writes.StartAsync(through);
         await writes.ReachAsync(Enough);
         return writes;
@@ -274,12 +236,24 @@ public sealed class QuorumTests(FreshNodes nodes)
 
     private static string Names(IEnumerable<Node> lost) => string.Join(',', lost.Select(node => node.Name));
 
-    private async Task EndAsync(IEnumerable<Node> all)
+    /// <param name="test">Gets the nodes, and keeps the list current when it adds or removes a machine.</param>
+    private async Task WithClusterAsync(int count, Func<List<Node>, Task> test)
     {
-        foreach (var node in all)
+        List<Node> all = [.. await Task.WhenAll(Enumerable.Range(1, count).Select(i => nodes.AddAsync($"quorum{i}")))];
+        try
         {
-            await Evidence.KeepAsync(node);
-            await nodes.RemoveAsync(node);
+            await nodes.Installer.BootstrapAsync(all[0], cancellationToken: Cancellation);
+            await nodes.Installer.JoinAsync(all[0], all[1..], cancellationToken: Cancellation);
+            await ControlPlaneHealth.IsWholeAsync(all);
+            await test(all);
+        }
+        finally
+        {
+            foreach (var node in all)
+            {
+                await Evidence.KeepAsync(node);
+                await nodes.RemoveAsync(node);
+            }
         }
     }
 }
