@@ -200,7 +200,7 @@ public sealed class ContinuousDisasterTests(FreshNodes nodes)
     private Task WithClusterAsync(Func<Node[], Node, BackupBucket, string, Task> test) =>
         nodes.WithNodesAsync(["moment1", "moment2", "moment3", "moment4"], async all =>
         {
-            await nodes.VirtualAddressInstaller.BootstrapAsync(all[0], cancellationToken: Cancellation);
+            await nodes.VirtualAddressInstaller.BootstrapAsync(all[0], QuickRollouts.Configure, Cancellation);
             await nodes.VirtualAddressInstaller.JoinAsync(all[0], all[1..3], cancellationToken: Cancellation);
             using var bucket = await BackupBucket.StartAsync(all[0]);
             foreach (var other in all[1..3])

@@ -38,7 +38,7 @@ public sealed class ForeignRestoreTests(FreshNodes nodes)
             var token = await FillAsync(old);
             var before = await ObjectsAsync(old);
             await TakeAsync(old, fresh);
-            await nodes.WriteConfigurationAsync(fresh);
+            await nodes.WriteConfigurationAsync(fresh, change: QuickRollouts.Configure);
 
             await RefusesAsync(fresh, 3, "the cluster in this backup still runs", [.. Restore, "--yes"]);
             await nodes.RemoveAsync(old);
