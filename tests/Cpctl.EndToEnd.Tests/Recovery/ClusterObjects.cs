@@ -32,6 +32,7 @@ internal sealed class ClusterObjects
         "configmaps kube-public/cluster-info",
         "configmaps kube-system/extension-apiserver-authentication",
         "configmaps cpctl-system/own-objects",
+        "configmaps cpctl-system/history",
         // These contain the cluster's endpoint, which may be another machine's address now.
         "configmaps kube-system/kube-proxy",
         "controllerrevisions kube-system/kube-proxy-",
