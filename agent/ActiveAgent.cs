@@ -38,7 +38,7 @@ namespace Cpctl.Agent;
 internal sealed class ActiveAgent : IDisposable
 {
     private readonly SharedAgentServices _core;
-    private readonly LocalApiServer _local;
+    private readonly AgentHttpServer _local;
     private readonly AgentLoop _loop;
     private readonly ControllerHost _duties;
 
@@ -58,11 +58,11 @@ internal sealed class ActiveAgent : IDisposable
             Room(name => name == MachineHealthCheck.PodName),
             time
         );
-        var machine = new MachineServiceBridge(paths, node, api, view, proof, parts.Gate, core.Wakeup.Set, time);
+        var machine = new MachineServiceCoordinator(paths, node, api, view, proof, parts.Gate, core.Wakeup.Set, time);
         core.Reporter.Machine = () => machine.Status;
         var reachability = ApiEndpointMonitor.Of(node.Role, () => api.ControlPlane, Path.Combine(paths.PkiDirectory, "ca.crt"), time);
         var hook = new PreStopHook(paths, pods, core.Cri, core.Shutdown, view, time);
-        _local = new LocalApiServer(
+        _local = new AgentHttpServer(
             paths,
             view,
             core.Exporter.Write,
@@ -88,7 +88,7 @@ internal sealed class ActiveAgent : IDisposable
         _loop = Loop(parts, pods, sources);
 
         // Register these metrics on every node. On a worker they have no values.
-        OperatorWatch.Age.Observe(core.Meter, () => role.Operators?.Silence.TotalSeconds);
+        OperatorLivenessMonitor.Age.Observe(core.Meter, () => role.Operators?.Silence.TotalSeconds);
         ArchivePruner.Bytes.Observe(core.Meter, () => role.Archives?.TotalBytes);
         VirtualIPController.Held.Observe(core.Meter, () => role.VirtualIP?.Status is { } status ? Convert.ToDouble(status.Held) : null);
 
@@ -96,11 +96,11 @@ internal sealed class ActiveAgent : IDisposable
         Duties =
         [
             credentials,
-            new ServersFileWriter(paths, node, () => api.ControlPlane, time),
+            new ApiServerListFileWriter(paths, node, () => api.ControlPlane, time),
             reachability,
             machine,
-            new MachineServiceWatch(paths, core.Options.Failures, time),
-            new HostRepairWatch(paths, () => view.Report?.Node.Status?.Phase == AgentPhases.Ready, core.Options.Failures, time),
+            new MachineServiceHealthMonitor(paths, core.Options.Failures, time),
+            new HostRepairServiceMonitor(paths, () => view.Report?.Node.Status?.Phase == AgentPhases.Ready, core.Options.Failures, time),
             ComposePodNetwork(),
             .. role.Duties,
         ];
@@ -114,7 +114,7 @@ internal sealed class ActiveAgent : IDisposable
     public IReadOnlyList<IController> Duties { get; }
 
     /// <param name="endpoint">The loopback proxy for the API. The process owns it, and it outlives this agent.</param>
-    public static ActiveAgent Of(AgentOptions options, NodeIdentity node, LocalEndpoint endpoint) =>
+    public static ActiveAgent Of(AgentOptions options, NodeIdentity node, LocalApiProxy endpoint) =>
         node.Role == NodeRole.Worker ? WorkerAgent.Compose(options, node, endpoint) : ControlPlaneAgent.Compose(options, node, endpoint);
 
     /// <summary>
@@ -169,7 +169,7 @@ internal sealed class ActiveAgent : IDisposable
             node,
             _core.Api,
             () => _core.Memory.State.LastGood is { } good ? _core.Staged.TryLoad(good) : null,
-            new ExpiredClientRestarter(pods, cri, paths, _core.Logger),
+            new ExpiredClientCertRestarter(pods, cri, paths, _core.Logger),
             time,
             _core.Logger
         );
@@ -182,12 +182,12 @@ internal sealed class ActiveAgent : IDisposable
             ControlPlane = Role.ControlPlane,
             Gate = _core.Own(new NodeDisruptionGate(node.Name, _core.Api, Role.Gate, () => _core.Memory.State.EtcdEndpoints)),
             Leftovers = new TemporaryEtcdCleaner(paths, node, cri, time),
-            KmsPlugins = new KmsPlugins(
+            KmsPlugins = new KmsPluginObserver(
                 (endpoint, timeout, triedKey, token) => KmsPluginProbe.ProbeAsync(endpoint, timeout, triedKey, time, token),
                 time
             ),
-            KubeletRollbackGuard = new KubeletRollbackGuard(paths, () => AgentHost.Current.Uptime),
-            KubeletBinaries = new KubeletBinaries(
+            KubeletRollbackGuard = new KubeletRollbackGuard(paths, () => AgentOperatingSystem.Current.Uptime),
+            KubeletBinaries = new KubeletBinaryStore(
                 paths,
                 cri,
                 new ContainerdContentClient(paths.WithRuntime(node.RuntimeSocket).RuntimeSocket, time),
@@ -199,7 +199,7 @@ internal sealed class ActiveAgent : IDisposable
                 paths,
                 Room(RevisionPreflightChecks.IsCountedFromDisk),
                 new VirtualIPCheck(
-                    spec => new VirtualAddress(spec, node.Addresses.Split(','), time),
+                    spec => new LocalVirtualIP(spec, node.Addresses.Split(','), time),
                     _core.Own(new ApiServerProbe(Path.Combine(paths.PkiDirectory, "ca.crt"))).IsReadyAsync,
                     () => Role.VirtualIP?.Status?.Held == true
                 ),
@@ -229,14 +229,14 @@ internal sealed class ActiveAgent : IDisposable
             new PodHealthProbe(
                 new LocalApiServerProbe(paths, time).AnswersAsync,
                 new ApiServerSmokeTest(node.Name, slotClients.Agent, slotClients.Operator, time),
-                TokenSignerCheck.Of(parts.Manifests.Read, slotClients.Agent)
+                ServiceAccountSignerChangeCheck.Of(parts.Manifests.Read, slotClients.Agent)
             )
         );
         return new AgentLoop(
             parts,
-            new RevisionSource(_core.Staged, _core.Api, parts.ControlPlane?.Slots, parts.Manifests, _core.Memory, logger),
+            new StagedRevisionProvider(_core.Staged, _core.Api, parts.ControlPlane?.Slots, parts.Manifests, _core.Memory, logger),
             new NodeObserver(parts, pods, health, new StandbyAgentMarker(paths), _core.Options.PodName),
-            new StepExecutor(parts, _core.Staged, new ExitedContainerCleanup(cri, node.Name), new FailureDescriber(cri, paths)),
+            new StepExecutor(parts, _core.Staged, new ExitedContainerCleanup(cri, node.Name), new RevisionFailureDescriber(cri, paths)),
             _core.Api,
             new NodeStatusReporter(node, parts, _core.Reporter, _core.View, _core.News, sources, time, logger),
             _core.Wakeup,
@@ -256,7 +256,8 @@ internal sealed class ActiveAgent : IDisposable
                 IsRoutine = PodNetworkController.IsRoutine,
             },
             new PodNetworkSetup(paths, _core.Cri, time),
-            () => _core.Memory.State.LastGood is { } good && _core.Staged.ReadSource(good) is { } last ? NodeSettings.Of(last) : null,
+            () =>
+                _core.Memory.State.LastGood is { } good && _core.Staged.ReadSource(good) is { } last ? AgentAppliedSettings.Of(last) : null,
             time
         );
     }

@@ -26,7 +26,7 @@ namespace Cpctl.Agent;
 /// <summary>Composes the agent of a control-plane node, which also manages etcd, the API server and the virtual IP.</summary>
 internal static class ControlPlaneAgent
 {
-    public static ActiveAgent Compose(AgentOptions options, NodeIdentity node, LocalEndpoint endpoint)
+    public static ActiveAgent Compose(AgentOptions options, NodeIdentity node, LocalApiProxy endpoint)
     {
         var (paths, time) = (options.Paths, options.Time);
 
@@ -34,11 +34,17 @@ internal static class ControlPlaneAgent
         VirtualIPController? virtualIP = null;
         var core = new SharedAgentServices(options, node, endpoint, Api, () => virtualIP?.Status?.Held == true);
         var (api, logger) = (core.Api, core.Logger);
-        var etcd = core.Own(new NodeEtcd(paths, node, core.Cri, new EtcdMetrics(core.Meter), time));
-        var slots = new ApiServerSlots(paths, time);
+        var etcd = core.Own(new NodeEtcdMember(paths, node, core.Cri, new EtcdMetrics(core.Meter), time));
+        var slots = new ApiServerPortSwitch(paths, time);
         var failover = core.Own(new EtcdFailover(paths, time, logger));
-        var operators = new OperatorWatch(core.Client, () => api.ControlPlane, core.Own(new OperatorProbe()).ProbeAsync, time, logger);
-        var address = new AddressWatch(paths, node, () => core.Memory.State.EtcdEndpoints, core.Journal, time, logger);
+        var operators = new OperatorLivenessMonitor(
+            core.Client,
+            () => api.ControlPlane,
+            core.Own(new OperatorProbe()).ProbeAsync,
+            time,
+            logger
+        );
+        var address = new NodeAddressChangeMonitor(paths, node, () => core.Memory.State.EtcdEndpoints, core.Journal, time, logger);
         var archives = new ArchivePruner(
             paths,
             () => core.View.Report,
@@ -52,10 +58,13 @@ internal static class ControlPlaneAgent
         var peers = PeerApiServerMonitor.Of(node.Name, () => api.ControlPlane, Path.Combine(paths.PkiDirectory, "ca.crt"), time);
         virtualIP = Holder(core);
         var parts = new ControlPlaneDependencies(etcd, slots, failover);
-        var demotion = new Demotion(paths, node, api, parts, core.Cri, () => core.View.Observation, time);
+        var demotion = new NodeDemoter(paths, node, api, parts, core.Cri, () => core.View.Observation, time);
         var role = new AgentRoleComponents(parts)
         {
-            Gate = new GateClient(new EtcdGateStore(core.Own(new EtcdClientPool(EtcdCredentialFiles.Agent(paths)))), time),
+            Gate = new DisruptionGateClient(
+                new EtcdDisruptionGateStore(core.Own(new EtcdClientPool(EtcdCredentialFiles.Agent(paths)))),
+                time
+            ),
             Operators = operators,
             Archives = archives,
             VirtualIP = virtualIP,
@@ -74,17 +83,24 @@ internal static class ControlPlaneAgent
         return new(core, role);
     }
 
-    private static AgentClusterClient Api(SharedAgentServices core)
+    private static ControlPlaneAgentClusterClient Api(SharedAgentServices core)
     {
         var (paths, time) = (core.Options.Paths, core.Options.Time);
-        var api = new AgentClusterClient(core.Client, core.Node, new LocalSignerSetCache(paths).Current, core.Wakeup, time, core.ApiLogger);
+        var api = new ControlPlaneAgentClusterClient(
+            core.Client,
+            core.Node,
+            new LocalClusterKeySetCache(paths).Current,
+            core.Wakeup,
+            time,
+            core.ApiLogger
+        );
 
         // Save each spec edit to disk at once, not at the next poll, so that a ControlPlane restored from disk lacks no edit.
         api.OnEdit(new ControlPlaneDiskCopy(paths, time).Keep);
         return api;
     }
 
-    private static ServiceRouteWatch Route(SharedAgentServices core, ApiServerSlots slots) =>
+    private static KubernetesServiceRouteUpdater Route(SharedAgentServices core, ApiServerPortSwitch slots) =>
         new(
             () => core.View.Report?.Node.Status?.Components.FirstOrDefault(component => component.Name == ComponentNames.ApiServer)?.Ready,
             slots.RenewAsync,
@@ -106,11 +122,11 @@ internal static class ControlPlaneAgent
     private static int Rank(SharedAgentServices core) =>
         (core.Api.ControlPlane?.Status?.Etcd?.Members ?? []).Count(member => string.CompareOrdinal(member.Name, core.Node.Name) < 0);
 
-    private static ScrapeServer NodeMetrics(SharedAgentServices core) =>
+    private static MetricsServer NodeMetrics(SharedAgentServices core) =>
         new(
             new IPEndPoint(IPAddress.Parse(core.Node.Ip), ComponentPorts.NodeMetrics),
             () => core.Api.ControlPlane?.Spec.Metrics.Enabled == true,
-            new ScrapeHandler(core.Options.Paths, new AccessReviews(core.Client), core.Exporter.Write, core.Options.Time)
+            new MetricsRequestHandler(core.Options.Paths, new AccessReviewClient(core.Client), core.Exporter.Write, core.Options.Time)
             {
                 Bundles = new(() => core.Api.ControlPlane),
             },
@@ -126,7 +142,7 @@ internal static class ControlPlaneAgent
         return new VirtualIPController(
             node.Name,
             new VirtualIPSpecReader(paths).Read,
-            spec => new VirtualAddress(spec, node.Addresses.Split(','), time),
+            spec => new LocalVirtualIP(spec, node.Addresses.Split(','), time),
             new VirtualIPLease(pool, () => memory.State.EtcdEndpoints),
             new VirtualIPEligibility(
                 probe.IsReadyAsync,

@@ -44,8 +44,8 @@ public static class NodeAgent
     {
         FailureTracker.Current = options.Failures;
         var logger = options.Loggers.CreateLogger("Cpctl.Agent");
-        using var probe = new ApiServerProbe(Path.Combine(options.Paths.PkiDirectory, "ca.crt"), LocalEndpoint.ProbeTimeout);
-        var slots = new ApiServerSlots(options.Paths, options.Time);
+        using var probe = new ApiServerProbe(Path.Combine(options.Paths.PkiDirectory, "ca.crt"), LocalApiProxy.ProbeTimeout);
+        var slots = new ApiServerPortSwitch(options.Paths, options.Time);
         var own = new LocalApiServerProbe(options.Paths, options.Time);
         var port = new ApiPortRedirector(
             options.Paths,
@@ -71,11 +71,11 @@ public static class NodeAgent
         var node = await IdentityAsync(options, logger, cancellationToken);
         AgentLog.Started(logger, options.Version, node.Name, options.PodName ?? "no pod");
 
-        var servers = new ServersFile(options.Paths);
+        var servers = new ApiServerListFile(options.Paths);
         var discovery = new ApiServerDiscovery(ComponentPorts.ServerAnnouncements, probe.IsReadyAsync, options.Time, logger);
         // On a removed node, proxy to no API server. Read this only at startup, so that the kubelet can first see its pods deleted.
         var hasLeft = StoredNodeStateReader.HasLeft(options.Paths);
-        using var endpoint = new LocalEndpoint(
+        using var endpoint = new LocalApiProxy(
             ComponentPorts.LocalEndpoint,
             () =>
                 hasLeft || File.Exists(options.Paths.FirstMachineFile) ? [] : ApiServerList.Complete(discovery.AddTo(servers.Read()), node),
@@ -102,7 +102,7 @@ public static class NodeAgent
 
     private static async Task WatchMountsAsync(AgentOptions options, ILogger logger, CancellationToken cancellationToken)
     {
-        var watch = new DeletedMountWatch(options.Paths, HostPlatform.Current.Mounts);
+        var watch = new DeletedMountDetector(options.Paths, HostPlatform.Current.Mounts);
         AgentLog.MountReplaced(logger, await watch.RunAsync(options.Time, cancellationToken));
     }
 
@@ -123,7 +123,7 @@ public static class NodeAgent
 
     private static async Task ManageNodeAsync(
         AgentOptions options,
-        LocalEndpoint endpoint,
+        LocalApiProxy endpoint,
         ILogger logger,
         CancellationToken cancellationToken
     )
@@ -166,7 +166,7 @@ public static class NodeAgent
     /// <summary>Finishes a committed promotion or demotion, and returns whether there was one.</summary>
     private static bool HasChangedRole(AgentOptions options, ILogger logger)
     {
-        if (new RoleSwitch(options.Paths, options.Time).Finish() is not { } node)
+        if (new NodeRoleSwitcher(options.Paths, options.Time).Finish() is not { } node)
             return false;
 
         AgentLog.RoleChanged(logger, node.Role);
@@ -204,7 +204,7 @@ public static class NodeAgent
         }
     }
 
-    private static NodeIdentity? TryLoadIdentity(NodePaths paths) => FileRepair.TryLoad(() => NodeIdentity.TryLoad(paths));
+    private static NodeIdentity? TryLoadIdentity(NodePaths paths) => NodeFileRepairer.TryLoad(() => NodeIdentity.TryLoad(paths));
 
     private static NodeFileRepair RepairOf(AgentOptions options, ILogger logger) =>
         new(options.Paths, options.Time, text => AgentLog.Repaired(logger, text));
@@ -217,7 +217,7 @@ public static class NodeAgent
 
         // Load the agent's state before writing the standby marker, which tells the active agent that this agent can read that state.
         _ = AgentState.Load(options.Paths);
-        _ = Journal.Read(options.Paths.AgentJournal);
+        _ = PhaseJournal.Read(options.Paths.AgentJournal);
         if (options.PodName is { } pod)
             new StandbyAgentMarker(options.Paths).Write(pod);
 

@@ -32,7 +32,7 @@ internal sealed class SharedAgentServices : IDisposable
     private const long JournalLimit = 1 << 20;
 
     private readonly Stack<IDisposable> _owned = new();
-    private readonly LocalEndpoint _endpoint;
+    private readonly LocalApiProxy _endpoint;
 
     /// <param name="endpoint">The loopback proxy for the API. The caller disposes it, because it outlives these services.</param>
     /// <param name="api">Creates the role's access to the API. It may use the client, the node's state and the wakeup.</param>
@@ -40,8 +40,8 @@ internal sealed class SharedAgentServices : IDisposable
     public SharedAgentServices(
         AgentOptions options,
         NodeIdentity node,
-        LocalEndpoint endpoint,
-        Func<SharedAgentServices, IAgentApi> api,
+        LocalApiProxy endpoint,
+        Func<SharedAgentServices, IAgentClusterClient> api,
         Func<bool> holdsAddress
     )
     {
@@ -51,11 +51,11 @@ internal sealed class SharedAgentServices : IDisposable
         _endpoint = endpoint;
         Logger = options.Loggers.CreateLogger("Cpctl.Agent");
         ApiLogger = options.Loggers.CreateLogger("Cpctl.Agent.Api");
-        Wakeup = new Wakeup(time);
+        Wakeup = new WakeupSignal(time);
         Memory = new AgentStateStore(paths);
-        View = new AgentStatusView(time, () => Reporter!.Current);
-        Staged = new StagedRevisions(paths, node);
-        Journal = Own(new Journal(paths.AgentJournal, time, JournalLimit));
+        View = new AgentStatusCache(time, () => Reporter!.Current);
+        Staged = new StagedRevisionStore(paths, node);
+        Journal = Own(new PhaseJournal(paths.AgentJournal, time, JournalLimit));
         if (Journal.Torn > 0)
             AgentLog.JournalTorn(Logger, Journal.Torn);
         Cri = Own(new CriClient(paths.WithRuntime(node.RuntimeSocket).RuntimeSocket, time));
@@ -64,15 +64,15 @@ internal sealed class SharedAgentServices : IDisposable
         Meter = Own(new Meter("Cpctl.Agent"));
         Exporter = Own(new MetricExporter(Meter, ControllerRuntimeMetrics.Meter, Own(ProcessMetrics.Of(options.Version, time))));
         AgentMetrics.Observe(Meter, () => View.Current);
-        EndpointMetrics.Observe(Meter, endpoint);
+        LocalApiProxyMetrics.Observe(Meter, endpoint);
         Shutdown = new ShutdownRequest(holdsAddress, Wakeup, time);
-        Reporter = new StatusReporter(Api, options.Failures, time, Logger)
+        Reporter = new BackgroundStatusSender(Api, options.Failures, time, Logger)
         {
             Heartbeat = node.Role == NodeRole.Worker ? AgentLiveness.WorkerHeartbeat : AgentLiveness.ControlPlaneHeartbeat,
         };
-        Undo = new RevisionReverter(Memory, new StagedRevisions(paths, node));
+        Undo = new RevisionReverter(Memory, new StagedRevisionStore(paths, node));
         Events = new EventQueue(new EventRecorder(Client, "cpctl-agent", node.Name, time, ApiLogger), time);
-        News = new NodeEvents(node, () => Api.Node, Events, new AgentStepMetrics(Meter, time));
+        News = new NodeEventRecorder(node, () => Api.Node, Events, new AgentStepMetrics(Meter, time));
     }
 
     public AgentOptions Options { get; }
@@ -83,21 +83,21 @@ internal sealed class SharedAgentServices : IDisposable
 
     public ILogger ApiLogger { get; }
 
-    public Wakeup Wakeup { get; }
+    public WakeupSignal Wakeup { get; }
 
     public AgentStateStore Memory { get; }
 
-    public AgentStatusView View { get; }
+    public AgentStatusCache View { get; }
 
-    public StagedRevisions Staged { get; }
+    public StagedRevisionStore Staged { get; }
 
-    public Journal Journal { get; }
+    public PhaseJournal Journal { get; }
 
     public CriClient Cri { get; }
 
     public KubernetesClient Client { get; }
 
-    public IAgentApi Api { get; }
+    public IAgentClusterClient Api { get; }
 
     public Meter Meter { get; }
 
@@ -105,13 +105,13 @@ internal sealed class SharedAgentServices : IDisposable
 
     public ShutdownRequest Shutdown { get; }
 
-    public StatusReporter Reporter { get; }
+    public BackgroundStatusSender Reporter { get; }
 
     public RevisionReverter Undo { get; }
 
     public EventQueue Events { get; }
 
-    public NodeEvents News { get; }
+    public NodeEventRecorder News { get; }
 
     public KubernetesClient Connect() =>
         new(AgentApiEndpoints.Of(Options.Paths, Node, Memory.State.Successor), Options.Time, ApiLogger, Requests);

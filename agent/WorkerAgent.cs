@@ -11,13 +11,13 @@ namespace Cpctl.Agent;
 /// </summary>
 internal static class WorkerAgent
 {
-    public static ActiveAgent Compose(AgentOptions options, NodeIdentity node, LocalEndpoint endpoint)
+    public static ActiveAgent Compose(AgentOptions options, NodeIdentity node, LocalApiProxy endpoint)
     {
         var core = new SharedAgentServices(options, node, endpoint, Api, () => false);
-        var promotion = new Promotion(
+        var promotion = new WorkerPromoter(
             options.Paths,
             node,
-            (WorkerAgentApi)core.Api,
+            (WorkerAgentClusterClient)core.Api,
             core.Client,
             core.Cri,
             () => core.View.Observation is { IsCommitted: true, KubeletTrialIsOpen: false, IsShuttingDown: false },
@@ -27,7 +27,7 @@ internal static class WorkerAgent
         return new(core, new AgentRoleComponents(ControlPlane: null) { Watches = [promotion.RunAsync] });
     }
 
-    private static WorkerAgentApi Api(SharedAgentServices core) =>
+    private static WorkerAgentClusterClient Api(SharedAgentServices core) =>
         new(core.Client, core.Node, core.Staged, core.Memory, core.Capabilities, core.Wakeup, core.Options.Time, core.ApiLogger)
         {
             IsBeingPromoted = () => Directory.Exists(core.Options.Paths.NextRoleDirectory),

@@ -84,7 +84,7 @@ internal static class CommandTree
             VersionCommand.Create(services),
             CompletionCommand.Create(services),
             PodCommand("agent", "Manages this node.", token => AgentProcess.RunAsync(services, token)),
-            ForwardedJobCommands.AddTo(MachineCommand.Create(services), services, CommandLine.RunAsync),
+            RemoteJobCommands.AddTo(MachineCommand.Create(services), services, CommandLineRunner.RunAsync),
             PodCommand("operator", "Manages the cluster.", token => OperatorProcess.RunAsync(services, token)),
             WorkstationHelperCommand.Create(services),
             // etcd-launch and verify-pod are listed only to reserve their names: the Program class runs them without this parser.
@@ -102,7 +102,7 @@ internal static class CommandTree
         KubeconfigOption.AddContexts(root);
         RefuseUnknownOptions(root);
         if (root.Options.OfType<HelpOption>().FirstOrDefault() is { Action: HelpAction standard } help)
-            help.Action = new DetailedHelp(standard);
+            help.Action = new DetailedHelpAction(standard);
         return root;
     }
 

@@ -15,12 +15,12 @@ if (args is ["verify-pod", ..])
 
 // systemd runs `cpctl machine` on the host, but with the libraries of cpctl's image, so ignore the host's OpenSSL configuration.
 if (args is ["machine", ..])
-    HostOpenSslConfiguration.Ignore();
+    HostOpenSslConfigDisabler.Ignore();
 
 // Disable .NET's default trust store, which is slow to load. Do so only on Linux; the CLI also runs on macOS and Windows.
 if (OperatingSystem.IsLinux())
-    DefaultTrustStore.Disable();
+    DefaultTrustStoreDisabler.Disable();
 
 // Set the default proxy, so that HTTP clients created by libraries use the same proxy rules as cpctl's clients.
-HttpClient.DefaultProxy = ProxyRules.OfProcess;
-return await CommandLine.RunAsync(args, CliServices.OfProcess(), CancellationToken.None);
+HttpClient.DefaultProxy = ProxySelector.OfProcess;
+return await CommandLineRunner.RunAsync(args, CliServices.OfProcess(), CancellationToken.None);

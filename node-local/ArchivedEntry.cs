@@ -23,11 +23,11 @@ public sealed record ArchivedEntry(string Path, string Kind, DateTimeOffset Time
         return
             name.IndexOf('-', StringComparison.Ordinal) is > 0 and var dash
             && dash < name.Length - 1
-            && !name.EndsWith(Archive.PartialSuffix, StringComparison.Ordinal)
-            && !name.EndsWith(Archive.MovingSuffix, StringComparison.Ordinal)
-            && !name.EndsWith(ArchiveContents.RemovingSuffix, StringComparison.Ordinal)
+            && !name.EndsWith(NodeFileArchiver.PartialSuffix, StringComparison.Ordinal)
+            && !name.EndsWith(NodeFileArchiver.MovingSuffix, StringComparison.Ordinal)
+            && !name.EndsWith(NodeArchiveStore.RemovingSuffix, StringComparison.Ordinal)
             && new FileInfo(path).LinkTarget is null
-            && CompactTime.TryParseSeconds(name[..dash], out var time)
+            && CompactTimeFormatter.TryParseSeconds(name[..dash], out var time)
             ? new ArchivedEntry(path, KindOf(name[(dash + 1)..]), time, FileTreeRemoval.SizeOf(path))
             : null;
     }

@@ -115,7 +115,7 @@ public static class AtomicFile
     private static string PrepareTemporary(string path, bool isNewName = false)
     {
         var directory = Path.GetDirectoryName(path)!;
-        NodeDirectory.Ensure(directory);
+        DirectoryCreator.Ensure(directory);
         if (!isNewName)
             RemoveLitter(directory, Path.GetFileName(path));
 
@@ -189,7 +189,7 @@ public static class AtomicFile
 
     private static void RemoveLitter(string directory, string name)
     {
-        var before = Network.Current.Time.GetUtcNow().UtcDateTime - LitterAge;
+        var before = NetworkConnector.Current.Time.GetUtcNow().UtcDateTime - LitterAge;
         foreach (var leftOver in Directory.EnumerateFiles(directory, $".{name}.*.tmp", LitterSearch))
         {
             if (File.GetLastWriteTimeUtc(leftOver) < before)

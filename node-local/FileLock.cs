@@ -14,7 +14,7 @@ public sealed class FileLock : IDisposable
     /// <summary>Takes the lock at once, or returns null when another process (or another handle of this one) has it.</summary>
     public static FileLock? TryAcquire(string path)
     {
-        NodeDirectory.Ensure(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        DirectoryCreator.Ensure(Path.GetDirectoryName(Path.GetFullPath(path))!);
         var descriptor = LibC.TryLock(path);
         return descriptor < 0 ? null : new FileLock(descriptor);
     }

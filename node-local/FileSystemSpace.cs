@@ -45,4 +45,4 @@ public sealed record FileSystemSpace(string Id, long Free)
 /// <summary>How many bytes a file system lacks of the free space that cpctl reserves on it.</summary>
 /// <param name="FileSystem">As in <see cref="FileSystemSpace.Id"/>.</param>
 /// <param name="Bytes">The missing bytes; 0 or less if there is enough space.</param>
-public sealed record FileSystemShortage(string FileSystem, long Bytes);
+public sealed record DiskSpaceShortage(string FileSystem, long Bytes);

@@ -11,7 +11,7 @@ namespace Cpctl.NodeLocal;
 /// </summary>
 public abstract class HostPlatform
 {
-    private static readonly HostPlatform Real = new OfMachine();
+    private static readonly HostPlatform Real = new RealHostPlatform();
     private static readonly AsyncLocal<HostPlatform?> Ambient = new();
 
     /// <summary>
@@ -27,7 +27,7 @@ public abstract class HostPlatform
     public virtual IReadOnlyList<IPAddress> Addresses() => InterfaceAddresses.Read();
 
     /// <summary>The stable address of a family on the interface that has <paramref name="first"/>; null if there is none.</summary>
-    public virtual IPAddress? AddressBeside(IPAddress first, AddressFamily family) => DualStackAddress.Beside(first, family);
+    public virtual IPAddress? AddressBeside(IPAddress first, AddressFamily family) => DualStackAddressFinder.Beside(first, family);
 
     /// <summary>
     /// Returns the source address of the route to a destination; null without a route. It finds the address by connecting a UDP socket,
@@ -61,5 +61,5 @@ public abstract class HostPlatform
     /// <summary>Creates a gRPC channel, which connects at its first call. The channel implements <see cref="IDisposable"/>.</summary>
     public virtual ChannelBase Channel(Uri address, GrpcChannelOptions options) => GrpcChannel.ForAddress(address, options);
 
-    private sealed class OfMachine : HostPlatform;
+    private sealed class RealHostPlatform : HostPlatform;
 }

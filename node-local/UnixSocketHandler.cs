@@ -14,7 +14,7 @@ public static class UnixSocketHandler
         {
             ConnectCallback = (_, cancellationToken) => ConnectAsync(path, cancellationToken),
             UseProxy = false,
-            InitialHttp2StreamWindowSize = Http2Window.Bytes,
+            InitialHttp2StreamWindowSize = Http2FlowControlWindow.Bytes,
         };
 
     /// <summary>Creates a gRPC channel to a socket. The channel implements <see cref="IDisposable"/>.</summary>

@@ -25,19 +25,19 @@ public sealed record AdoptionPlan(
 )
 {
     /// <summary>The kubelet settings that the ControlPlane lacks because they differ between nodes. NodePools keep them.</summary>
-    public IReadOnlyList<KubeletGroup> Pools { get; init; } = [];
+    public IReadOnlyList<KubeletSettingsNodeGroup> Pools { get; init; } = [];
 
     /// <summary>
     /// All expected changes on this node, including <see cref="Flags"/>. Any other change rolls the node back to kubeadm.
     /// </summary>
-    public IReadOnlyList<NodeDifference> Differences { get; init; } = [];
+    public IReadOnlyList<NodeSettingDifference> Differences { get; init; } = [];
 
     /// <summary>The initial progress record of the adoption; null if the adoption is refused.</summary>
-    internal AdoptionRecord? Record { get; init; }
+    internal AdoptionProgress? Record { get; init; }
 }
 
 /// <summary>A group of nodes with equal kubelet settings. Kubelet holds only the fields that differ between groups.</summary>
-public sealed record KubeletGroup(IReadOnlyList<string> Nodes, JsonObject Kubelet);
+public sealed record KubeletSettingsNodeGroup(IReadOnlyList<string> Nodes, JsonObject Kubelet);
 
 /// <param name="Before">Null if kubeadm's pod does not have the flag.</param>
 /// <param name="After">Null if cpctl's pod does not have the flag.</param>

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Cpctl.Adoption.Doctor;
 
 /// <summary>Reads from the API with the node's admin.conf, through the cluster's endpoint or else the local API server.</summary>
-internal sealed class DoctorApiObserver(DoctorNode node, ObservationDeadline deadline, TimeProvider time, StaleStatusCheck staleness)
+internal sealed class DoctorApiObserver(DoctorLocalNode node, ObservationDeadline deadline, TimeProvider time, StaleStatusCheck staleness)
     : IDisposable
 {
     /// <summary>The timeout for the cluster's endpoint. It is short, to leave time for falling back to this node's API server.</summary>
@@ -58,7 +58,7 @@ internal sealed class DoctorApiObserver(DoctorNode node, ObservationDeadline dea
     private async Task<ReleaseVersion> ConnectAsync(CancellationToken cancellationToken)
     {
         var access = ClusterConnectionConfig.FromKubeconfig(node.Paths.AdminKubeconfig);
-        if ((node.Kubeadm is null ? LocalApi.Url : node.Kubeadm.ApiUrl) is not { } local || access.Endpoints.Contains(local))
+        if ((node.Kubeadm is null ? LocalApiServerAccess.Url : node.Kubeadm.ApiUrl) is not { } local || access.Endpoints.Contains(local))
             return await VersionAsync(access, cancellationToken);
 
         using var limit = new TimeoutToken(EndpointLimit, time, cancellationToken);

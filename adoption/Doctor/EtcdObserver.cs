@@ -8,7 +8,7 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Adoption.Doctor;
 
 /// <summary>Reads from etcd's members directly, so that it needs no API server.</summary>
-internal sealed class EtcdObserver(DoctorNode node, ObservationDeadline deadline) : IDisposable
+internal sealed class EtcdObserver(DoctorLocalNode node, ObservationDeadline deadline) : IDisposable
 {
     public const string Quota = "etcd_server_quota_backend_bytes";
     public const string Started = "process_start_time_seconds";
@@ -53,21 +53,21 @@ internal sealed class EtcdObserver(DoctorNode node, ObservationDeadline deadline
 
     public void Dispose() => _pool.Dispose();
 
-    private Task<ObservationResult<ClusterView>> ViewAsync(IReadOnlyCollection<string> endpoints) =>
-        deadline.ObserveAsync("etcd", token => new ClusterObserver(_pool).ObserveAsync(endpoints, token));
+    private Task<ObservationResult<EtcdClusterView>> ViewAsync(IReadOnlyCollection<string> endpoints) =>
+        deadline.ObserveAsync("etcd", token => new EtcdClusterObserver(_pool).ObserveAsync(endpoints, token));
 
     private async Task<(ulong, ObservationResult<IReadOnlyDictionary<string, double>>)> MetricsAsync(ObservedMember member) =>
         (
             member.Id,
             await deadline.ObserveAsync($"the metrics of etcd member {member.Info.Display}", token =>
-                _pool.At(member.Info.ClientUrl!).MetricsAsync([Quota, Started, Snapshots, .. LatencyMeter.Prefixes], token)
+                _pool.At(member.Info.ClientUrl!).MetricsAsync([Quota, Started, Snapshots, .. MemberLatencyCalculator.Prefixes], token)
             )
         );
 
-    private async Task<SecretCount> CountSecretsAsync(EtcdMemberClient member, CancellationToken cancellationToken)
+    private async Task<SecretEncryptionCounts> CountSecretsAsync(EtcdMemberClient member, CancellationToken cancellationToken)
     {
         var prefix = $"/{(node.ApiServer?.Flag("etcd-prefix") ?? EtcdPrefix.Default).Trim('/')}/secrets/";
-        var count = new SecretCount(0, 0, IsComplete: false);
+        var count = new SecretEncryptionCounts(0, 0, IsComplete: false);
         string? after = null;
         while (count is { IsComplete: false, Read: < MostSecrets })
         {

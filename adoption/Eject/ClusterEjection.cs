@@ -27,7 +27,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
 {
     private const string Refusal = "the cluster can't be ejected";
 
-    private readonly NodeServices _services = access.Services;
+    private readonly NodeCommandDependencies _services = access.Services;
     private string? _bundle;
 
     /// <returns>The closing message, or the plan of a dry run.</returns>
@@ -36,7 +36,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
         ApiErrorTranslator.ExplainAsync(async () =>
         {
             using var cluster = await ClusterAdminAccess.OpenAsync(_services, [], cancellationToken);
-            var stored = await AdoptionRecord.TryReadAsync(cluster, cancellationToken);
+            var stored = await AdoptionProgress.TryReadAsync(cluster, cancellationToken);
             var isResumed = stored?.Kind == AdoptionOperation.Ejection;
             if (!isResumed && await cluster.Api.DefinedAtAsync(ResourceTypes.ControlPlanes, cancellationToken) is null)
                 return "cpctl does not manage this cluster. Nothing to do.\n";
@@ -44,17 +44,20 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
             var record = isResumed ? stored! : await PlanAsync(cluster, stored, cancellationToken);
             var tasks = new NodeTaskRunner(_services, cluster);
             if (dryRun)
-                return $"{await TextAsync()}\n{Yaml.Write(record.Kubeadm!.Cluster)}";
+                return $"{await TextAsync()}\n{YamlJsonConverter.Write(record.Kubeadm!.Cluster)}";
             if (!isResumed && !isConfirmed)
                 dialog.Confirm(await TextAsync());
 
             var back = new ClusterReturnToKubeadm(cluster, tasks, record);
-            await Step.RunAllAsync(
+            await AdoptionPhase.RunAllAsync(
                 dialog,
                 [
                     .. isResumed
                         ? []
-                        : new Step[] { new("prepare", (progress, token) => PrepareAsync(cluster, tasks, record, progress, token)) },
+                        : new AdoptionPhase[]
+                        {
+                            new("prepare", (progress, token) => PrepareAsync(cluster, tasks, record, progress, token)),
+                        },
                     .. back.NodeSteps,
                     new("kubeadm-config", (_, token) => KubeadmObjectCreator.UploadAsync(_services, record, token)),
                     back.LastStep,
@@ -78,8 +81,8 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
     internal static IEnumerable<string> Refusals(
         ControlPlane controlPlane,
         IReadOnlyList<ControlPlaneNode> nodes,
-        ClusterView view,
-        EtcdRoom? room = null
+        EtcdClusterView view,
+        TemporaryQuotaState? room = null
     )
     {
         var (spec, status) = (controlPlane.Spec, controlPlane.Status);
@@ -108,16 +111,20 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
             .Where(node => node.Spec.Role == NodeRoles.ControlPlane && node.Status?.CurrentRevision != status?.LatestRevision)
             .Select(node => node.Metadata.Name);
         if (behind.Any())
-            yield return $"revision {status?.LatestRevision} does not run on {NameList.Of(behind)}: see `cpctl rollout status`";
+            yield return $"revision {status?.LatestRevision} does not run on {NameListFormatter.Of(behind)}: see `cpctl rollout status`";
     }
 
-    private static string Text(AdoptionRecord record) =>
+    private static string Text(AdoptionProgress record) =>
         "These end, because kubeadm can't express them or does not do them:\n"
         + string.Concat(record.Kubeadm!.LeftOut.Select(line => $"  {line}\n"))
-        + $"{NameList.Of(record.Changed.Select(node => node.Name))} get kubeadm's files, workers in batches. cpctl's objects are deleted, "
+        + $"{NameListFormatter.Of(record.Changed.Select(node => node.Name))} get kubeadm's files, workers in batches. cpctl's objects are deleted, "
         + $"with NodePools and everything in namespace {WellKnownNames.SystemNamespace}.\n";
 
-    private async Task<AdoptionRecord> PlanAsync(ClusterAdminAccess cluster, AdoptionRecord? stored, CancellationToken cancellationToken)
+    private async Task<AdoptionProgress> PlanAsync(
+        ClusterAdminAccess cluster,
+        AdoptionProgress? stored,
+        CancellationToken cancellationToken
+    )
     {
         var (api, paths) = (cluster.Api, _services.Paths);
         var controlPlane = await api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
@@ -126,7 +133,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
             !node.IsReady() && !node.LacksNetworkPlugin()
         );
         var view = await cluster.ObserveAsync(cancellationToken);
-        var room = await EtcdRoom.ObserveAsync(cluster.Etcd, view, always: false, cancellationToken);
+        var room = await TemporaryQuotaState.ObserveAsync(cluster.Etcd, view, always: false, cancellationToken);
         string[] refusals =
             stored is { Origin: not null } && stored.ControlPlane.Any(node => !stored.Adopted.Contains(node.Name))
                 ? ["its adoption is unfinished: run `cpctl adopt start` or `cpctl adopt abort`"]
@@ -142,7 +149,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
 
         var fields = await cluster.LiveSpecAsync(cancellationToken);
         var earlier = await api.TryGetAsync(ResourceTypes.ConfigMaps, "kube-system", "kubeadm-config", cancellationToken);
-        var keys = SignerSet.TryLoad(paths)?.Encryption
+        var keys = ClusterKeySet.TryLoad(paths)?.Encryption
             ?? throw new CpctlException(
                 ExitCode.BadInput,
                 Refusal,
@@ -176,7 +183,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
     private async Task PrepareAsync(
         ClusterAdminAccess cluster,
         NodeTaskRunner tasks,
-        AdoptionRecord record,
+        AdoptionProgress record,
         IPhaseProgress progress,
         CancellationToken cancellationToken
     )
@@ -225,11 +232,11 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
     /// <returns>A message if kube-proxy on some node still reaches the API through cpctl's agent; otherwise null.</returns>
     private static async Task<string?> KubeProxyAsync(
         ClusterAdminAccess cluster,
-        AdoptionRecord record,
+        AdoptionProgress record,
         CancellationToken cancellationToken
     )
     {
-        if (!(await RunningKubeProxy.ReadAsync(cluster.Api, cancellationToken)).IsOwn)
+        if (!(await ObservedKubeProxy.ReadAsync(cluster.Api, cancellationToken)).IsOwn)
             return null;
 
         // The pod template has kube-proxy's configuration in its annotations. Search it for the agent's local endpoint.

@@ -68,8 +68,8 @@ internal sealed class KubeadmConfigTranslator(ControlPlaneSpec spec, IReadOnlyLi
     {
         var etcd = Component(ComponentNames.Etcd, spec.Etcd);
         (etcd["imageRepository"], etcd["imageTag"]) = (
-            ImageTag.Repository(Images.Etcd(spec))[..^"/etcd".Length],
-            ImageTag.Of(Images.Etcd(spec)) ?? spec.EtcdVersion
+            ImageTagParser.Repository(ComponentImages.Etcd(spec))[..^"/etcd".Length],
+            ImageTagParser.Of(ComponentImages.Etcd(spec)) ?? spec.EtcdVersion
         );
         var server = Component(ComponentNames.ApiServer, spec.ApiServer);
         server["certSANs"] = new JsonArray([.. spec.CertSANs.Select(name => (JsonNode)name)]);
@@ -124,7 +124,7 @@ internal sealed class KubeadmConfigTranslator(ControlPlaneSpec spec, IReadOnlyLi
         var pod = StaticPodManifestFile.PodOf(manifests, name) ?? throw new InvalidDataException($"this node has no manifest of {name}");
         if (
             name == ComponentNames.Etcd
-                ? !ImageTag.Repository(pod.Image).EndsWith("/etcd", StringComparison.Ordinal)
+                ? !ImageTagParser.Repository(pod.Image).EndsWith("/etcd", StringComparison.Ordinal)
                 : pod.Image.Split('@')[0] != $"{spec.ImageRepository}/{name}:{spec.Version}"
         )
         {
@@ -174,8 +174,8 @@ internal sealed class KubeadmConfigTranslator(ControlPlaneSpec spec, IReadOnlyLi
     /// <summary>Removes the port from an audit log's name. cpctl's API server alternates between two ports, with a log for each.</summary>
     private static string WithoutSlot(string value) =>
         value
-            .Replace($"-{ApiServerSlots.First}.log", ".log", StringComparison.Ordinal)
-            .Replace($"-{ApiServerSlots.Second}.log", ".log", StringComparison.Ordinal);
+            .Replace($"-{ApiServerPortSwitch.First}.log", ".log", StringComparison.Ordinal)
+            .Replace($"-{ApiServerPortSwitch.Second}.log", ".log", StringComparison.Ordinal);
 
     private bool IsKept(string component, ComponentSpec given, IGrouping<string, string> flag) =>
         given.ExtraArgs.ContainsKey(flag.Key)

@@ -38,7 +38,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
     /// <summary>Whether the tree has a manifest of etcd. It has none if the member ran as a service.</summary>
     public bool HasEtcdPod => File.Exists(LinkedManifest(ComponentNames.Etcd) ?? Paths.Manifest(ComponentNames.Etcd));
 
-    public AdoptedEtcdData EtcdData { get; } = new(node);
+    public EtcdDataDirectoryAdopter EtcdData { get; } = new(node);
 
     private string Partial => Paths.Root + ".partial";
 
@@ -46,7 +46,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
     public NodePaths Begin()
     {
         Discard();
-        NodeDirectory.Ensure(Partial, FileModes.SecretDirectory);
+        DirectoryCreator.Ensure(Partial, FileModes.SecretDirectory);
         return new(Partial);
     }
 
@@ -86,8 +86,8 @@ internal sealed class KubeadmFileTree(NodePaths node)
             EtcdData.Record(controlPlane.EtcdDataDirectory, copy);
 
             // A certificatesDir elsewhere is not copied, because cpctl leaves it alone.
-            if (FileLocation.Real(controlPlane.PkiDirectory) != FileLocation.Real(node.PkiDirectory))
-                AtomicLink.Point(copy.At(OtherPki), controlPlane.PkiDirectory);
+            if (RealPathResolver.Real(controlPlane.PkiDirectory) != RealPathResolver.Real(node.PkiDirectory))
+                AtomicSymlink.Point(copy.At(OtherPki), controlPlane.PkiDirectory);
         }
 
         await CompleteAsync(cancellationToken);
@@ -101,7 +101,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
         if (!Exists)
             return File.Exists(node.NodeIdentityFile) ? $"{Paths.Root} is missing: use `cpctl eject`" : null;
 
-        var pki = Directory.Exists(Paths.At(OtherPki)) ? FileLocation.Real(Paths.At(OtherPki)) : Paths.PkiDirectory;
+        var pki = Directory.Exists(Paths.At(OtherPki)) ? RealPathResolver.Real(Paths.At(OtherPki)) : Paths.PkiDirectory;
         string[] files = [Path.Combine(pki, "apiserver.crt"), Path.Combine(node.KubeletPkiDirectory, KubeletClient)];
         return files.Where(File.Exists).FirstOrDefault(IsExpired) is { } file
             ? $"{file} has expired since the adoption: use `cpctl eject`"
@@ -120,7 +120,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
     public void Disarm()
     {
         var files = AdminKeyFiles.Select(name => Path.Combine(node.KubernetesDirectory, name)).Where(File.Exists);
-        foreach (var file in new FileUsers(node).Unused(files))
+        foreach (var file in new UnusedFileFinder(node).Unused(files))
             File.Delete(file);
     }
 
@@ -129,7 +129,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
     /// </summary>
     public IEnumerable<string> Risks()
     {
-        if (File.Exists(node.SuperAdminKubeconfig) && new FileUsers(node).Unused([node.SuperAdminKubeconfig]) is [])
+        if (File.Exists(node.SuperAdminKubeconfig) && new UnusedFileFinder(node).Unused([node.SuperAdminKubeconfig]) is [])
             yield return "super-admin.conf stays because a pod or unit uses it, but cpctl does not renew it: use admin.conf there";
 
         // Kubespray and KubeKey install this timer. Its script removes the control plane's pods on all nodes at the same time.
@@ -171,7 +171,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
         if (isControlPlane && Directory.Exists(node.EtcdPkiDirectory) && !Directory.Exists(Paths.EtcdPkiDirectory))
         {
             File.Delete(Path.Combine(node.EtcdPkiDirectory, "ca.crt"));
-            if (!FileLocation.IsLink(node.EtcdPkiDirectory) && !Directory.EnumerateFileSystemEntries(node.EtcdPkiDirectory).Any())
+            if (!RealPathResolver.IsLink(node.EtcdPkiDirectory) && !Directory.EnumerateFileSystemEntries(node.EtcdPkiDirectory).Any())
                 Directory.Delete(node.EtcdPkiDirectory);
         }
 
@@ -185,25 +185,25 @@ internal sealed class KubeadmFileTree(NodePaths node)
     {
         string[] directories = [source.KubernetesDirectory, source.ManifestsDirectory, source.PkiDirectory, source.EtcdPkiDirectory];
         foreach (var directory in directories)
-            FileOwner.Copy(directory, FileLocation.Real(target.At(source.OnNode(directory))));
+            FileOwnerSetter.Copy(directory, RealPathResolver.Real(target.At(source.OnNode(directory))));
     }
 
     /// <summary>Copies a file with its mode and owner, or a link as a link.</summary>
     private static void Copy(string source, string target)
     {
-        NodeDirectory.Ensure(Path.GetDirectoryName(target)!);
+        DirectoryCreator.Ensure(Path.GetDirectoryName(target)!);
 
         // The container runtime creates an empty directory in place of a missing file that a pod mounts.
-        if (Directory.Exists(target) && !FileLocation.IsLink(target))
+        if (Directory.Exists(target) && !RealPathResolver.IsLink(target))
             Directory.Delete(target);
         if (new FileInfo(source).LinkTarget is { } link)
         {
-            AtomicLink.Point(target, link);
+            AtomicSymlink.Point(target, link);
             return;
         }
 
         AtomicFile.Copy(source, target, File.GetUnixFileMode(source));
-        FileOwner.Copy(source, target);
+        FileOwnerSetter.Copy(source, target);
     }
 
     /// <summary>

@@ -70,7 +70,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
     {
         if (work.Task.Failure is null)
         {
-            var comparison = new NodeTaskComparison(work, cluster);
+            var comparison = new NodeBeforeAfterComparer(work, cluster);
             if (!_originals.Exists)
             {
                 work.Save(work.Task with { Before = await comparison.BeforeAsync(cancellationToken) });
@@ -103,8 +103,8 @@ internal sealed class NodeAdoption(NodeTaskContext work)
     {
         if (JoinJournal.Finished(_paths) is null)
         {
-            var node = new NodeNaming(work.Node.Name, work.Node.Ip) { SecondIp = work.Node.SecondIp };
-            var input = JoinInput.Parse(work.Task.Join!, node) with { IsAdoption = true, PoolKubelet = work.Task.PoolKubelet };
+            var node = new NodeNameAndAddress(work.Node.Name, work.Node.Ip) { SecondIp = work.Node.SecondIp };
+            var input = ValidatedJoinArguments.Parse(work.Task.Join!, node) with { IsAdoption = true, PoolKubelet = work.Task.PoolKubelet };
             using var joining = new JoinContext(input, _paths, work.Services.Host, work.Cri, work.Time);
             await new JoinSequence(joining).RunAsync(work, cancellationToken);
         }
@@ -121,7 +121,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
             await WriteFilesAsync(cluster, cancellationToken);
 
         // Check the quorum before the agent starts: it is unaware of etcd's systemd service, and goes straight on to the API server.
-        var (member, service) = (new LocalEtcdMember(work, cluster), _originals.HasEtcdPod ? null : EtcdServiceUnit.Find(_paths));
+        var (member, service) = (new LocalEtcdMemberRestarter(work, cluster), _originals.HasEtcdPod ? null : EtcdServiceUnit.Find(_paths));
         if (service is not null && await service.IsActiveAsync(cancellationToken))
             await member.LeaveAsync(cancellationToken);
 
@@ -155,7 +155,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
     {
         var (node, spec, api) = (work.Node, work.Task.Spec, cluster.Api);
         work.Report("signers and certificates");
-        var signers = SignerSet.TryLoad(_paths)
+        var signers = ClusterKeySet.TryLoad(_paths)
             ?? NodeAdoptionCheck.Signers(KubeadmNode.Read(_paths, work.Services.Host), work.Task.Origin!.ClusterId, work.Time);
         signers.Save(_paths);
         using (var key = SealingKey.LoadOrCreate(_paths))
@@ -196,15 +196,15 @@ internal sealed class NodeAdoption(NodeTaskContext work)
         )
         {
             SecondIp = node.SecondIp,
-            ResolverFile = HostResolvConf.KubeletFile(_paths),
+            ResolverFile = HostResolvConfChecker.KubeletFile(_paths),
         };
         identity.Save(_paths);
-        NodeCredentials.EnsureControlPlane(signers, PkiSettings.From(spec, endpoint), identity, _paths, work.Time);
-        FirstRevisionSeeder.Assign(revision, ApiServerSlots.First, identity, _paths);
+        NodeCredentialWriter.EnsureControlPlane(signers, PkiSettings.From(spec, endpoint), identity, _paths, work.Time);
+        FirstRevisionSeeder.Assign(revision, ApiServerPortSwitch.First, identity, _paths);
         RevisionFileWriter.Write(
             [
                 .. NodePlaceholders
-                    .Fill(revision, identity, ApiServerSlots.First)
+                    .Fill(revision, identity, ApiServerPortSwitch.First)
                     .Where(file => file.Component is ComponentNames.Settings or ComponentNames.Kubelet or ComponentNames.Agent),
             ],
             _paths
@@ -218,7 +218,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
         var members = new MemberList(view.ClusterId, [.. view.Members.Select(member => member.Info)]);
         var member = MemberIdentity.Joining(members, work.Node.Name, EtcdUrls.Peer(work.Node.Ip), FirstEpoch)
             ?? throw new InvalidDataException($"etcd lists no member at {work.Node.Ip}: {view.Problem}");
-        new DataDirectory(_paths.EtcdDataDirectory).Stamp(member);
+        new DataDirectoryValidator(_paths.EtcdDataDirectory).Stamp(member);
         member.Save(_paths.MembershipFile);
     }
 
@@ -247,7 +247,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
 
     private async Task<string?> MissingAsync(CancellationToken cancellationToken)
     {
-        NodeReport report;
+        AgentNodeReport report;
         try
         {
             using var agent = new AgentSocketClient(_paths);
@@ -258,7 +258,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
             return "the agent has not started yet";
         }
 
-        if (RevisionProgress.Missing(report.Node) is not { } missing)
+        if (FirstRevisionProgressDescriber.Missing(report.Node) is not { } missing)
             return null;
 
         var components = report.Node.Status?.Components ?? [];

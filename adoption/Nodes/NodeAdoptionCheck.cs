@@ -32,10 +32,10 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
     /// <summary>Loads the CAs, service-account keys and encryption keys from kubeadm's files on this node.</summary>
     /// <exception cref="InvalidDataException">cpctl can't encrypt as the API server does.</exception>
     /// <exception cref="CpctlException">Exit code 3: a CA can't be used.</exception>
-    public static SignerSet Signers(KubeadmNode node, Guid clusterId, TimeProvider time) =>
+    public static ClusterKeySet Signers(KubeadmNode node, Guid clusterId, TimeProvider time) =>
         ClusterAdminAccess.KubeadmSigners(node, clusterId, ApiServerEncryptionConfig.Read(node.Paths, node.ApiServer!).InUse(), time);
 
-    public static string Fingerprint(SignerSet signers) => Convert.ToHexStringLower(SHA256.HashData(signers.ToJson()));
+    public static string Fingerprint(ClusterKeySet signers) => Convert.ToHexStringLower(SHA256.HashData(signers.ToJson()));
 
     /// <param name="pulls">Whether to pull the images that the node will need.</param>
     public async Task<NodeTaskResult> RunAsync(bool pulls, CancellationToken cancellationToken)
@@ -44,8 +44,8 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         if (new KubeadmFileTree(work.Paths).Exists)
             return new(task.Id, Problem: null);
 
-        var chosen = KubeletSettings.InPlace(_node, task.Fields);
-        var kubelet = NodeKubeletSettings.Of(chosen.Fields["kubelet"] as JsonObject ?? [], task);
+        var chosen = KubeletSettingsTranslator.InPlace(_node, task.Fields);
+        var kubelet = AdoptedKubeletOverrides.Of(chosen.Fields["kubelet"] as JsonObject ?? [], task);
         var subject = new PreflightInput
         {
             Paths = work.Paths,
@@ -66,18 +66,18 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         {
             var facts = new ClusterRenderInputs(Guid.Empty, "", task.Spec.Images.Cpctl!);
             problems.AddRange(
-                await work.PullAsync(task.Node.IsWorker ? [facts.CpctlImage] : Images.All(task.Spec, facts), cancellationToken)
+                await work.PullAsync(task.Node.IsWorker ? [facts.CpctlImage] : ComponentImages.All(task.Spec, facts), cancellationToken)
             );
         }
 
         return new(task.Id, problems.Count == 0 ? null : string.Join('\n', problems))
         {
             Losses = [.. losses.Distinct(StringComparer.Ordinal)],
-            PoolKubelet = PoolKubelet.Write(KubeletOf(kubelet.Pool)),
+            PoolKubelet = NodePoolKubeletOverrides.Write(KubeletOf(kubelet.Pool)),
         };
 
         static KubeletSpec? KubeletOf(JsonObject fields) => fields.Deserialize(ApiJson.Default.KubeletSpec);
-        static string Text(Finding finding) => $"{finding.What} ({finding.Remedy})";
+        static string Text(CheckFinding finding) => $"{finding.What} ({finding.Remedy})";
     }
 
     /// <summary>Checks that a kubeadm node's flags and paths have the fixed values that cpctl's pods require. Pure.</summary>
@@ -88,13 +88,13 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         {
             string[] files = [.. node.Manifests.Where(file => file.Pod?.Component == component).Select(file => file.FileName)];
             if (!files.SequenceEqual([$"{component}.yaml"], StringComparer.Ordinal))
-                yield return $"{component} must have one manifest, {component}.yaml, but has {NameList.Of(files.DefaultIfEmpty("none"))}";
+                yield return $"{component} must have one manifest, {component}.yaml, but has {NameListFormatter.Of(files.DefaultIfEmpty("none"))}";
         }
 
         if (node is not { ApiServer: { } server, Etcd: not null })
             yield break;
 
-        if (new AdoptedEtcdData(node.Paths).Obstacle(node.EtcdDataDirectory) is { } obstacle)
+        if (new EtcdDataDirectoryAdopter(node.Paths).Obstacle(node.EtcdDataDirectory) is { } obstacle)
             yield return obstacle;
 
         // Accept any member in --etcd-servers as proof that the API server uses this etcd cluster: sealos may omit the local member.
@@ -116,9 +116,9 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
     /// <summary>Finds links to certificates that the agent can't follow, because it mounts only /etc/kubernetes.</summary>
     internal static IEnumerable<string> Links(NodePaths paths) =>
         from link in new[] { paths.PkiDirectory, paths.EtcdPkiDirectory }
-        where FileLocation.IsLink(link)
-        let real = FileLocation.Real(link)
-        where !real.StartsWith($"{FileLocation.Real(paths.KubernetesDirectory)}/", StringComparison.Ordinal)
+        where RealPathResolver.IsLink(link)
+        let real = RealPathResolver.Real(link)
+        where !real.StartsWith($"{RealPathResolver.Real(paths.KubernetesDirectory)}/", StringComparison.Ordinal)
         select $"{link} is a link to {real}, which the agent's pod can't follow: replace the link by a bind mount";
 
     private IEnumerable<string> Machine(IHost host)
@@ -138,7 +138,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
             yield return $"cpctl needs port {port.Port}, on which {port.Owner ?? "another program"} listens";
     }
 
-    private void Kubelet(NodeKubeletSettings kubelet, List<string> problems, List<string> losses)
+    private void Kubelet(AdoptedKubeletOverrides kubelet, List<string> problems, List<string> losses)
     {
         problems.AddRange(
             from field in OfRunningPods.Intersect(kubelet.Changed, StringComparer.Ordinal)
@@ -155,13 +155,13 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
     {
         var origin = work.Task.Origin!;
         problems.AddRange(Layout(_node, work.Node.Ip, work.Task.Servers));
-        problems.AddRange(EtcdServiceRules.Problems(_node, work.Node.Ip));
+        problems.AddRange(SystemdEtcdAdoptionRules.Problems(_node, work.Node.Ip));
         var pods = ComponentPod.Components.Where(component => component != ComponentNames.Etcd);
         if (_node.Etcd is null || pods.Any(component => StaticPodManifestFile.PodOf(_node.Manifests, component) is null))
             return;
 
         var own = SpecFromKubeadmNode.Of(_node, _node.ReadEndpoint(), inPlace: true, origin.DroppedNames);
-        var fields = PerNodeAddresses.Aligned(own.Fields, origin.Derived, _node, work.Task.Spec.ControlPlaneEndpoint!);
+        var fields = PerNodeAddressNormalizer.Aligned(own.Fields, origin.Derived, _node, work.Task.Spec.ControlPlaneEndpoint!);
 
         // The kubelet's settings are compared separately, because a pool may keep them.
         fields["kubelet"] = origin.Derived["kubelet"]?.DeepClone();
@@ -169,8 +169,8 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         foreach (
             var (what, version, wanted) in new[]
             {
-                ("Kubernetes", ImageTag.Version(_node.ApiServer!.Image), ReleaseVersion.Parse(work.Task.Spec.Version)),
-                ("etcd", ImageTag.Version(_node.Etcd!.Image), ReleaseVersion.Parse(work.Task.Spec.EtcdVersion)),
+                ("Kubernetes", ImageTagParser.Version(_node.ApiServer!.Image), ReleaseVersion.Parse(work.Task.Spec.Version)),
+                ("etcd", ImageTagParser.Version(_node.Etcd!.Image), ReleaseVersion.Parse(work.Task.Spec.EtcdVersion)),
             }
         )
         {
@@ -184,8 +184,8 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         {
             SecondIp = work.Node.SecondIp,
         };
-        var rendered = NodePlaceholders.Fill(FirstNodeFiles.Of(spec, identity, work.Paths).Revision, identity, ApiServerSlots.First);
-        problems.AddRange(PodFileTrial.Problems(_node, spec, [.. rendered]));
+        var rendered = NodePlaceholders.Fill(FirstNodeFiles.Of(spec, identity, work.Paths).Revision, identity, ApiServerPortSwitch.First);
+        problems.AddRange(PodHostFileAccessCheck.Problems(_node, spec, [.. rendered]));
         if (Fingerprint(Signers(_node, origin.ClusterId, work.Time)) != origin.Keys)
             problems.Add("its authorities, token key or encryption configuration differ from those of the first node");
     }

@@ -101,8 +101,8 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
     {
         using var failover = new EtcdFailover(_paths, work.Time, NullLogger.Instance);
         await failover.CloseAsync(cancellationToken);
-        var pods = new StaticPodState(work.Cri, _paths, work.Node.Name);
-        var member = new LocalEtcdMember(work, cluster);
+        var pods = new StaticPodStateDescriber(work.Cri, _paths, work.Node.Name);
+        var member = new LocalEtcdMemberRestarter(work, cluster);
         var service = _tree.HasEtcdPod ? null : EtcdServiceUnit.Find(_paths);
         var isBack = _tree.HasEtcdPod
             ? _tree.IsPlaced(ComponentNames.Etcd) && await pods.IsRunningAsync(ComponentNames.Etcd, cancellationToken)
@@ -145,7 +145,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
     private async Task ApiServerAsync(ClusterAdminAccess cluster, CancellationToken cancellationToken)
     {
         work.Report("replacing the API server");
-        var slots = new ApiServerSlots(_paths, work.Time);
+        var slots = new ApiServerPortSwitch(_paths, work.Time);
         await slots.SpareLoopbackAsync(cancellationToken);
         await StartAsync(ComponentNames.ApiServer, Grace, cancellationToken);
         await work.WaitAsync(
@@ -210,14 +210,14 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
     }
 
     private async Task<string?> KubeletMissingAsync(CancellationToken cancellationToken) =>
-        await work.Services.Host.ReachAsync(work.Node.Ip, ComponentPorts.Kubelet, cancellationToken) == Reachability.Answers
+        await work.Services.Host.ReachAsync(work.Node.Ip, ComponentPorts.Kubelet, cancellationToken) == TcpConnectResult.Answers
             ? null
             : "the kubelet has not started yet";
 
     /// <summary>Removes cpctl's manifests of these components and stops their pods, including pods that are already terminating.</summary>
     private async Task RemoveAsync(string[] components, TimeSpan grace, CancellationToken cancellationToken)
     {
-        foreach (var file in ManifestFolder.Files(_paths).Where(file => IsOwn(Path.GetFileNameWithoutExtension(file))))
+        foreach (var file in StaticPodManifestDirectory.Files(_paths).Where(file => IsOwn(Path.GetFileNameWithoutExtension(file))))
             File.Delete(file);
 
         var suffix = $"-{work.Node.Name}";
@@ -246,7 +246,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
             _paths.OperatorKubeconfig,
             _paths.LocalKubeletKubeconfig,
             _paths.KubeletEnvironmentFile,
-            Path.Combine(_paths.EtcdDataDirectory, DataDirectoryStamp.FileName),
+            Path.Combine(_paths.EtcdDataDirectory, DataDirectoryOwner.FileName),
             _paths.CredentialsDirectory,
             _paths.EncryptionConfigDirectory,
             _paths.SignersDirectory,
@@ -261,7 +261,10 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
                 Directory.Delete(entry.FullName, recursive: true);
         }
 
-        var archive = new Archive(Path.Combine(_paths.ArchiveDirectory, $"{CompactTime.Seconds(work.Time.GetUtcNow())}-return"), work.Time);
+        var archive = new NodeFileArchiver(
+            Path.Combine(_paths.ArchiveDirectory, $"{CompactTimeFormatter.Seconds(work.Time.GetUtcNow())}-return"),
+            work.Time
+        );
         foreach (var trace in CpctlNodeFiles.Of(_paths).Where(trace => trace.StartsWith(_paths.StateDirectory, StringComparison.Ordinal)))
         {
             if (trace != _paths.KubeadmFilesDirectory)

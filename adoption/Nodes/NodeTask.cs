@@ -32,7 +32,7 @@ internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget N
     /// <summary>
     /// The changes that the first node's plan showed. Set only in the check of another node, which is compared with them.
     /// </summary>
-    public ShownPlan? Plan { get; init; }
+    public AdoptionPlanSummary? Plan { get; init; }
 
     /// <summary>The arguments of <c>cpctl join</c> with which an adopted worker joins the cluster.</summary>
     public JoinArguments? Join { get; init; }
@@ -50,10 +50,10 @@ internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget N
     public string? Failure { get; init; }
 
     /// <summary>The node's behavior before it was first changed; null if an earlier task had already changed the node.</summary>
-    public NodeBehavior? Before { get; init; }
+    public NodeComponentSettings? Before { get; init; }
 
     /// <summary>How an ejected node should behave with the files that kubeadm has generated.</summary>
-    public NodeBehavior? Predicted { get; init; }
+    public NodeComponentSettings? Predicted { get; init; }
 
     /// <summary>Whether the task changes nothing, apart from pulling images.</summary>
     [JsonIgnore]
@@ -61,7 +61,7 @@ internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget N
 
     /// <exception cref="CpctlException">Exit code 3: the file is damaged.</exception>
     public static NodeTask? TryRead(string file) =>
-        SavedSettingsFile.TryRead(file, json => json.Deserialize(NodeTaskJson.Default.NodeTask)!);
+        ResumeSettingsFile.TryRead(file, json => json.Deserialize(NodeTaskJson.Default.NodeTask)!);
 }
 
 [JsonConverter(typeof(JsonStringEnumConverter<NodeTaskKind>))]
@@ -89,9 +89,9 @@ internal sealed record NodeTaskTarget(string Name, string Ip, bool IsWorker, str
 /// <param name="DroppedNames">The workers' names that were left out of certSANs because of its size limit; null if none were.</param>
 internal sealed record FirstNodeBaseline(Guid ClusterId, JsonObject Derived, string Keys, IReadOnlyList<string>? DroppedNames = null);
 
-/// <param name="Items">The items that change, as <see cref="NodeComparison.Items"/> names them.</param>
+/// <param name="Items">The items that change, as <see cref="NodeSettingsComparer.Items"/> names them.</param>
 /// <param name="Nodes">The names and addresses of the control-plane nodes.</param>
-internal sealed record ShownPlan(IReadOnlyList<string> Items, IReadOnlyList<string> Nodes);
+internal sealed record AdoptionPlanSummary(IReadOnlyList<string> Items, IReadOnlyList<string> Nodes);
 
 /// <summary>A cluster's settings, translated to kubeadm's configuration.</summary>
 /// <param name="Cluster">The ClusterConfiguration.</param>

@@ -23,5 +23,5 @@ internal static class NodeTaskFiles
         AtomicFile.Write(Task(paths), JsonSerializer.SerializeToUtf8Bytes(task, NodeTaskJson.Default.NodeTask), FileModes.Secret);
 
     public static NodeTaskResult? TryReadResult(NodePaths paths) =>
-        SavedSettingsFile.TryRead(Result(paths), json => json.Deserialize(NodeTaskJson.Default.NodeTaskResult)!);
+        ResumeSettingsFile.TryRead(Result(paths), json => json.Deserialize(NodeTaskJson.Default.NodeTaskResult)!);
 }

@@ -14,26 +14,26 @@ using Cpctl.Pki.Rbac;
 namespace Cpctl.Adoption.Tasks;
 
 /// <summary>The part that an abort and an ejection share: returns every node to kubeadm, then deletes cpctl's objects.</summary>
-internal sealed class ClusterReturnToKubeadm(ClusterAdminAccess cluster, NodeTaskRunner tasks, AdoptionRecord record)
+internal sealed class ClusterReturnToKubeadm(ClusterAdminAccess cluster, NodeTaskRunner tasks, AdoptionProgress record)
 {
     private const string Workers = "workers";
 
-    private AdoptionRecord _record = record;
+    private AdoptionProgress _record = record;
 
     /// <summary>
     /// One step per node that returns it to kubeadm. Workers go first, because their kubelets reach the API under a name that only cpctl's
     /// certificates have.
     /// </summary>
-    public IReadOnlyList<Step> NodeSteps =>
+    public IReadOnlyList<AdoptionPhase> NodeSteps =>
         [
             .. from workers in _record.Changed.Where(node => node.IsWorker).GroupBy(_ => Workers, StringComparer.Ordinal)
-            select new Step(Workers, (progress, token) => ReturnAsync([.. workers], progress, token)),
+            select new AdoptionPhase(Workers, (progress, token) => ReturnAsync([.. workers], progress, token)),
             .. from node in _record.Changed
             where !node.IsWorker
-            select new Step($"node {node.Name}", (progress, token) => ReturnAsync([node], progress, token)),
+            select new AdoptionPhase($"node {node.Name}", (progress, token) => ReturnAsync([node], progress, token)),
         ];
 
-    public Step LastStep => new("objects", RemoveObjectsAsync);
+    public AdoptionPhase LastStep => new("objects", RemoveObjectsAsync);
 
     /// <summary>Records the start of an abort, unless the original files of an adopted node can't be restored.</summary>
     public async Task BeginAbortAsync(IPhaseProgress progress, CancellationToken cancellationToken)
@@ -69,7 +69,7 @@ internal sealed class ClusterReturnToKubeadm(ClusterAdminAccess cluster, NodeTas
             await batch.RunAsync(ChangeAsync, SaveAsync, Failure, progress.Report);
 
         async Task<string?> ChangeAsync(NodeTaskTarget node, Action<string> report) =>
-            (await ComparedNodeTask.RunAsync(cluster, tasks, _record.TaskFor(node, action), report, cancellationToken)).Problem;
+            (await NodeComparisonTaskRunner.RunAsync(cluster, tasks, _record.TaskFor(node, action), report, cancellationToken)).Problem;
 
         async Task SaveAsync(IReadOnlyList<NodeTaskTarget> done) =>
             _record = await done.Aggregate(_record, (rest, node) => rest.Without(node)).SaveAsync(cluster, cancellationToken);
@@ -109,15 +109,24 @@ internal sealed class ClusterReturnToKubeadm(ClusterAdminAccess cluster, NodeTas
             await cluster.RetryAsync(() => api.DeleteAsync(type, ns, Name(manifest), cancellationToken), cancellationToken);
         }
 
-        if (await api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken) is not null)
+        if (
+            await api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfoConfigMap.Namespace, ClusterInfoConfigMap.Name, cancellationToken)
+            is not null
+        )
         {
             var patch = new JsonObject { ["data"] = new JsonObject { ["clusterId"] = null } };
-            await api.MergePatchAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, patch, cancellationToken);
+            await api.MergePatchAsync(
+                ResourceTypes.ConfigMaps,
+                ClusterInfoConfigMap.Namespace,
+                ClusterInfoConfigMap.Name,
+                patch,
+                cancellationToken
+            );
         }
 
         // Use any member if no leader is seen, as when a return to etcd's service has deleted the certificate. Open clients still have it.
         var leader = (await cluster.ObserveAsync(cancellationToken)).Leader?.Info.ClientUrl;
-        await cluster.Etcd.At(leader ?? cluster.EtcdEndpoints[0]).DeleteAsync(EtcdGateStore.Key, cancellationToken);
+        await cluster.Etcd.At(leader ?? cluster.EtcdEndpoints[0]).DeleteAsync(EtcdDisruptionGateStore.Key, cancellationToken);
         await tasks.DeleteNamespaceAsync(progress, cancellationToken);
 
         static string Name(JsonObject manifest) => manifest["metadata"]!["name"]!.ToString();

@@ -19,7 +19,7 @@ internal sealed class NodeBatch(IReadOnlyList<NodeTaskTarget> nodes)
     /// <summary>Splits the nodes: the first one alone, as a canary, then batches of the size that rollouts use. Pure.</summary>
     public static IEnumerable<NodeBatch> Split(IReadOnlyList<NodeTaskTarget> all, RolloutSpec rollout)
     {
-        var size = Math.Clamp(BatchRolloutPlan.BatchOf(rollout, all.Count), 1, MostNodes);
+        var size = Math.Clamp(BatchRolloutPlanner.BatchOf(rollout, all.Count), 1, MostNodes);
         return all.Take(1).Chunk(1).Concat(all.Skip(1).Chunk(size)).Select(some => new NodeBatch(some));
     }
 
@@ -35,7 +35,7 @@ internal sealed class NodeBatch(IReadOnlyList<NodeTaskTarget> nodes)
     )
     {
         if (nodes.Count > 1)
-            report($"changing {NameList.Of(nodes.Select(node => node.Name))}");
+            report($"changing {NameListFormatter.Of(nodes.Select(node => node.Name))}");
         var results = await Task.WhenAll(nodes.Select(TryAsync));
         var failed = results.Where(one => one.Problem is not null).ToArray();
 
@@ -45,7 +45,7 @@ internal sealed class NodeBatch(IReadOnlyList<NodeTaskTarget> nodes)
         if (failed.Length > 0)
         {
             var problems = failed.Select(one => failed.Length > 1 ? $"{one.Node.Name}: {one.Problem}" : one.Problem);
-            throw failure(NameList.Of(failed.Select(one => one.Node.Name)), string.Join('\n', problems));
+            throw failure(NameListFormatter.Of(failed.Select(one => one.Node.Name)), string.Join('\n', problems));
         }
 
         async Task<(NodeTaskTarget Node, string? Problem)> TryAsync(NodeTaskTarget node)

@@ -16,7 +16,14 @@ namespace Cpctl.Agent.Addresses;
 /// Stops (fences) a cloned machine, so that it can't act as the original machine's node. On a fenced clone only the agent runs, the data is
 /// kept, and the local API proxy offers the kubelet no API server. A file records the fencing, so that it outlasts a reboot.
 /// </summary>
-internal sealed class ClonedNodeFence(NodePaths paths, NodeIdentity node, ICri cri, AgentStatusView view, TimeProvider time, ILogger logger)
+internal sealed class ClonedNodeFence(
+    NodePaths paths,
+    NodeIdentity node,
+    ICriClient cri,
+    AgentStatusCache view,
+    TimeProvider time,
+    ILogger logger
+)
 {
     /// <summary>
     /// The word that follows the original machine's address in the fence file, if this cloned machine has the same address.
@@ -79,7 +86,7 @@ internal sealed class ClonedNodeFence(NodePaths paths, NodeIdentity node, ICri c
         // Restart this clone's kubelet, so that it stops reporting as the original machine's Node. Wait for this method's second call: by
         // then the local API proxy no longer offers the kubelet an API server.
         if (++_rounds == 2)
-            KubeletRestart.Request(paths);
+            KubeletRestartRequester.Request(paths);
 
         var copies = (await cri.ListSandboxesAsync(null, cancellationToken))
             .Where(sandbox => sandbox.IsReady && sandbox.Annotations.GetValueOrDefault("kubernetes.io/config.source") == "api")
@@ -87,13 +94,13 @@ internal sealed class ClonedNodeFence(NodePaths paths, NodeIdentity node, ICri c
 
         // Restart the kubelet, or it would start these pods again. After a restart without an API server, it no longer knows them.
         if (copies.Count > 0)
-            KubeletRestart.Request(paths);
+            KubeletRestartRequester.Request(paths);
         foreach (var sandbox in copies)
             await cri.StopSandboxAsync(sandbox.Id, cancellationToken);
     }
 
     /// <summary>Builds the status that a fenced clone shows to local commands.</summary>
-    private NodeReport Report() =>
+    private AgentNodeReport Report() =>
         new()
         {
             Time = time.GetUtcNow(),

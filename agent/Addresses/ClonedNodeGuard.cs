@@ -71,7 +71,7 @@ internal sealed class ClonedNodeGuard(
         var problem = await fence.EnforceAsync(cancellationToken);
         var own = IsOwn(node.Ip) ? node.Ip : PrimaryAddress()?.ToString() ?? "an unknown address";
         var stored = await PatchAsync(
-            DuplicateNodePatch.Seen(own, time.GetUtcNow(), fence.SharesAddress ? fence.OwnBootId : null, problem),
+            DuplicateNodePatchBuilder.Seen(own, time.GetUtcNow(), fence.SharesAddress ? fence.OwnBootId : null, problem),
             cancellationToken
         );
         var first = stored is { Spec.Ip: { Length: > 0 } recorded } ? recorded : fence.First ?? node.Ip;
@@ -87,7 +87,7 @@ internal sealed class ClonedNodeGuard(
             return true;
         }
 
-        await PatchAsync(DuplicateNodePatch.Gone(), cancellationToken);
+        await PatchAsync(DuplicateNodePatchBuilder.Gone(), cancellationToken);
         fence.Lower();
         return false;
     }

@@ -21,7 +21,7 @@ internal static class ArchivePruneGuard
     /// <param name="hasData">Whether etcd's data directory holds a member's data.</param>
     /// <param name="isRecovering">Whether a recovery or restore has begun on this node and is not finished.</param>
     /// <returns>Why pruning must wait; null when it may proceed.</returns>
-    public static string? Of(NodeReport? report, ControlPlane? controlPlane, bool hasData, bool isRecovering, DateTimeOffset now)
+    public static string? Of(AgentNodeReport? report, ControlPlane? controlPlane, bool hasData, bool isRecovering, DateTimeOffset now)
     {
         if (report?.Node.Status is not { } status || now - report.Time > Stale)
             return "the agent has not checked the node yet";
@@ -33,7 +33,7 @@ internal static class ArchivePruneGuard
             return "the age of the archive is unknown: no operator has renewed the status recently, or this node's clock is wrong";
         if (isRecovering)
             return "this node has an unfinished recovery or restore";
-        if (Successor.Of(controlPlane) is not null)
+        if (ReplacementClusterInfo.Of(controlPlane) is not null)
             return "another cluster is taking this one over";
         if (status.Phase != AgentPhases.Ready || report.Waiting is not null || status.CurrentRevision != report.Node.Spec.TargetRevision)
             return "the node is still applying its target revision";

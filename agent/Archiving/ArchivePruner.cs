@@ -20,10 +20,10 @@ namespace Cpctl.Agent.Archiving;
 /// <param name="report">Records an Event for this node.</param>
 public sealed partial class ArchivePruner(
     NodePaths paths,
-    Func<NodeReport?> check,
+    Func<AgentNodeReport?> check,
     Func<ControlPlane?> controlPlane,
-    Journal journal,
-    Action<EventText> report,
+    PhaseJournal journal,
+    Action<EventContent> report,
     Meter meter,
     TimeProvider time,
     ILogger logger
@@ -46,7 +46,7 @@ public sealed partial class ArchivePruner(
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(10);
 
-    private readonly ArchiveContents _contents = new(paths);
+    private readonly NodeArchiveStore _contents = new(paths);
     private readonly Counter<double> _removed = Removed.CreateCounter(meter);
     private long _bytes = -1;
 
@@ -81,8 +81,8 @@ public sealed partial class ArchivePruner(
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            Attempt.Fail(e);
-            report(EventText.Warning(EventReasons.StepFailed, $"the archive can't be pruned and will be retried: {e.Message}"));
+            TrackedWorkAttempt.Fail(e);
+            report(EventContent.Warning(EventReasons.StepFailed, $"the archive can't be pruned and will be retried: {e.Message}"));
         }
     }
 
@@ -93,12 +93,12 @@ public sealed partial class ArchivePruner(
         if (controlPlane()?.Spec.Archives is not { Prune: true } spec || Limits(spec) is not { } limits)
             return null;
         var now = time.GetUtcNow();
-        var hasData = new DataDirectory(paths.EtcdDataDirectory).HasLog;
+        var hasData = new DataDirectoryValidator(paths.EtcdDataDirectory).HasLog;
         if (ArchivePruneGuard.Of(check(), controlPlane(), hasData, Directory.Exists(paths.RecoveryDirectory), now) is not null)
             return null;
         var own = check()?.Node.Status?.Etcd;
         return
-            AutomaticArchivePrunePlan.Remove([.. entries.Select(WithOrigin)], limits, Origin(own?.ClusterId, own?.Epoch), Missing, now)
+            AutomaticArchivePrunePlanner.Remove([.. entries.Select(WithOrigin)], limits, Origin(own?.ClusterId, own?.Epoch), Missing, now)
                 is [var first, ..]
             ? first
             : null;
@@ -113,7 +113,7 @@ public sealed partial class ArchivePruner(
         _removed.Add(1);
         LogRemoved(logger, path, reason);
         report(
-            EventText.Normal(
+            EventContent.Normal(
                 EventReasons.ArchiveRemoved,
                 FormattableString.Invariant($"removed {path} ({entry.Bytes / 1e6:0.0} MB): {reason}")
             )
@@ -127,7 +127,7 @@ public sealed partial class ArchivePruner(
             : null;
 
     private static ArchivedEntry WithOrigin(ArchivedEntry entry) =>
-        entry.HoldsData && new DataDirectory(entry.Path).TryReadStamp() is { } stamp
+        entry.HoldsData && new DataDirectoryValidator(entry.Path).TryReadStamp() is { } stamp
             ? entry with
             {
                 Origin = Origin(stamp.ClusterId, stamp.Epoch),
@@ -137,10 +137,10 @@ public sealed partial class ArchivePruner(
     private static string? Origin(string? cluster, long? epoch) =>
         cluster is null || epoch is null ? null : FormattableString.Invariant($"{cluster.ToLowerInvariant()}/{epoch}");
 
-    private FileSystemShortage Missing(ArchivedEntry entry)
+    private DiskSpaceShortage Missing(ArchivedEntry entry)
     {
         var space = SpaceOf(Path.GetDirectoryName(entry.Path)!);
-        return new FileSystemShortage(space.Id, FileSystemSpace.ReserveForEtcd - space.Free);
+        return new DiskSpaceShortage(space.Id, FileSystemSpace.ReserveForEtcd - space.Free);
     }
 
     [LoggerMessage(4060, LogLevel.Information, "removed {Path} from the archive: {Reason}")]

@@ -26,6 +26,8 @@ internal sealed class LocalApiServerProbe(NodePaths paths, TimeProvider time)
         return directories
             .Select(directory => Path.Combine(directory, $"{Leaf}.crt"))
             .Where(File.Exists)
-            .Any(file => FileRepair.TryLoad(() => AuthorityBundle.Fingerprints(File.ReadAllText(file))) is [var own, ..] && own == served);
+            .Any(file =>
+                NodeFileRepairer.TryLoad(() => CaBundleParser.Fingerprints(File.ReadAllText(file))) is [var own, ..] && own == served
+            );
     }
 }

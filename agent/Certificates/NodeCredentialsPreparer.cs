@@ -16,12 +16,12 @@ internal sealed class NodeCredentialsPreparer(
     NodePaths paths,
     NodeIdentity node,
     SigningKeysFetcher signers,
-    ExpiredClientRestarter expired,
+    ExpiredClientCertRestarter expired,
     TimeProvider time,
     ILogger logger
 ) : INodeCredentialsPreparer
 {
-    private readonly LocalSignerSetCache _own = new(paths);
+    private readonly LocalClusterKeySetCache _own = new(paths);
     private readonly CpctlHostInstaller _programs = new(paths.BinDirectory);
 
     public ClusterKeysStatus? Keys { get; private set; }
@@ -35,8 +35,8 @@ internal sealed class NodeCredentialsPreparer(
         RevisionSettingsFile.Write(target, paths);
 
         // Make etcd's data directory private. The kubelet creates it world-readable as a volume of the agent's pod, and etcd leaves it so.
-        NodeDirectory.Ensure(paths.EtcdDataDirectory, FileModes.SecretDirectory);
-        await RenewAsync(asked: null, RevisionKeys.Read(target.Files)?.Generation ?? 0, cancellationToken);
+        DirectoryCreator.Ensure(paths.EtcdDataDirectory, FileModes.SecretDirectory);
+        await RenewAsync(asked: null, RevisionKeyFingerprints.Read(target.Files)?.Generation ?? 0, cancellationToken);
         _programs.Publish(CpctlHostInstaller.OfThisProcess());
     }
 
@@ -47,7 +47,7 @@ internal sealed class NodeCredentialsPreparer(
     {
         if (RevisionSettingsFile.TryRead(paths) is { } settings && await signers.SyncAsync(atLeast, cancellationToken) is { } current)
         {
-            var outcome = NodeCredentials.EnsureControlPlane(
+            var outcome = NodeCredentialWriter.EnsureControlPlane(
                 current,
                 PkiSettings.From(settings, node.Endpoint),
                 node,
@@ -59,9 +59,9 @@ internal sealed class NodeCredentialsPreparer(
             foreach (var file in outcome.Written)
                 AgentLog.CredentialWritten(logger, file);
 
-            Certificates = CertificateReport.Of(outcome.Leaves, outcome.Authorities, CertificateRenewers.Agent, logger);
+            Certificates = CertificateStatusBuilder.Of(outcome.Leaves, outcome.Authorities, CertificateRenewers.Agent, logger);
             await expired.RestartAsync(outcome.Leaves, cancellationToken);
-            Keys = current.Generation == 0 ? null : KeysStatusBuilder.Describe(current, RotationName.All);
+            Keys = current.Generation == 0 ? null : KeysStatusBuilder.Describe(current, RotationTargetNames.All);
         }
     }
 

@@ -48,9 +48,9 @@ internal sealed class ServedCertificateCheck(
         IKubernetesClient client,
         NodePaths paths,
         NodeIdentity node,
-        IAgentApi api,
+        IAgentClusterClient api,
         Func<TargetRevision?> committed,
-        ExpiredClientRestarter expired,
+        ExpiredClientCertRestarter expired,
         TimeProvider time,
         ILogger logger
     )
@@ -63,7 +63,7 @@ internal sealed class ServedCertificateCheck(
         return new ServedCertificateCheck(files, served.FingerprintAsync, paths, time, logger);
 
         SigningKeysFetcher Signers() =>
-            new(client, paths, node, () => api.ControlPlane?.Status?.Keys?.Generation, new Archive(paths, time), logger);
+            new(client, paths, node, () => api.ControlPlane?.Status?.Keys?.Generation, new NodeFileArchiver(paths, time), logger);
     }
 
     public async Task PrepareAsync(TargetRevision target, CancellationToken cancellationToken)
@@ -106,7 +106,7 @@ internal sealed class ServedCertificateCheck(
         else if (time.GetElapsedTime(unread.Since) >= (fingerprint == _restartedFor ? RepeatInterval : Limit))
         {
             AgentLog.KubeletKeepsOldCertificate(logger);
-            KubeletRestart.Request(paths);
+            KubeletRestartRequester.Request(paths);
             (_unread, _restartedFor) = (null, fingerprint);
         }
     }

@@ -37,7 +37,7 @@ public sealed class ServedCertificateReader(string address, Func<string, int?> p
         byte[]? certificate = null;
         try
         {
-            await Network.Current.ProbeAsync(
+            await NetworkConnector.Current.ProbeAsync(
                 address,
                 port,
                 new SslClientAuthenticationOptions

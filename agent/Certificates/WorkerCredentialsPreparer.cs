@@ -20,7 +20,7 @@ internal sealed class WorkerCredentialsPreparer(
     NodePaths paths,
     NodeIdentity node,
     Func<TargetRevision?> committed,
-    ExpiredClientRestarter expired,
+    ExpiredClientCertRestarter expired,
     TimeProvider time,
     ILogger logger
 ) : INodeCredentialsPreparer
@@ -29,7 +29,7 @@ internal sealed class WorkerCredentialsPreparer(
     private readonly CpctlHostInstaller _programs = new(paths.BinDirectory);
 
     /// <summary>The generation of the cluster's keys with which this worker's components were started; those on disk may differ.</summary>
-    public ClusterKeysStatus? Keys => committed() is { } revision ? RevisionKeys.Read(revision.Files) : null;
+    public ClusterKeysStatus? Keys => committed() is { } revision ? RevisionKeyFingerprints.Read(revision.Files) : null;
 
     public IReadOnlyList<CertificateStatus> Certificates { get; private set; } = [];
 
@@ -37,7 +37,7 @@ internal sealed class WorkerCredentialsPreparer(
     {
         RevisionSettingsFile.Write(target, paths);
         _programs.Publish(CpctlHostInstaller.OfThisProcess());
-        return RenewAsync(RevisionKeys.Read(target.Files)?.KeyRing(RotationName.Cluster), cancellationToken);
+        return RenewAsync(RevisionKeyFingerprints.Read(target.Files)?.KeyRing(RotationTargetNames.Cluster), cancellationToken);
     }
 
     public Task RenewCertificatesAsync(CertificateRenewalRequest? asked, CancellationToken cancellationToken) =>
@@ -50,18 +50,18 @@ internal sealed class WorkerCredentialsPreparer(
 
         var settings = PkiSettings.From(spec, node.Endpoint);
         var bundle = await _trust.SyncAsync(wanted, cancellationToken);
-        var files = NodeCredentials.EnsureWorkerFiles(bundle, settings, node, paths);
+        var files = NodeCredentialWriter.EnsureWorkerFiles(bundle, settings, node, paths);
         foreach (var file in files.Written)
             AgentLog.CredentialWritten(logger, file);
 
-        var leaves = await new WorkerCertificates(client, paths, time).EnsureAllAsync(
+        var leaves = await new WorkerCertificateManager(client, paths, time).EnsureAllAsync(
             node,
-            AuthorityBundle.Read(bundle),
+            CaBundleParser.Read(bundle),
             settings.KeyAlgorithm,
             settings.RenewBefore,
             cancellationToken
         );
-        Certificates = CertificateReport.Of(leaves, files.Authorities, CertificateRenewers.Operator, logger);
+        Certificates = CertificateStatusBuilder.Of(leaves, files.Authorities, CertificateRenewers.Operator, logger);
         await expired.RestartAsync(leaves, cancellationToken);
     }
 }

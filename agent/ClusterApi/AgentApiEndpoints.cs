@@ -15,7 +15,7 @@ internal static class AgentApiEndpoints
 {
     /// <param name="successor">The cluster, restored from a backup, that has replaced this one; null if there is none.</param>
     /// <exception cref="CpctlException">The agent's kubeconfig is missing or unusable.</exception>
-    public static ClusterConnectionConfig Of(NodePaths paths, NodeIdentity node, Successor? successor)
+    public static ClusterConnectionConfig Of(NodePaths paths, NodeIdentity node, ReplacementClusterInfo? successor)
     {
         var access = ClusterConnectionConfig.FromKubeconfig(paths.AgentKubeconfig);
         Uri[] all =

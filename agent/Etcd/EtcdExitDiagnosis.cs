@@ -8,11 +8,11 @@ namespace Cpctl.Agent.Etcd;
 /// <param name="Damage">The log line in which etcd reported damaged data.</param>
 /// <param name="OwnHash">The hash of its own data that etcd logged when it differed from a peer's.</param>
 internal sealed record EtcdExitDiagnosis(
-    EtcdStartRefusal Refusal,
+    EtcdDataDirectoryRejection Refusal,
     string? Damage = null,
     string? ContainerId = null,
-    EtcdHash? OwnHash = null
+    EtcdHashKvResult? OwnHash = null
 )
 {
-    public static EtcdExitDiagnosis Good { get; } = new(EtcdStartRefusal.None);
+    public static EtcdExitDiagnosis Good { get; } = new(EtcdDataDirectoryRejection.None);
 }

@@ -12,19 +12,19 @@ internal sealed class EtcdInconsistencyCheck(EtcdClientPool pool, TimeProvider t
 {
     private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(30);
 
-    private readonly ContentHasher _hasher = new(pool);
+    private readonly MemberDataHashCollector _hasher = new(pool);
     private (string? ContainerId, CorruptionDiagnosis Verdict, long At)? _last;
 
     /// <summary>Decides whether this member or its peers have the wrong data; Unknown when no quorum answers.</summary>
     public async Task<CorruptionDiagnosis> JudgeAsync(
-        ClusterView view,
+        EtcdClusterView view,
         ulong own,
         EtcdExitDiagnosis end,
         CancellationToken cancellationToken
     )
     {
         if (!view.IsLinearizable)
-            return new CorruptionDiagnosis(MajorityAgreement.Unknown, "no quorum answers");
+            return new CorruptionDiagnosis(MajorityHashMatch.Unknown, "no quorum answers");
 
         if (_last is { } last && last.ContainerId == end.ContainerId && time.GetElapsedTime(last.At) < Fresh)
             return last.Verdict;

@@ -10,12 +10,12 @@ namespace Cpctl.Agent.Etcd;
 /// </summary>
 internal sealed class EtcdMemberFiles(NodePaths paths, NodeIdentity node, TimeProvider time)
 {
-    private readonly Archive _archive = new(paths, time);
+    private readonly NodeFileArchiver _archive = new(paths, time);
 
     /// <summary>The peer URL that identifies this node's member in the member list.</summary>
     public string PeerUrl { get; } = EtcdUrls.Peer(node.Ip);
 
-    public DataDirectory Data => new(paths.EtcdDataDirectory);
+    public DataDirectoryValidator Data => new(paths.EtcdDataDirectory);
 
     /// <summary>Loads membership.json; null when there is none.</summary>
     public MemberIdentity? TryLoad() => MemberIdentity.TryLoad(paths.MembershipFile);
@@ -36,7 +36,7 @@ internal sealed class EtcdMemberFiles(NodePaths paths, NodeIdentity node, TimePr
     /// <summary>
     /// The etcd identity (cluster id, member id, peers) with which this node joins; null while the member list has no entry for it.
     /// </summary>
-    public MemberIdentity? Invitation(ClusterView view, long epoch) =>
+    public MemberIdentity? Invitation(EtcdClusterView view, long epoch) =>
         MemberIdentity.Joining(new MemberList(view.ClusterId, [.. view.Members.Select(member => member.Info)]), node.Name, PeerUrl, epoch);
 
     /// <summary>
@@ -46,10 +46,10 @@ internal sealed class EtcdMemberFiles(NodePaths paths, NodeIdentity node, TimePr
     /// <param name="room">The other members' temporarily raised quota. Without it, this member would raise a cluster-wide NOSPACE
     /// alarm.</param>
     /// <exception cref="InvalidOperationException">The cluster has no member for this node.</exception>
-    public void WriteIdentity(ClusterView view, long epoch, long? room = null)
+    public void WriteIdentity(EtcdClusterView view, long epoch, long? room = null)
     {
         var data = Data;
-        if (data.HasLog && data.TryReadStamp() is { MemberId: { } member } stamp && MemberStateRule.Remembers(view, stamp))
+        if (data.HasLog && data.TryReadStamp() is { MemberId: { } member } stamp && EtcdMemberListStateRule.Remembers(view, stamp))
         {
             // Rebuild membership.json from the data directory. Its --initial-cluster is a placeholder: etcd ignores it when it has data.
             new MemberIdentity(

@@ -44,14 +44,14 @@ internal sealed class KubeletRollbackGuard(NodePaths paths, Func<TimeSpan> uptim
     /// </summary>
     public void Begin(TargetRevision target, TimeSpan verifyTimeout)
     {
-        NodeDirectory.Ensure(paths.RunDirectory);
+        DirectoryCreator.Ensure(paths.RunDirectory);
         File.Delete(paths.KubeletPutBackFile);
         if (!Directory.Exists(paths.KubeletProvedDirectory))
         {
             var partial = paths.KubeletProvedDirectory + ".partial";
             if (Directory.Exists(partial))
                 Directory.Delete(partial, recursive: true);
-            NodeDirectory.Ensure(partial, FileModes.SecretDirectory);
+            DirectoryCreator.Ensure(partial, FileModes.SecretDirectory);
             foreach (var file in target.KubeletFiles.Select(file => paths.At(file.Path)).Where(File.Exists))
                 AtomicFile.Write(Path.Combine(partial, Path.GetFileName(file)), File.ReadAllBytes(file), FileModes.Secret);
 

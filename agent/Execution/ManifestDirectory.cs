@@ -48,7 +48,8 @@ internal sealed class ManifestDirectory(NodePaths paths, TimeProvider time)
             ];
 
     /// <summary>Moves a stray manifest to the archive, where the kubelet does not see it.</summary>
-    public void Archive(StrayManifest stray) => new Archive(paths, time).Move(Path.Combine(paths.ManifestsDirectory, stray.FileName));
+    public void Archive(StrayManifest stray) =>
+        new NodeFileArchiver(paths, time).Move(Path.Combine(paths.ManifestsDirectory, stray.FileName));
 
     public void Write(DesiredStaticPod pod) => AtomicFile.Write(paths.Manifest(pod.PodName), pod.Manifest, FileModes.Secret);
 

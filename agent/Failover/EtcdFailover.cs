@@ -15,7 +15,7 @@ public sealed class EtcdFailover : IEtcdFailover, IDisposable
     private static readonly TimeSpan RereadAfter = TimeSpan.FromSeconds(2);
 
     private readonly NodePaths _paths;
-    private readonly Nft _nft;
+    private readonly NftCli _nft;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private EtcdRelay? _open;
@@ -29,7 +29,7 @@ public sealed class EtcdFailover : IEtcdFailover, IDisposable
         : this(paths, ["nft"], time, logger) { }
 
     internal EtcdFailover(NodePaths paths, IReadOnlyList<string> nft, TimeProvider time, ILogger logger) =>
-        (_paths, _nft, _time, _logger) = (paths, new Nft(nft, time), time, logger);
+        (_paths, _nft, _time, _logger) = (paths, new NftCli(nft, time), time, logger);
 
     public async Task<EtcdFailoverState> StateAsync(CancellationToken cancellationToken)
     {
@@ -44,8 +44,8 @@ public sealed class EtcdFailover : IEtcdFailover, IDisposable
         if (hasTemporary && _closedAt is { } closed && _time.GetElapsedTime(closed) < RereadAfter)
             return EtcdFailoverState.Closed;
 
-        var listing = await _nft.ListAsync(EtcdFailoverScript.Table, cancellationToken);
-        var state = EtcdFailoverScript.Read(listing, hasTemporary);
+        var listing = await _nft.ListAsync(EtcdFailoverNftScript.Table, cancellationToken);
+        var state = EtcdFailoverNftScript.Read(listing, hasTemporary);
         _found = hasTemporary ? null : state;
         _closedAt = listing is not null && state == EtcdFailoverState.Closed ? _time.GetTimestamp() : null;
         return state;
@@ -59,7 +59,7 @@ public sealed class EtcdFailover : IEtcdFailover, IDisposable
         var relay = EtcdRelay.Start([.. backends.Select(backend => new Uri(backend))], Tls(), _time);
         try
         {
-            await _nft.ApplyAsync(EtcdFailoverScript.Open(relay.Port), cancellationToken);
+            await _nft.ApplyAsync(EtcdFailoverNftScript.Open(relay.Port), cancellationToken);
         }
         catch
         {
@@ -81,9 +81,9 @@ public sealed class EtcdFailover : IEtcdFailover, IDisposable
         // Wait for a running renewal of the nftables rule, which would otherwise recreate the rule.
         await _renewal;
         if (state == EtcdFailoverState.Temporary)
-            await _nft.ApplyAsync(EtcdFailoverScript.CloseTemporary, cancellationToken);
+            await _nft.ApplyAsync(EtcdFailoverNftScript.CloseTemporary, cancellationToken);
         else if (state != EtcdFailoverState.Closed)
-            await _nft.DeleteAsync(EtcdFailoverScript.Table, cancellationToken);
+            await _nft.DeleteAsync(EtcdFailoverNftScript.Table, cancellationToken);
         _found = null;
         if (_open is { } relay)
         {
@@ -102,17 +102,17 @@ public sealed class EtcdFailover : IEtcdFailover, IDisposable
         _returning?.Dispose();
     }
 
-    private RelayTls Tls() => new(Load(EtcdCredentialFiles.Member(_paths)), Load(EtcdCredentialFiles.Agent(_paths)));
+    private EtcdRelayTls Tls() => new(Load(EtcdCredentialFiles.Member(_paths)), Load(EtcdCredentialFiles.Agent(_paths)));
 
     private static EtcdCredentials Load(EtcdCredentialFiles files) => EtcdCredentials.Load(files.Authority, files.Certificate, files.Key);
 
     private async Task RenewAsync(int port, CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(EtcdFailoverScript.Lifetime / 4, _time);
+        using var timer = new PeriodicTimer(EtcdFailoverNftScript.Lifetime / 4, _time);
         try
         {
             while (await timer.WaitForNextTickAsync(cancellationToken))
-                await _nft.ApplyAsync(EtcdFailoverScript.Open(port), CancellationToken.None);
+                await _nft.ApplyAsync(EtcdFailoverNftScript.Open(port), CancellationToken.None);
         }
         catch (OperationCanceledException)
         {

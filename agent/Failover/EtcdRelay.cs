@@ -17,17 +17,17 @@ internal sealed class EtcdRelay : IDisposable
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(2);
 
     private readonly CancellationTokenSource _end = new();
-    private readonly ConcurrentDictionary<RelayedConnection, byte> _connections = [];
+    private readonly ConcurrentDictionary<EtcdRelayConnection, byte> _connections = [];
     private readonly IReadOnlyList<Uri> _backends;
-    private readonly RelayTls _tls;
+    private readonly EtcdRelayTls _tls;
     private readonly TimeProvider _time;
     private Socket? _listener;
     private volatile bool _isReturning;
 
-    private EtcdRelay(IReadOnlyList<Uri> backends, RelayTls tls, TimeProvider time)
+    private EtcdRelay(IReadOnlyList<Uri> backends, EtcdRelayTls tls, TimeProvider time)
     {
         (_backends, _tls, _time) = (backends, tls, time);
-        Port = AgentHost.Current.OpenProxy(0, () => backends, Listen, _end.Token);
+        Port = AgentOperatingSystem.Current.OpenProxy(0, () => backends, Listen, _end.Token);
     }
 
     public int Port { get; }
@@ -36,7 +36,7 @@ internal sealed class EtcdRelay : IDisposable
 
     /// <summary>Listens on a free port of the loopback address.</summary>
     /// <exception cref="SocketException">No port is free.</exception>
-    public static EtcdRelay Start(IReadOnlyList<Uri> backends, RelayTls tls, TimeProvider time) => new(backends, tls, time);
+    public static EtcdRelay Start(IReadOnlyList<Uri> backends, EtcdRelayTls tls, TimeProvider time) => new(backends, tls, time);
 
     /// <summary>Stops accepting, sends GOAWAY on every connection, and closes them after the drain period.</summary>
     public async Task DrainAsync()
@@ -101,7 +101,7 @@ internal sealed class EtcdRelay : IDisposable
         try
         {
             client.NoDelay = true;
-            using var connection = new RelayedConnection(await _tls.AcceptAsync(client, _end.Token), etcd);
+            using var connection = new EtcdRelayConnection(await _tls.AcceptAsync(client, _end.Token), etcd);
             _connections.TryAdd(connection, 0);
             var running = connection.RunAsync(_end.Token);
             if (_isReturning)

@@ -15,7 +15,12 @@ namespace Cpctl.Agent.Grants;
 /// </summary>
 /// <param name="gate">Null on a worker, which has no etcd member and needs no grant.</param>
 /// <param name="endpoints">The known client URLs of the etcd members.</param>
-internal sealed class NodeDisruptionGate(string node, IAgentApi api, GateClient? gate, Func<IReadOnlyList<string>> endpoints) : IDisposable
+internal sealed class NodeDisruptionGate(
+    string node,
+    IAgentClusterClient api,
+    DisruptionGateClient? gate,
+    Func<IReadOnlyList<string>> endpoints
+) : IDisposable
 {
     /// <summary>Serializes the permission checks, because the main loop and the machine controller share one client.</summary>
     private readonly SemaphoreSlim _oneAtATime = new(1);
@@ -27,7 +32,7 @@ internal sealed class NodeDisruptionGate(string node, IAgentApi api, GateClient?
     /// </summary>
     /// <param name="allowOutage">spec.rollout.allowOutage.</param>
     /// <returns>Why the node must not act, as a clause; null if it may.</returns>
-    public async Task<string?> ObjectionAsync(NeededDisruptionPermit grant, bool allowOutage, CancellationToken cancellationToken)
+    public async Task<string?> ObjectionAsync(RequiredDisruptionPermit grant, bool allowOutage, CancellationToken cancellationToken)
     {
         // Check that the operation was not cancelled. Skip rollouts and quota changes: they can't be cancelled, and the API may be down.
         var canBeCancelled = grant.Operation is not (DisruptionKinds.Rollout or DisruptionKinds.QuotaChange);
@@ -56,17 +61,17 @@ internal sealed class NodeDisruptionGate(string node, IAgentApi api, GateClient?
 
     public void Dispose() => _oneAtATime.Dispose();
 
-    private static bool IsWanted(NeededDisruptionPermit grant, ControlPlaneNodeSpec spec) =>
+    private static bool IsWanted(RequiredDisruptionPermit grant, ControlPlaneNodeSpec spec) =>
         (spec.Role == NodeRoles.Worker || spec.AllowedRestart == grant.Id)
         && grant.Id
             == grant.Operation switch
             {
                 DisruptionKinds.Restart => spec.Restart?.Id,
-                DisruptionKinds.Reboot => spec.Drain?.State == NodeDrain.Done ? spec.Reboot?.Id : null,
+                DisruptionKinds.Reboot => spec.Drain?.State == NodeDrainProgress.Done ? spec.Reboot?.Id : null,
                 _ => spec.PoolMachine?.Id,
             };
 
-    private async Task<string?> WithdrawalAsync(NeededDisruptionPermit grant, CancellationToken cancellationToken)
+    private async Task<string?> WithdrawalAsync(RequiredDisruptionPermit grant, CancellationToken cancellationToken)
     {
         try
         {
@@ -76,7 +81,7 @@ internal sealed class NodeDisruptionGate(string node, IAgentApi api, GateClient?
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
-            Attempt.Fail(e);
+            TrackedWorkAttempt.Fail(e);
             return $"its approval can't be checked: {e.Message}";
         }
     }

@@ -9,5 +9,5 @@ namespace Cpctl.Agent.LocalApi;
     RespectNullableAnnotations = true,
     GenerationMode = JsonSourceGenerationMode.Metadata
 )]
-[JsonSerializable(typeof(NodeReport))]
+[JsonSerializable(typeof(AgentNodeReport))]
 internal sealed partial class NodeReportJson : JsonSerializerContext;

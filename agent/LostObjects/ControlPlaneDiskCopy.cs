@@ -50,5 +50,5 @@ public sealed class ControlPlaneDiskCopy(NodePaths paths, TimeProvider time)
     /// Whether an annotation belongs in the ControlPlane's copy. One-time requests do not, because they must not run again.
     /// </summary>
     private static bool IsKept(KeyValuePair<string, string> annotation) =>
-        annotation.Key is not (WellKnownNames.RotateAnnotation or Successor.Annotation);
+        annotation.Key is not (WellKnownNames.RotateAnnotation or ReplacementClusterInfo.Annotation);
 }

@@ -18,7 +18,7 @@ namespace Cpctl.Agent.LostObjects;
 public sealed partial class OwnNodeRestorer(
     IKubernetesClient client,
     Func<Func<IKubernetesClient, Task>, Task> administrate,
-    NodeObjectRebuilder node,
+    ControlPlaneNodeRebuilder node,
     NodePaths paths,
     ILogger logger
 ) : IObjectRestorer
@@ -27,7 +27,7 @@ public sealed partial class OwnNodeRestorer(
 
     public async Task EnsureAsync(CancellationToken cancellationToken)
     {
-        if (!AdministratorsMarker.IsSet(paths))
+        if (!AdminRoleBindingMarkerFile.IsSet(paths))
             await administrate(admin => MarkAdministratorsAsync(admin, cancellationToken));
         if (!await IsThereAsync(cancellationToken))
             await administrate(admin => MakeAsync(admin, cancellationToken));
@@ -55,7 +55,7 @@ public sealed partial class OwnNodeRestorer(
             .Manifests()
             .Where(manifest => CpctlObjectsController.NameOf(manifest) == $"ClusterRoleBinding {LeafCatalog.AdministratorsGroup}");
         if ((await CpctlObjectsDriftCheck.MissingAsync(admin, binding, cancellationToken)).Count == 0)
-            AdministratorsMarker.Set(paths);
+            AdminRoleBindingMarkerFile.Set(paths);
     }
 
     private async Task MakeAsync(IKubernetesClient admin, CancellationToken cancellationToken)

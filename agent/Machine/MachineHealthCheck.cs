@@ -18,7 +18,7 @@ namespace Cpctl.Agent.Machine;
 internal sealed class MachineHealthCheck(
     string nodeName,
     ManifestDirectory manifests,
-    AgentStatusView view,
+    AgentStatusCache view,
     Func<IKubernetesClient> connect,
     Func<CancellationToken, Task<NodeCapacity?>> readRoom,
     TimeProvider time

@@ -20,12 +20,12 @@ namespace Cpctl.Agent.MainLoop;
 /// </summary>
 internal sealed class AgentLoop(
     NodeDependencies parts,
-    RevisionSource revisions,
+    StagedRevisionProvider revisions,
     NodeObserver observer,
     StepExecutor executor,
-    IAgentApi api,
+    IAgentClusterClient api,
     NodeStatusReporter statusReporter,
-    Wakeup wakeup,
+    WakeupSignal wakeup,
     TimeProvider time,
     ILogger logger
 )
@@ -49,8 +49,8 @@ internal sealed class AgentLoop(
 
     private readonly StepDisruptionGuard _grants = new(parts, logger);
     private readonly RegistrySettingsUpdater _registries = new(statusReporter.NodeName, parts, api, time, logger);
-    private readonly WaitTimer _clock = new(time);
-    private readonly CertificateSchedule _certificates = new(time);
+    private readonly ConditionWaitTimer _clock = new(time);
+    private readonly CertificateCheckScheduler _certificates = new(time);
     private int _failures;
     private ApplyStep? _step;
 
@@ -94,7 +94,7 @@ internal sealed class AgentLoop(
     }
 
     private Task<T> AttemptAsync<T>(string activity, Func<CancellationToken, Task<T>> work, CancellationToken cancellationToken) =>
-        new Attempt(activity, Attempt.DefaultLimit, time).RunAsync(work, cancellationToken);
+        new TrackedWorkAttempt(activity, TrackedWorkAttempt.DefaultLimit, time).RunAsync(work, cancellationToken);
 
     /// <summary>Stores the desired state from the API, and returns whether a restored cluster replaces this one.</summary>
     private async Task<bool> FollowSpecAsync(CancellationToken cancellationToken)
@@ -115,14 +115,14 @@ internal sealed class AgentLoop(
     {
         if (parts.Memory.State.Effective is not { } number)
         {
-            statusReporter.Observed(null, WaitTimerKeys.ForOthers("the operator has not assigned a revision yet"));
+            statusReporter.Observed(null, ConditionWaitTimerKeys.ForOthers("the operator has not assigned a revision yet"));
             return null;
         }
 
         if (await revisions.TryGetAsync(number, cancellationToken) is not { } target)
         {
             var why = $"revision {number} is not on this node and can't be fetched from the API server: {revisions.Problem}";
-            statusReporter.Observed(null, WaitTimerKeys.ForOthers(why));
+            statusReporter.Observed(null, ConditionWaitTimerKeys.ForOthers(why));
             return null;
         }
 
@@ -146,7 +146,7 @@ internal sealed class AgentLoop(
 
         node = await parts.Checks.RunAsync(node, cancellationToken);
         _registries.Observed(node);
-        statusReporter.Observed(node, _step = await _grants.CheckAsync(ApplyPlan.Next(node), node, cancellationToken));
+        statusReporter.Observed(node, _step = await _grants.CheckAsync(ApplyStepPlanner.Next(node), node, cancellationToken));
         return node;
     }
 
@@ -154,7 +154,7 @@ internal sealed class AgentLoop(
     {
         var step = _step!;
         _clock.WaitFor((step as ApplyStep.Wait)?.Key);
-        var outcome = await new Attempt("changing the node", StepTimeouts.Of(step), time)
+        var outcome = await new TrackedWorkAttempt("changing the node", StepTimeouts.Of(step), time)
         {
             Step = step.IsAction ? step.Text : null,
         }.RunAsync(token => ExecuteAsync(step, node, token), cancellationToken);
@@ -163,7 +163,7 @@ internal sealed class AgentLoop(
         _clock.Succeeded();
 
         // Poll slowly while an old API server drains: that takes a minute, and each poll sends requests to the API server and etcd.
-        var drains = step is ApplyStep.Wait { Key: WaitTimerKeys.Others, Component: ComponentNames.ApiServer };
+        var drains = step is ApplyStep.Wait { Key: ConditionWaitTimerKeys.Others, Component: ComponentNames.ApiServer };
         var isSlow = drains || node.IsCommitted || node.MissingImages.Count > 0 || node.Room is not null;
         var pause = outcome switch
         {
@@ -179,7 +179,7 @@ internal sealed class AgentLoop(
         // Keep reporting a failed image pull until it is retried, so that the wait in between does not clear the error.
         var missing = node.MissingImages.Append(node.ImageMissingForRestart);
         if (step is ApplyStep.Wait && node.ImageProblem is { } problem && missing.Contains(problem.Image, StringComparer.Ordinal))
-            Attempt.Fail($"image {problem.Image} can't be pulled: {problem.Reason}");
+            TrackedWorkAttempt.Fail($"image {problem.Image} can't be pulled: {problem.Reason}");
 
         var running = executor.ExecuteAsync(step, node, cancellationToken);
 
@@ -234,7 +234,7 @@ internal sealed class AgentLoop(
     private bool DetectSuccessor()
     {
         var before = parts.Memory.State.Successor;
-        parts.Memory.Update(state => state.WithSuccessor(Successor.Of(api.ControlPlane)));
+        parts.Memory.Update(state => state.WithSuccessor(ReplacementClusterInfo.Of(api.ControlPlane)));
         if (parts.Memory.State.Successor is not { } successor || successor == before)
             return false;
 
@@ -290,7 +290,7 @@ internal sealed class AgentLoop(
         try
         {
             _certificates.HasFailed = false;
-            await new Attempt("renewing certificates", StepTimeouts.Slow, time).RunAsync(RenewAsync, cancellationToken);
+            await new TrackedWorkAttempt("renewing certificates", StepTimeouts.Slow, time).RunAsync(RenewAsync, cancellationToken);
             statusReporter.CertificatesChecked();
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
@@ -341,7 +341,7 @@ internal sealed class AgentLoop(
         }
 
         if (_step is ApplyStep.PullImage pull)
-            _clock.WaitFor(WaitTimerKeys.Image(pull.Image));
+            _clock.WaitFor(ConditionWaitTimerKeys.Image(pull.Image));
 
         return pause;
     }

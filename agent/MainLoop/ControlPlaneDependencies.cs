@@ -5,4 +5,4 @@ using Cpctl.Agent.Slots;
 namespace Cpctl.Agent.MainLoop;
 
 /// <summary>The parts that only a control-plane node has: its etcd member, and the redirects to and from its API server.</summary>
-internal sealed record ControlPlaneDependencies(INodeEtcd Etcd, IApiServerSlots Slots, IEtcdFailover Failover);
+internal sealed record ControlPlaneDependencies(INodeEtcdMember Etcd, IApiServerPortSwitch Slots, IEtcdFailover Failover);

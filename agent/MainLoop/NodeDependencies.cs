@@ -20,7 +20,7 @@ internal sealed record NodeDependencies
 
     public required ManifestDirectory Manifests { get; init; }
 
-    public required ICri Cri { get; init; }
+    public required ICriClient Cri { get; init; }
 
     public required INodeCredentialsPreparer Preparation { get; init; }
 
@@ -31,11 +31,11 @@ internal sealed record NodeDependencies
 
     public required TemporaryEtcdCleaner Leftovers { get; init; }
 
-    public required KmsPlugins KmsPlugins { get; init; }
+    public required KmsPluginObserver KmsPlugins { get; init; }
 
     public required KubeletRollbackGuard KubeletRollbackGuard { get; init; }
 
-    public required KubeletBinaries KubeletBinaries { get; init; }
+    public required KubeletBinaryStore KubeletBinaries { get; init; }
 
     public required RegistryHostsWriter Registries { get; init; }
 
@@ -45,7 +45,7 @@ internal sealed record NodeDependencies
 
     public required AgentStateStore Memory { get; init; }
 
-    public required Journal Journal { get; init; }
+    public required PhaseJournal Journal { get; init; }
 
     /// <summary>Repairs the node's missing or damaged files; null disables such repairs.</summary>
     public NodeFileMaintenance? Upkeep { get; init; }

@@ -23,7 +23,7 @@ internal sealed class NodeObserver(
 {
     private readonly ContainerExitHistory _ends = new(parts.Cri, parts.Paths);
     private readonly MissingImageFinder _images = new(parts.Cri);
-    private readonly PortConflictWatch _ports = new(parts.Paths, pods, parts.Failures);
+    private readonly PortConflictDetector _ports = new(parts.Paths, pods, parts.Failures);
 
     public async Task<NodeObservation> ObserveAsync(
         TargetRevision target,
@@ -120,7 +120,7 @@ internal sealed class NodeObserver(
         var isPodDue =
             EtcdSteps.LacksFirstPod(node)
             && !File.Exists(parts.Paths.MembershipFile)
-            && !new DataDirectory(parts.Paths.EtcdDataDirectory).HasLog;
+            && !new DataDirectoryValidator(parts.Paths.EtcdDataDirectory).HasLog;
         var quota = EtcdFlags.QuotaIn(node.Target.Pod(ComponentNames.Etcd)?.Manifest ?? "");
         return parts.ControlPlane is null || isPodDue
             ? new ObservedEtcdMember()

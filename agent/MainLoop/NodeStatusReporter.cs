@@ -16,9 +16,9 @@ namespace Cpctl.Agent.MainLoop;
 internal sealed class NodeStatusReporter(
     NodeIdentity identity,
     NodeDependencies parts,
-    StatusReporter reporter,
-    AgentStatusView view,
-    NodeEvents progress,
+    BackgroundStatusSender reporter,
+    AgentStatusCache view,
+    NodeEventRecorder progress,
     AgentStatusSources agent,
     TimeProvider time,
     ILogger logger
@@ -43,7 +43,7 @@ internal sealed class NodeStatusReporter(
     /// <param name="step">The step planned from the observation.</param>
     public void Observed(NodeObservation? node, ApplyStep step)
     {
-        var status = StatusBuilder.Build(
+        var status = NodeStatusBuilder.Build(
             parts.Memory.State,
             node,
             step,
@@ -57,7 +57,7 @@ internal sealed class NodeStatusReporter(
             BootId = _bootId,
             Role = _role,
             Signers = parts.Preparation.Signers,
-            RegistriesId = RegistryRollout.IdOf(parts.Memory.State.Registries, parts.Memory.State.CredentialsVersion),
+            RegistriesId = RegistrySettingsRollout.IdOf(parts.Memory.State.Registries, parts.Memory.State.CredentialsVersion),
             FailedRegistriesId = parts.Memory.FailedRegistries?.Id,
             RegistryProblem = parts.Memory.FailedRegistries?.Reason ?? parts.Registries.Problem,
             Operator = agent.Operator(),
@@ -72,7 +72,7 @@ internal sealed class NodeStatusReporter(
         var waiting = (step as ApplyStep.Wait)?.Reason;
         view.Observation = node;
         view.Update(
-            new NodeReport
+            new AgentNodeReport
             {
                 Time = time.GetUtcNow(),
                 Node = new ControlPlaneNode
@@ -90,7 +90,7 @@ internal sealed class NodeStatusReporter(
                 ApiProblem = reporter.Problem,
                 Waiting = waiting,
                 Etcd = parts.ControlPlane?.Etcd.Cluster,
-                Journal = parts.Journal.Newest(AgentStatusView.JournalLines),
+                Journal = parts.Journal.Newest(AgentStatusCache.JournalLines),
             }
         );
         if (waiting is not null && waiting != _lastWait)
@@ -190,6 +190,6 @@ internal sealed record AgentStatusSources(
     /// </summary>
     public Func<StatusFieldAge?[]> Ages { get; init; } = () => [];
 
-    /// <inheritdoc cref="AgentHost.CgroupVersion"/>
-    public int? CgroupVersion { get; } = AgentHost.Current.CgroupVersion;
+    /// <inheritdoc cref="AgentOperatingSystem.CgroupVersion"/>
+    public int? CgroupVersion { get; } = AgentOperatingSystem.Current.CgroupVersion;
 }

@@ -8,7 +8,7 @@ namespace Cpctl.Agent.MainLoop;
 
 /// <summary>
 /// Applies changed registry credentials to this node for <see cref="RegistrySettingsUpdater"/>, after a test pull
-/// (<see cref="CredentialsPullTest"/>). A node whose current credentials are revoked does not wait for its turn in the rollout.
+/// (<see cref="RegistryCredentialsPullCheck"/>). A node whose current credentials are revoked does not wait for its turn in the rollout.
 /// </summary>
 internal sealed class RegistryCredentialsUpdater(NodeDependencies parts, TimeProvider time, ILogger logger)
 {
@@ -19,7 +19,12 @@ internal sealed class RegistryCredentialsUpdater(NodeDependencies parts, TimePro
 
     /// <param name="isUrgent">Whether to apply the credentials at once, without waiting for the rollout and without a test pull.</param>
     /// <returns>Why the node keeps its current credentials; null if it has taken the new ones, or waits for its turn.</returns>
-    public async Task<string?> FollowAsync(PendingCredentials offered, bool isTurn, bool isUrgent, CancellationToken cancellationToken)
+    public async Task<string?> FollowAsync(
+        PendingRegistryCredentials offered,
+        bool isTurn,
+        bool isUrgent,
+        CancellationToken cancellationToken
+    )
     {
         var kubelet = new KubeletRegistryCredentials(parts.Paths, time);
         try
@@ -32,7 +37,7 @@ internal sealed class RegistryCredentialsUpdater(NodeDependencies parts, TimePro
                         return null;
 
                     _checked = (offered.Version, time.GetTimestamp());
-                    var proof = new CredentialsPullTest(parts.Cri, time);
+                    var proof = new RegistryCredentialsPullCheck(parts.Cri, time);
                     var (areNeeded, failure) = await proof.RunAsync(change.Present, change.Wanted, isTurn, cancellationToken);
                     if (failure is not null || !(isTurn || areNeeded))
                         return failure;

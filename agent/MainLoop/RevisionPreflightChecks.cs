@@ -34,7 +34,7 @@ internal sealed class RevisionPreflightChecks(
 
     public async Task<NodeObservation> RunAsync(NodeObservation node, CancellationToken cancellationToken)
     {
-        var step = ApplyPlan.Next(node);
+        var step = ApplyStepPlanner.Next(node);
         if (StepPreconditions.NeedsCapacity(step, node))
         {
             node = node with { Room = await RoomAsync(node, cancellationToken) };
@@ -96,7 +96,10 @@ internal sealed class RevisionPreflightChecks(
 
         try
         {
-            _lastGood = (revision, new RevisionsOnDisk(paths).TryRead(revision) is { } good ? NodeSettings.Of(good).VirtualIP : null);
+            _lastGood = (
+                revision,
+                new RevisionsOnDisk(paths).TryRead(revision) is { } good ? AgentAppliedSettings.Of(good).VirtualIP : null
+            );
             return _lastGood.Value.Spec;
         }
         catch (InvalidDataException)

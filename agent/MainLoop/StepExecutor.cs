@@ -13,9 +13,9 @@ namespace Cpctl.Agent.MainLoop;
 /// <summary>Executes one step and records it in the journal. Every step can be repeated after any interruption.</summary>
 internal sealed class StepExecutor(
     NodeDependencies parts,
-    StagedRevisions revisions,
+    StagedRevisionStore revisions,
     ExitedContainerCleanup exited,
-    FailureDescriber failures
+    RevisionFailureDescriber failures
 )
 {
     /// <summary>The phase name under which the journal records every step.</summary>
@@ -51,7 +51,7 @@ internal sealed class StepExecutor(
     public void RegisterNode(string request)
     {
         parts.Journal.Append("register", "restart the kubelet, so that it makes its Node again", PhaseJournalState.Started, request);
-        KubeletRestart.Request(parts.Paths);
+        KubeletRestartRequester.Request(parts.Paths);
         parts.Memory.Update(state => state with { RegisteredNode = request });
         parts.Journal.Append("register", "restart the kubelet, so that it makes its Node again", PhaseJournalState.Done, request);
     }
@@ -203,7 +203,7 @@ internal sealed class StepExecutor(
         {
             // Restrict the file's mode, because the file may contain secrets of admission plugins or webhooks.
             AtomicFile.Write(parts.Paths.At(file.Path), file.Text, FileModes.Secret);
-            FileOwner.Give(parts.Paths.At(file.Path), pod.User);
+            FileOwnerSetter.Give(parts.Paths.At(file.Path), pod.User);
         }
 
         parts.Manifests.Write(pod);
@@ -218,6 +218,6 @@ internal sealed class StepExecutor(
         foreach (var file in target.KubeletFiles)
             AtomicFile.Write(parts.Paths.At(file.Path), file.Text, FileModes.Secret);
 
-        KubeletRestart.Request(parts.Paths);
+        KubeletRestartRequester.Request(parts.Paths);
     }
 }

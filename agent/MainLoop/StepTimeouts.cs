@@ -16,9 +16,9 @@ internal static class StepTimeouts
         step switch
         {
             ApplyStep.PullImage => TimeSpan.FromMinutes(11),
-            ApplyStep.Stop stop => stop.Grace + Attempt.DefaultLimit,
+            ApplyStep.Stop stop => stop.Grace + TrackedWorkAttempt.DefaultLimit,
             ApplyStep.Prepare or ApplyStep.Restart or ApplyStep.ArchiveEtcd or ApplyStep.ArchiveBootstrapData => Slow,
-            _ => Attempt.DefaultLimit,
+            _ => TrackedWorkAttempt.DefaultLimit,
         };
 
     /// <summary>

@@ -12,7 +12,7 @@ namespace Cpctl.Agent.Observing;
 internal sealed partial class PodHealthProbe(
     Func<int, CancellationToken, Task<bool>> isOwnServer,
     ApiServerSmokeTest proof,
-    TokenSignerCheck tokens
+    ServiceAccountSignerChangeCheck tokens
 ) : IPodHealthProbe, IDisposable
 {
     private readonly HealthEndpointProbe _http = new();

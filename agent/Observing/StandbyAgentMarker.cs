@@ -14,7 +14,7 @@ internal sealed class StandbyAgentMarker(NodePaths paths)
 
     public void Write(string podName)
     {
-        NodeDirectory.Ensure(paths.RunDirectory);
+        DirectoryCreator.Ensure(paths.RunDirectory);
         AtomicFile.Write(Path, podName + "\n", FileModes.Secret);
     }
 }

@@ -18,7 +18,7 @@ internal static class ApiServerSteps
             return null;
 
         if (CanSwitchSlot(node, pod))
-            return new ApplyStep.Restage(ApiServerSlots.Other(node.Target.Slot));
+            return new ApplyStep.Restage(ApiServerPortSwitch.Other(node.Target.Slot));
 
         if (!node.IsWritten(pod))
             return Starting(node, pod);
@@ -26,7 +26,7 @@ internal static class ApiServerSteps
         if (PodReplacementSteps.Settling(node, pod) is { } waiting)
             return FailingKms(node) is { } silent ? WithoutKms(node, silent) : waiting;
 
-        if (PodPortConflicts.Of(node, pod) is { } slot && node.Redirect != slot)
+        if (PodPortConflictRules.Of(node, pod) is { } slot && node.Redirect != slot)
             return new ApplyStep.Redirect(slot);
 
         return node.OldManifestsOf(pod).FirstOrDefault() is { } old ? new ApplyStep.RemoveManifest(old.PodName) : null;
@@ -39,7 +39,7 @@ internal static class ApiServerSteps
     private static bool CanSwitchSlot(NodeObservation node, DesiredStaticPod pod) =>
         node.LastGood is not null
         && node.TakenPorts.Contains(node.Target.Slot)
-        && !node.TakenPorts.Contains(ApiServerSlots.Other(node.Target.Slot))
+        && !node.TakenPorts.Contains(ApiServerPortSwitch.Other(node.Target.Slot))
         && !(node.IsWritten(pod) && node.IsAlive(pod.PodName))
         && !node.OldManifestsOf(pod).Any()
         && node.StoppingRunOf(ComponentNames.ApiServer) is null;
@@ -60,10 +60,10 @@ internal static class ApiServerSteps
             return new ApplyStep.RemoveManifest(superfluous.PodName);
 
         if (serving?.Slot == node.Target.Slot)
-            return new ApplyStep.Restage(ApiServerSlots.Other(node.Target.Slot));
+            return new ApplyStep.Restage(ApiServerPortSwitch.Other(node.Target.Slot));
 
         return node.StoppingRunOf(ComponentNames.ApiServer) is { } stopping
-                ? WaitTimerKeys.ForOthers($"{stopping.PodName} has to drain and stop", ComponentNames.ApiServer)
+                ? ConditionWaitTimerKeys.ForOthers($"{stopping.PodName} has to drain and stop", ComponentNames.ApiServer)
             : FailingKms(node) is { } silent ? WithoutKms(node, silent)
             : PodReplacementSteps.WithoutPort(node, pod) ?? (ApplyStep)new ApplyStep.WriteManifest(pod);
     }
@@ -80,8 +80,8 @@ internal static class ApiServerSteps
             return new ApplyStep.Redirect(slot);
         var reason = $"the KMS plugin at {silent.Endpoint} can't be used: {silent.Problem}";
         return node.KubeletIsRewritten
-            ? WaitTimerKeys.ForComponent(ComponentNames.ApiServer, reason)
-            : WaitTimerKeys.ForOthers(reason, ComponentNames.ApiServer);
+            ? ConditionWaitTimerKeys.ForComponent(ComponentNames.ApiServer, reason)
+            : ConditionWaitTimerKeys.ForOthers(reason, ComponentNames.ApiServer);
     }
 
     /// <summary>
@@ -94,7 +94,8 @@ internal static class ApiServerSteps
             .Where(manifest => manifest.Slot is { } slot && !node.TakenPorts.Contains(slot))
             .ToList();
         var proven = servers.Where(manifest => manifest.PodName != node.Target.Pod(ComponentNames.ApiServer)?.PodName).ToList();
-        var isAnyEnough = proven.Count == 0 || WaitTimerKeys.For(node, WaitTimerKeys.Others) >= node.Settings.VerifyTimeout;
+        var isAnyEnough =
+            proven.Count == 0 || ConditionWaitTimerKeys.For(node, ConditionWaitTimerKeys.Others) >= node.Settings.VerifyTimeout;
         return (proven.Find(IsAlive) ?? (isAnyEnough ? servers.Find(IsAlive) : null))?.Slot;
 
         bool IsAlive(ManifestFile manifest) => node.IsAlive(manifest.PodName);

@@ -15,7 +15,7 @@ internal static class DisruptionPermitRule
     /// <summary>
     /// The permission to disrupt the node that the agent needs to begin or retry the spec's revision; null if it needs none.
     /// </summary>
-    public static NeededDisruptionPermit? ToBegin(AgentState state, ControlPlaneNodeSpec spec) =>
+    public static RequiredDisruptionPermit? ToBegin(AgentState state, ControlPlaneNodeSpec spec) =>
         state is { LastGood: not null, IsLeaving: false }
         && spec is { TargetRevision: > 0, Leave: not true }
         && (state with { Desired = spec.TargetRevision, Retry = spec.Retry }).Effective is { } next
@@ -25,7 +25,7 @@ internal static class DisruptionPermitRule
             : null;
 
     /// <summary>The permission to disrupt the node that the agent needs to execute a step; null if it needs none.</summary>
-    public static NeededDisruptionPermit? ToExecute(ApplyStep step, NodeObservation node, RestartProgress? restart)
+    public static RequiredDisruptionPermit? ToExecute(ApplyStep step, NodeObservation node, RestartProgress? restart)
     {
         if (node is not { IsShuttingDown: false, IsLeaving: false, LastGood: not null })
             return null;
@@ -38,7 +38,7 @@ internal static class DisruptionPermitRule
                 ApplyStep.RemoveManifest(var pod) => pod == EtcdSteps.OwnerOf(node),
                 _ => false,
             };
-        if (EtcdRoomSteps.IsDue(node) && (leadsToStop || step is ApplyStep.Restart))
+        if (EtcdTemporaryQuotaSteps.IsDue(node) && (leadsToStop || step is ApplyStep.Restart))
             return new(DisruptionKinds.QuotaChange, ComponentNames.Etcd, StopsEtcd: true);
         if (!node.IsCommitted)
             return leadsToStop ? Rollout(node.Target.Number, stopsEtcd: true) : null;
@@ -53,13 +53,14 @@ internal static class DisruptionPermitRule
     /// <summary>
     /// The step to take when a component's restart is refused: end any redirect of the API server to another node's etcd, then wait.
     /// </summary>
-    public static ApplyStep Refused(NodeObservation node, NeededDisruptionPermit grant, string objection)
+    public static ApplyStep Refused(NodeObservation node, RequiredDisruptionPermit grant, string objection)
     {
         var component = grant.StopsEtcd ? ComponentNames.Etcd : node.RestartNext;
-        return EtcdFailoverSteps.Close(node) ?? WaitTimerKeys.ForOthers($"{component} can't be restarted now: {objection}", component);
+        return EtcdFailoverSteps.Close(node)
+            ?? ConditionWaitTimerKeys.ForOthers($"{component} can't be restarted now: {objection}", component);
     }
 
-    private static NeededDisruptionPermit Rollout(long revision, bool stopsEtcd) =>
+    private static RequiredDisruptionPermit Rollout(long revision, bool stopsEtcd) =>
         new(DisruptionKinds.Rollout, revision.ToString(CultureInfo.InvariantCulture), stopsEtcd);
 }
 
@@ -67,4 +68,4 @@ internal static class DisruptionPermitRule
 /// <param name="Operation">One of <see cref="DisruptionKinds"/>.</param>
 /// <param name="Id">The id of the revision, request or machine configuration that the operation applies.</param>
 /// <param name="StopsEtcd">Whether the next step may stop the node's etcd member.</param>
-internal sealed record NeededDisruptionPermit(string Operation, string Id, bool StopsEtcd);
+internal sealed record RequiredDisruptionPermit(string Operation, string Id, bool StopsEtcd);

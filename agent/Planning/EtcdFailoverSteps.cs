@@ -66,6 +66,6 @@ internal static class EtcdFailoverSteps
         && node.RunOf(pod) is not null
         && !node.OldManifestsOf(pod).Any()
         && node.StoppingRunOf(ComponentNames.Etcd) is null
-        && !EtcdRoomSteps.IsDue(node)
+        && !EtcdTemporaryQuotaSteps.IsDue(node)
         && (node.RestartNext != ComponentNames.Etcd || node.IsFirstInstall);
 }

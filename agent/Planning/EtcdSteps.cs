@@ -24,7 +24,7 @@ internal static class EtcdSteps
     private static ApplyStep? Staying(NodeObservation node, string problem) =>
         !node.IsCommitted && node.LastGood is not null ? new ApplyStep.FallBack(node.Target.Number, ComponentNames.Etcd, problem)
         : node.Etcd.Health.IsHealthy ? EtcdFailoverSteps.Close(node)
-        : WaitTimerKeys.ForOthers(
+        : ConditionWaitTimerKeys.ForOthers(
             $"etcd is not healthy ({node.Etcd.Health.Message}) and can't return to its previous version: {problem}",
             ComponentNames.Etcd
         );
@@ -49,12 +49,15 @@ internal static class EtcdSteps
         {
             EtcdMemberListState.Invited when node.Etcd.HasData => Archive(node, identity: false, "it belongs to no member of this cluster"),
             EtcdMemberListState.Invited or EtcdMemberListState.Remembered => new ApplyStep.WriteMemberIdentity(),
-            EtcdMemberListState.NotListed => WaitTimerKeys.ForOthers(
+            EtcdMemberListState.NotListed => ConditionWaitTimerKeys.ForOthers(
                 node.Etcd.Pending ?? "the operator has not added this node's etcd member yet",
                 ComponentNames.Etcd
             ),
-            EtcdMemberListState.Unknown => WaitTimerKeys.ForOthers("no etcd member answers yet", ComponentNames.Etcd),
-            _ => WaitTimerKeys.ForOthers("this node's former etcd member has not been removed from the cluster yet", ComponentNames.Etcd),
+            EtcdMemberListState.Unknown => ConditionWaitTimerKeys.ForOthers("no etcd member answers yet", ComponentNames.Etcd),
+            _ => ConditionWaitTimerKeys.ForOthers(
+                "this node's former etcd member has not been removed from the cluster yet",
+                ComponentNames.Etcd
+            ),
         };
 
     private static ApplyStep? WithIdentity(NodeObservation node)
@@ -64,9 +67,9 @@ internal static class EtcdSteps
         {
             case EtcdMemberListState.Unknown:
                 // Never archive data unless a quorum answers, even if etcd or its launcher (cpctl's wrapper) has refused the data.
-                return etcd.Refusal == EtcdStartRefusal.None
+                return etcd.Refusal == EtcdDataDirectoryRejection.None
                     ? null
-                    : WaitTimerKeys.ForOthers(
+                    : ConditionWaitTimerKeys.ForOthers(
                         $"etcd refuses its data ({etcd.Refusal}), and no quorum answers that could confirm this node's membership",
                         ComponentNames.Etcd
                     );
@@ -76,16 +79,20 @@ internal static class EtcdSteps
 
         return etcd.Refusal switch
         {
-            EtcdStartRefusal.InconsistentData => Inconsistent(node),
-            not EtcdStartRefusal.None when etcd.HasNoMajority => WaitTimerKeys.ForOthers(
+            EtcdDataDirectoryRejection.InconsistentData => Inconsistent(node),
+            not EtcdDataDirectoryRejection.None when etcd.HasNoMajority => ConditionWaitTimerKeys.ForOthers(
                 $"etcd refuses its data ({etcd.Refusal}), and the other members differ without a majority: "
                     + "it joins again once `cpctl etcd repair` has repaired them",
                 ComponentNames.Etcd
             ),
-            EtcdStartRefusal.ForeignData when !etcd.HasStarted => Archive(node, identity: false, "it belongs to another member"),
-            EtcdStartRefusal.ForeignData => Archive(node, identity: true, "it belongs to another member"),
-            EtcdStartRefusal.DamagedData => Archive(node, identity: true, $"it is damaged, and the member joins again: {etcd.Damage}"),
-            EtcdStartRefusal.LostData => Archive(node, identity: true, "the member's data is lost, and it joins again"),
+            EtcdDataDirectoryRejection.ForeignData when !etcd.HasStarted => Archive(node, identity: false, "it belongs to another member"),
+            EtcdDataDirectoryRejection.ForeignData => Archive(node, identity: true, "it belongs to another member"),
+            EtcdDataDirectoryRejection.DamagedData => Archive(
+                node,
+                identity: true,
+                $"it is damaged, and the member joins again: {etcd.Damage}"
+            ),
+            EtcdDataDirectoryRejection.LostData => Archive(node, identity: true, "the member's data is lost, and it joins again"),
             _ when etcd is { SkipsContentCheck: true, Health.IsHealthy: true } => new ApplyStep.SkipContentCheck(
                 Skip: false,
                 "it has started"
@@ -103,21 +110,21 @@ internal static class EtcdSteps
     private static ApplyStep Inconsistent(NodeObservation node) =>
         node.Etcd.Content switch
         {
-            { Side: MajorityAgreement.Minority, Reason: var reason } => Archive(
+            { Side: MajorityHashMatch.Minority, Reason: var reason } => Archive(
                 node,
                 identity: true,
                 $"its content is wrong, and the member joins again: {reason}"
             ),
-            { Side: MajorityAgreement.Majority, Reason: var reason } when !node.Etcd.SkipsContentCheck => new ApplyStep.SkipContentCheck(
+            { Side: MajorityHashMatch.Majority, Reason: var reason } when !node.Etcd.SkipsContentCheck => new ApplyStep.SkipContentCheck(
                 Skip: true,
                 reason
             ),
-            { Side: MajorityAgreement.Majority, Reason: var reason } => WaitTimerKeys.ForOthers(
+            { Side: MajorityHashMatch.Majority, Reason: var reason } => ConditionWaitTimerKeys.ForOthers(
                 $"etcd starts again without comparing its data: {reason}; "
                     + "then run `cpctl etcd repair` on a control-plane node to replace the member that is wrong",
                 ComponentNames.Etcd
             ),
-            var verdict => WaitTimerKeys.ForOthers(
+            var verdict => ConditionWaitTimerKeys.ForOthers(
                 "etcd found that its content differs from a peer's, and it is unknown which one is wrong: "
                     + $"{verdict?.Reason ?? "the others have not been asked yet"}; "
                     + "its data stays. `cpctl etcd repair` on a control-plane node shows what you can do. "
@@ -138,7 +145,7 @@ internal static class EtcdSteps
             return new ApplyStep.RemoveManifest(manifest.PodName);
 
         return node.LiveRunsOf(ComponentNames.Etcd).FirstOrDefault() is { } run
-            ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{run.PodName} has not stopped yet")
+            ? ConditionWaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{run.PodName} has not stopped yet")
             : new ApplyStep.ArchiveEtcd(identity, reason);
     }
 
@@ -164,19 +171,19 @@ internal static class EtcdSteps
             return others.Find(manifest => others.Count > 1 && manifest.PodName != owner) is { } waiting
                     ? new ApplyStep.RemoveManifest(waiting.PodName)
                 : node.StoppingRunOf(ComponentNames.Etcd) is { } stopping
-                    ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{stopping.PodName} has not stopped yet")
+                    ? ConditionWaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{stopping.PodName} has not stopped yet")
                 : new ApplyStep.WriteManifest(pod);
         }
 
         if (others.Count == 0)
         {
             return node.StoppingRunOf(ComponentNames.Etcd) is { } old
-                ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{old.PodName} has not stopped yet")
+                ? ConditionWaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{old.PodName} has not stopped yet")
                 : null;
         }
 
         return node.RunOf(pod) is null && owner is not null
-            ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not waiting beside {owner} yet")
+            ? ConditionWaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not waiting beside {owner} yet")
             : Guarded(node, owner, (others.Find(manifest => manifest.PodName != owner) ?? others[0]).PodName);
     }
 
@@ -200,7 +207,7 @@ internal static class EtcdSteps
     public static ApplyStep? BeforeStop(NodeObservation node) =>
         !node.Etcd.Gate.IsAllowed
             ? EtcdFailoverSteps.Close(node)
-                ?? WaitTimerKeys.ForOthers($"etcd can't be restarted now: {node.Etcd.Gate.Reason}", ComponentNames.Etcd)
+                ?? ConditionWaitTimerKeys.ForOthers($"etcd can't be restarted now: {node.Etcd.Gate.Reason}", ComponentNames.Etcd)
         : node.Etcd is { IsLeader: true, HasOtherVoters: true } ? new ApplyStep.MoveLeadership()
         : EtcdFailoverSteps.Open(node);
 
@@ -214,14 +221,14 @@ internal static class EtcdSteps
     private static ApplyStep.Wait? Settling(NodeObservation node, DesiredStaticPod pod)
     {
         if (node.RunOf(pod) is null)
-            return WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} has not started yet");
+            return ConditionWaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} has not started yet");
 
         return !node.Etcd.Health.IsHealthy
-                ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not healthy: {node.Etcd.Health.Message}")
+                ? ConditionWaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not healthy: {node.Etcd.Health.Message}")
             : node.Etcd.State == EtcdMemberListState.Learner
-                ? WaitTimerKeys.ForOthers("the operator has not promoted this node's learner yet", ComponentNames.Etcd)
+                ? ConditionWaitTimerKeys.ForOthers("the operator has not promoted this node's learner yet", ComponentNames.Etcd)
             : !node.IsFirstInstall ? null
-            : node.Etcd.BootstrapMemberLeads ? WaitTimerKeys.ForOthers("the temporary etcd still leads", ComponentNames.Etcd)
-            : WaitTimerKeys.ForOthers("the API server still stores in the temporary etcd", ComponentNames.Etcd);
+            : node.Etcd.BootstrapMemberLeads ? ConditionWaitTimerKeys.ForOthers("the temporary etcd still leads", ComponentNames.Etcd)
+            : ConditionWaitTimerKeys.ForOthers("the API server still stores in the temporary etcd", ComponentNames.Etcd);
     }
 }

@@ -43,8 +43,8 @@ internal static class KubeletSteps
         if (!node.Kubelet.IsHealthy)
         {
             return node.KubeletIsRewritten
-                ? WaitTimerKeys.ForComponent(ComponentNames.Kubelet, $"the kubelet is not healthy: {node.Kubelet.Message}")
-                : WaitTimerKeys.ForKubelet(
+                ? ConditionWaitTimerKeys.ForComponent(ComponentNames.Kubelet, $"the kubelet is not healthy: {node.Kubelet.Message}")
+                : ConditionWaitTimerKeys.ForKubelet(
                     $"the kubelet is not healthy, and no pod can be started or stopped without it: {node.Kubelet.Message}"
                 );
         }
@@ -92,12 +92,12 @@ internal static class KubeletSteps
 
     private static ApplyStep.Wait NotStarted(NodeObservation node) =>
         UnprovedPods(node).FirstOrDefault() is { } pod
-            ? WaitTimerKeys.ForComponent(
+            ? ConditionWaitTimerKeys.ForComponent(
                 pod.Component,
                 "the kubelet does not start a test pod with the host paths of extraVolumes (see its log): "
                     + string.Join(", ", UnprovedPaths(node).Select(path => $"{path.Path} ({path.Type})"))
             )
-            : WaitTimerKeys.ForComponent(
+            : ConditionWaitTimerKeys.ForComponent(
                 ComponentNames.Kubelet,
                 "the kubelet does not start a pod with its new configuration (see its log)"
             );
@@ -131,11 +131,14 @@ internal static class KubeletSteps
     private static ApplyStep Proving(NodeObservation node)
     {
         if (node.KubeletRestartIsPending)
-            return WaitTimerKeys.ForComponent(ComponentNames.Kubelet, "the kubelet has not restarted with its new configuration yet");
+            return ConditionWaitTimerKeys.ForComponent(
+                ComponentNames.Kubelet,
+                "the kubelet has not restarted with its new configuration yet"
+            );
 
         if (IsOtherProgram(node))
         {
-            return WaitTimerKeys.ForComponent(
+            return ConditionWaitTimerKeys.ForComponent(
                 ComponentNames.Kubelet,
                 $"the kubelet has not started from {node.Target.KubeletBinary!.Path} yet"
             );
@@ -149,14 +152,14 @@ internal static class KubeletSteps
                 : new ApplyStep.RemoveManifest(KubeletTestPodManifest.PodName);
         }
 
-        return node.KubeletIsRewritten && WaitTimerKeys.For(node, WaitTimerKeys.KubeletRestart) < RestartTakes
+        return node.KubeletIsRewritten && ConditionWaitTimerKeys.For(node, ConditionWaitTimerKeys.KubeletRestart) < RestartTakes
                 ? new ApplyStep.Wait(
-                    WaitTimerKeys.KubeletRestart,
+                    ConditionWaitTimerKeys.KubeletRestart,
                     "the kubelet restarts with its new configuration",
                     ComponentNames.Kubelet
                 )
             : node.IsAlive(KubeletTestPodManifest.PodName)
-                ? WaitTimerKeys.ForOthers($"{KubeletTestPodManifest.PodName} has not stopped yet", ComponentNames.Kubelet)
+                ? ConditionWaitTimerKeys.ForOthers($"{KubeletTestPodManifest.PodName} has not stopped yet", ComponentNames.Kubelet)
             : new ApplyStep.StartKubeletProof();
     }
 }

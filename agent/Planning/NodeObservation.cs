@@ -5,7 +5,7 @@ using Cpctl.NodeLocal;
 
 namespace Cpctl.Agent.Planning;
 
-/// <summary>The input of <see cref="ApplyPlan"/>, observed afresh before every step.</summary>
+/// <summary>The input of <see cref="ApplyStepPlanner"/>, observed afresh before every step.</summary>
 internal sealed record NodeObservation
 {
     /// <summary>The revision to run: the one that the operator assigned or, if that failed here, the last good revision.</summary>
@@ -77,7 +77,7 @@ internal sealed record NodeObservation
     public bool KubeletWasPutBack { get; init; }
 
     /// <summary>The binary from which the host last started the kubelet; null if the host has not recorded one.</summary>
-    public StartedKubelet? StartedKubelet { get; init; }
+    public RunningKubeletBinary? StartedKubelet { get; init; }
 
     /// <summary>A restart of the kubelet was requested, and its supervisor has not acted on it yet.</summary>
     public bool KubeletRestartIsPending { get; init; }
@@ -89,7 +89,7 @@ internal sealed record NodeObservation
     /// <summary>Stray files in the manifest directory that the kubelet also runs.</summary>
     public IReadOnlyList<StrayManifest> Strays { get; init; } = [];
 
-    public IReadOnlyList<RuntimePod> Pods { get; init; } = [];
+    public IReadOnlyList<ObservedStaticPod> Pods { get; init; } = [];
 
     /// <summary>The pods whose containers mount a directory that was deleted and has been rebuilt.</summary>
     public IReadOnlyList<string> StaleMounts { get; init; } = [];
@@ -140,7 +140,7 @@ internal sealed record NodeObservation
     public bool HasBootstrapData { get; init; }
 
     /// <summary>
-    /// How long the agent has waited for each condition (see <see cref="WaitTimerKeys"/>) while applying the target revision.
+    /// How long the agent has waited for each condition (see <see cref="ConditionWaitTimerKeys"/>) while applying the target revision.
     /// </summary>
     public IReadOnlyDictionary<string, TimeSpan> Waited { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
 
@@ -168,21 +168,21 @@ internal sealed record NodeObservation
     /// <summary>Whether a pod of the component, of any revision, has a live container.</summary>
     public bool HasLiveRunOf(string component) => LiveRunsOf(component).Any();
 
-    public IEnumerable<RuntimePod> LiveRunsOf(string component) =>
+    public IEnumerable<ObservedStaticPod> LiveRunsOf(string component) =>
         Pods.Where(run => run.IsAlive && ManifestFile.ComponentOf(run.PodName) == component);
 
     /// <summary>A live pod of the component whose manifest is gone, and which is therefore stopping.</summary>
-    public RuntimePod? StoppingRunOf(string component) => LiveRunsOf(component).FirstOrDefault(run => Manifest(run.PodName) is null);
+    public ObservedStaticPod? StoppingRunOf(string component) => LiveRunsOf(component).FirstOrDefault(run => Manifest(run.PodName) is null);
 
     /// <summary>The pod's container from the target revision, not one of an earlier revision under the same name.</summary>
-    public RuntimePod? RunOf(DesiredStaticPod pod) =>
+    public ObservedStaticPod? RunOf(DesiredStaticPod pod) =>
         Pods.FirstOrDefault(run => run.PodName == pod.PodName && run.IsRunning && !IsOutdated(run, pod));
 
     /// <summary>The result of the pod's health probe. If another program holds the pod's port, the pod counts as unhealthy.</summary>
     public PodHealth HealthOf(DesiredStaticPod pod) =>
-        PodPortConflicts.Problem(this, pod) is { } taken
+        PodPortConflictRules.Problem(this, pod) is { } taken
             ? PodHealth.Bad(taken)
             : Health.GetValueOrDefault(pod.PodName) ?? PodHealth.Bad("it is not running yet");
 
-    private static bool IsOutdated(RuntimePod run, DesiredStaticPod pod) => run.Revision is { } revision && revision != pod.Revision;
+    private static bool IsOutdated(ObservedStaticPod run, DesiredStaticPod pod) => run.Revision is { } revision && revision != pod.Revision;
 }

@@ -31,7 +31,7 @@ internal static class PodReplacementSteps
         if (!node.IsWritten(pod))
         {
             return node.StoppingRunOf(component) is { } stopping
-                ? WaitTimerKeys.ForComponent(component, $"{stopping.PodName} has not stopped yet")
+                ? ConditionWaitTimerKeys.ForComponent(component, $"{stopping.PodName} has not stopped yet")
                 : new ApplyStep.WriteManifest(pod);
         }
 
@@ -45,17 +45,19 @@ internal static class PodReplacementSteps
             return taken;
 
         if (node.RunOf(pod) is null)
-            return WaitTimerKeys.ForComponent(pod.Component, $"{pod.PodName} has not started yet");
+            return ConditionWaitTimerKeys.ForComponent(pod.Component, $"{pod.PodName} has not started yet");
 
         var health = node.HealthOf(pod);
-        return health.IsHealthy ? null : WaitTimerKeys.ForComponent(pod.Component, $"{pod.PodName} is not healthy: {health.Message}");
+        return health.IsHealthy
+            ? null
+            : ConditionWaitTimerKeys.ForComponent(pod.Component, $"{pod.PodName} is not healthy: {health.Message}");
     }
 
     /// <summary>
     /// Returns a wait if another program holds the pod's port, which is not the revision's fault; null if the port is free.
     /// </summary>
     public static ApplyStep.Wait? WithoutPort(NodeObservation node, DesiredStaticPod pod) =>
-        PodPortConflicts.Problem(node, pod) is { } problem
-            ? WaitTimerKeys.ForOthers($"{pod.PodName} can't listen: {problem}", pod.Component)
+        PodPortConflictRules.Problem(node, pod) is { } problem
+            ? ConditionWaitTimerKeys.ForOthers($"{pod.PodName} can't listen: {problem}", pod.Component)
             : null;
 }

@@ -13,7 +13,7 @@ internal static class RestartSteps
         if (node.RestartNext is not { } component)
             return null;
         if (node.ImageMissingForRestart is { } image)
-            return ApplyPlan.Pulling(node, image, component);
+            return ApplyStepPlanner.Pulling(node, image, component);
 
         var restart = new ApplyStep.Restart(component, node.Target.Pod(component) is { } pod ? node.RunOf(pod)?.ContainerId : null);
         return component == ComponentNames.Etcd ? EtcdSteps.BeforeStop(node) ?? restart with { Drains = node.Etcd.ServesAlone } : restart;

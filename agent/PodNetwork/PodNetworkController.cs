@@ -29,12 +29,12 @@ internal sealed class PodNetworkController(
     /// <summary>The pause while the settings or the Nodes are not known yet. It is short, because a new node's pods are waiting.</summary>
     private static readonly TimeSpan StartInterval = TimeSpan.FromMilliseconds(500);
 
-    private readonly Wakeup _wakeup = new(time);
+    private readonly WakeupSignal _wakeup = new(time);
     private readonly TaskCompletionSource _isNeeded = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public string Name => "pod-network";
 
-    internal Func<IReadOnlyList<NetworkLink>> Links { get; init; } = () => AgentHost.Current.Links;
+    internal Func<IReadOnlyList<NetworkLink>> Links { get; init; } = () => AgentOperatingSystem.Current.Links;
 
     /// <summary>Whether an update of a Node leaves its subnets and addresses as they are.</summary>
     public static bool IsRoutine(KubeNode before, KubeNode now) =>
@@ -64,7 +64,7 @@ internal sealed class PodNetworkController(
 
         if (CniConfiguration.Preferred(paths) is { } other)
         {
-            Attempt.Fail(
+            TrackedWorkAttempt.Fail(
                 $"containerd uses {other} instead of spec.podNetwork",
                 "Remove the other network plugin and this file, or remove spec.podNetwork."
             );

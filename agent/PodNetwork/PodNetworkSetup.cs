@@ -8,7 +8,7 @@ using Cpctl.NodeLocal.Cri;
 namespace Cpctl.Agent.PodNetwork;
 
 /// <summary>Installs and removes a node's part of the pod network: routes, firewall rules and CNI configuration. Safe to repeat.</summary>
-public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time)
+public sealed class PodNetworkSetup(NodePaths paths, ICriClient cri, TimeProvider time)
 {
     private const string Table = "cpctl-pods";
     private const string Comment = $"comment \"{Table}\"";
@@ -22,7 +22,7 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
     private readonly string _addresses = Path.Combine(paths.CniDataDirectory, CniConfiguration.Network);
     private string? _rules;
 
-    internal Nft Nft { get; init; } = new(["nft"], time);
+    internal NftCli Nft { get; init; } = new(["nft"], time);
 
     internal IPodRoutes Routes { get; init; } = new PodRoutes();
 
@@ -34,7 +34,7 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
         if (!IsInstalled)
             return;
 
-        AgentHost.Current.ChangePodRoutes(Routes.Remove);
+        AgentOperatingSystem.Current.ChangePodRoutes(Routes.Remove);
         await Nft.DeleteAsync(Table, cancellationToken);
         foreach (var chain in new[] { "ip filter FORWARD", "ip6 filter FORWARD" })
         {
@@ -75,8 +75,8 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
         if (installed == CniConfiguration.Closed || IsForOtherSubnets(installed, plan))
             await StopPodsAndRemoveAsync(cancellationToken);
 
-        NodeDirectory.Ensure(_addresses);
-        AgentHost.Current.ChangePodRoutes(() => Routes.Apply(plan));
+        DirectoryCreator.Ensure(_addresses);
+        AgentOperatingSystem.Current.ChangePodRoutes(() => Routes.Apply(plan));
 
         // Check for the nftables rules each time, because a firewall reload may flush them.
         var rules = Masquerading(plan);

@@ -44,7 +44,7 @@ internal sealed class PodRoutes : IPodRoutes
             }
             catch (CpctlException e)
             {
-                Attempt.Fail(e);
+                TrackedWorkAttempt.Fail(e);
             }
         }
 

@@ -80,7 +80,7 @@ internal sealed class RegistryCredentialsWatch : IController
         {
             if (secret != _pending)
                 AgentLog.RegistryCredentialsRefused(_logger, e.Message);
-            Attempt.Fail(e);
+            TrackedWorkAttempt.Fail(e);
             _pending = secret;
         }
 

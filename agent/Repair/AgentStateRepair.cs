@@ -7,7 +7,7 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Agent.Repair;
 
 /// <summary>Repairs agent-state.json from its spare copy or, failing that, from the journal and the manifests.</summary>
-internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, FileRepair files)
+internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, NodeFileRepairer files)
 {
     /// <summary>The text that precedes the revision number in the detail field of a journal entry.</summary>
     private const string RevisionDetail = "revision ";
@@ -29,24 +29,24 @@ internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, FileR
             return; // The node is new.
 
         files.Restore(paths.AgentStateFile, Rebuild(steps, committed ?? Running()).ToBytes());
-        FileRepair.UpdateSpare(paths, at => at.AgentStateFile);
+        NodeFileRepairer.UpdateSpare(paths, at => at.AgentStateFile);
     }
 
-    private AgentState Rebuild(List<Step> steps, long? committed)
+    private AgentState Rebuild(List<JournaledStep> steps, long? committed)
     {
         // If the journal's last step is for a revision older than the last commit, that commit was undone, and the older one is LastGood.
         var worked = steps.Count == 0 ? committed : steps[^1].Revision;
         var good = committed > worked ? worked : committed;
         var fallBack = steps.FindLast(step => step.Text.StartsWith(FallBackText(step.Revision), StringComparison.Ordinal));
         var failure = fallBack?.Revision > good ? fallBack : null;
-        var member = FileRepair.TryLoad(() => MemberIdentity.TryLoad(paths.MembershipFile));
+        var member = NodeFileRepairer.TryLoad(() => MemberIdentity.TryLoad(paths.MembershipFile));
         var hasLeft = File.Exists(paths.LeftMarker);
         return new AgentState
         {
             IsRebuilt = true,
             Desired = worked,
             LastGood = good,
-            Highest = StagedRevisions.Numbers(paths).Cast<long?>().Max(),
+            Highest = StagedRevisionStore.Numbers(paths).Cast<long?>().Max(),
             Failed = committed > worked ? committed : failure?.Revision,
             FailureReason =
                 committed > worked ? "the node went back to the previous revision" : failure?.Text[FallBackText(failure.Revision).Length..],
@@ -60,10 +60,10 @@ internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, FileR
     private static string FallBackText(long revision) => new ApplyStep.FallBack(revision, null, "").Text;
 
     /// <summary>The finished steps in the journal, oldest first.</summary>
-    private List<Step> Steps()
+    private List<JournaledStep> Steps()
     {
-        var steps = new List<Step>();
-        foreach (var entry in Journal.Read(paths.AgentJournal))
+        var steps = new List<JournaledStep>();
+        foreach (var entry in PhaseJournal.Read(paths.AgentJournal))
         {
             if (
                 entry is { State: PhaseJournalState.Done, Step: { } text, Detail: { } detail }
@@ -71,7 +71,7 @@ internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, FileR
                 && long.TryParse(detail.AsSpan(RevisionDetail.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var revision)
             )
             {
-                steps.Add(new Step(text, revision));
+                steps.Add(new JournaledStep(text, revision));
             }
         }
 
@@ -81,10 +81,10 @@ internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, FileR
     /// <summary>The newest staged revision whose manifests and kubelet files are all in place; null if there is none.</summary>
     private long? Running()
     {
-        var staged = new StagedRevisions(paths, node);
-        return StagedRevisions
+        var staged = new StagedRevisionStore(paths, node);
+        return StagedRevisionStore
             .Numbers(paths)
-            .Select(number => FileRepair.TryLoad(() => staged.TryLoad(number)))
+            .Select(number => NodeFileRepairer.TryLoad(() => staged.TryLoad(number)))
             .FirstOrDefault(revision =>
                 revision is not null
                 && revision.Pods.All(pod => Holds(paths.Manifest(pod.PodName), pod.Manifest))
@@ -95,5 +95,5 @@ internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, FileR
         static bool Holds(string path, string text) => File.Exists(path) && ManifestFile.WithoutUid(File.ReadAllText(path)) == text;
     }
 
-    private sealed record Step(string Text, long Revision);
+    private sealed record JournaledStep(string Text, long Revision);
 }

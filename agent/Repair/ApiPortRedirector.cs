@@ -18,7 +18,7 @@ namespace Cpctl.Agent.Repair;
 /// <param name="isReady">Whether the server at a URL is ready, and is this node's own.</param>
 internal sealed class ApiPortRedirector(
     NodePaths paths,
-    IApiServerSlots slots,
+    IApiServerPortSwitch slots,
     Func<int, CancellationToken, Task<bool>> redirectIfNone,
     Func<Uri, CancellationToken, Task<bool>> isReady,
     TimeProvider time,
@@ -63,5 +63,5 @@ internal sealed class ApiPortRedirector(
     /// </summary>
     private bool IsMember() =>
         !File.Exists(paths.LeftMarker)
-        && FileRepair.TryLoad(() => AgentState.Load(paths)) is null or { LastGood: not null, IsLeaving: false };
+        && NodeFileRepairer.TryLoad(() => AgentState.Load(paths)) is null or { LastGood: not null, IsLeaving: false };
 }

@@ -29,7 +29,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
     /// <summary>The state files of the kubelet's CPU and memory managers. A kubelet that can't parse them does not start.</summary>
     private static readonly string[] KubeletCheckpoints = ["cpu_manager_state", "memory_manager_state"];
 
-    private readonly FileRepair _files = new(paths, time, log);
+    private readonly NodeFileRepairer _files = new(paths, time, log);
     private readonly List<string> _problems = [];
 
     /// <summary>Repairs node.json and reads it; null if the node has no usable one. The caller need not hold the agent's lock.</summary>
@@ -60,7 +60,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         _files.SpareProblem = null;
         Try(() => Identity());
         Try(() => new AgentStateRepair(paths, node, _files).Run());
-        Try(() => new RevisionRepair(paths, node, _files).Run(new ManifestDirectory(paths, time).Read()));
+        Try(() => new RevisionFileRepair(paths, node, _files).Run(new ManifestDirectory(paths, time).Read()));
         Try(() => Settings(node));
         Try(() => Credentials(node));
         Try(() => SealingKeys(node));
@@ -90,7 +90,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
     {
         if (
             LastGood() is not { } good
-            || FileRepair.TryLoad(() => StagedRevisions.NodeOf(paths, good))
+            || NodeFileRepairer.TryLoad(() => StagedRevisionStore.NodeOf(paths, good))
                 is not { Name: not null, Ip: not null, Endpoint: not null } staged
         )
         {
@@ -99,7 +99,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
 
         var node = staged with
         {
-            Endpoint = FileRepair.TryLoad(() => RevisionSettingsFile.TryRead(paths))?.ControlPlaneEndpoint ?? staged.Endpoint,
+            Endpoint = NodeFileRepairer.TryLoad(() => RevisionSettingsFile.TryRead(paths))?.ControlPlaneEndpoint ?? staged.Endpoint,
         };
         _files.SetAside(paths.NodeIdentityFile);
         node.Save(paths);
@@ -108,8 +108,8 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
     }
 
     private long? LastGood() =>
-        FileRepair.TryLoad(() => AgentState.Load(paths))?.LastGood
-        ?? FileRepair.TryLoad(() => AgentState.Load(paths.SparesOf(paths.AgentStateFile)))?.LastGood;
+        NodeFileRepairer.TryLoad(() => AgentState.Load(paths))?.LastGood
+        ?? NodeFileRepairer.TryLoad(() => AgentState.Load(paths.SparesOf(paths.AgentStateFile)))?.LastGood;
 
     private void Try<T>(Func<T> repair) =>
         Try(() =>
@@ -130,15 +130,17 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
     }
 
     private TargetRevision? Staged(NodeIdentity node, long? number) =>
-        number is { } known ? new StagedRevisions(paths, node).TryLoad(known) : null;
+        number is { } known ? new StagedRevisionStore(paths, node).TryLoad(known) : null;
 
     /// <summary>Whether the node has been installed completely. Before that, files are missing because they are not written yet.</summary>
     private bool IsInstalled => AgentState.Load(paths).LastGood is not null;
 
     private void Settings(NodeIdentity node)
     {
-        var hadDamagedKeys = _files.SetAsideIfDamaged(paths.At(RevisionKeys.FilePath), () => RevisionSettingsFile.KmsEndpoints(paths));
-        _files.SetAsideIfDamaged(paths.At(NodeSettings.FilePath), () => RevisionSettingsFile.TryRead(paths));
+        var hadDamagedKeys = _files.SetAsideIfDamaged(paths.At(RevisionKeyFingerprints.FilePath), () =>
+            RevisionSettingsFile.KmsEndpoints(paths)
+        );
+        _files.SetAsideIfDamaged(paths.At(AgentAppliedSettings.FilePath), () => RevisionSettingsFile.TryRead(paths));
         var state = AgentState.Load(paths);
         if (state.LastGood is null || (Staged(node, state.Effective) ?? Staged(node, state.LastGood)) is not { } target)
             return;
@@ -157,13 +159,13 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         var lost = new List<string>();
         var pki = PkiSettings.From(settings, node.Endpoint);
         if (new StartupCredentialRepair(node, paths, _files).Repair(pki, lost.Add))
-            KubeletRestart.Request(paths);
+            KubeletRestartRequester.Request(paths);
 
         if (lost.Count == 0)
             return;
 
-        if (FileRepair.TryLoad(() => SignerSet.TryLoad(paths)) is { } signers)
-            NodeCredentials.EnsureControlPlane(signers, pki, node, paths, time, null, RevisionSettingsFile.KmsEndpoints(paths));
+        if (NodeFileRepairer.TryLoad(() => ClusterKeySet.TryLoad(paths)) is { } signers)
+            NodeCredentialWriter.EnsureControlPlane(signers, pki, node, paths, time, null, RevisionSettingsFile.KmsEndpoints(paths));
         else
             _problems.AddRange(lost.Select(Lost));
     }
@@ -198,19 +200,19 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
     private void Member()
     {
         _files.SetAsideIfDamaged(paths.MembershipFile, () => MemberIdentity.TryLoad(paths.MembershipFile));
-        var data = new DataDirectory(paths.EtcdDataDirectory);
+        var data = new DataDirectoryValidator(paths.EtcdDataDirectory);
         if (
             data.TryReadStamp() is { Name: not null }
             || MemberIdentity.TryLoad(paths.MembershipFile) is not { HasStarted: true } identity
-            || !MemberId.TryParse(identity.MemberId, out var member)
-            || !MemberId.TryParse(identity.ClusterId, out var cluster)
+            || !EtcdIdFormatter.TryParse(identity.MemberId, out var member)
+            || !EtcdIdFormatter.TryParse(identity.ClusterId, out var cluster)
             || WalMetadata.TryRead(paths.EtcdDataDirectory) != new WalMetadata(member, cluster)
         )
         {
             return;
         }
 
-        var stamp = Path.Combine(paths.EtcdDataDirectory, DataDirectoryStamp.FileName);
+        var stamp = Path.Combine(paths.EtcdDataDirectory, DataDirectoryOwner.FileName);
         _files.SetAside(stamp);
         data.Stamp(identity);
 
@@ -228,7 +230,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         // Discard a damaged extracted kubelet. systemd then starts the machine's kubelet, and the agent extracts a new copy.
         if (
             File.Exists(paths.KubeletStartedFile)
-            && StartedKubelet.Read(File.ReadAllText(paths.KubeletStartedFile)) is { Version: null } started
+            && RunningKubeletBinary.Read(File.ReadAllText(paths.KubeletStartedFile)) is { Version: null } started
             && paths.At(started.Path).StartsWith(paths.KubeletProgramsDirectory, StringComparison.Ordinal)
             && !Directory.Exists(paths.KubeletProvedDirectory)
         )
@@ -270,7 +272,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
             paths.BinDirectory,
         ];
         foreach (var directory in open)
-            _files.KeepAccess(FileLocation.Real(directory), mode: null);
+            _files.KeepAccess(RealPathResolver.Real(directory), mode: null);
 
         string[] files =
         [
@@ -315,7 +317,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         }
 
         if (isRestored)
-            KubeletRestart.Request(paths);
+            KubeletRestartRequester.Request(paths);
 
         // Don't take the agent's manifest from a failed revision, which may not start an agent.
         var agents = accepted

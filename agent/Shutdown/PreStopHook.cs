@@ -18,9 +18,9 @@ namespace Cpctl.Agent.Shutdown;
 internal sealed class PreStopHook(
     NodePaths paths,
     PodObserver pods,
-    ICri cri,
+    ICriClient cri,
     ShutdownRequest shutdown,
-    AgentStatusView view,
+    AgentStatusCache view,
     TimeProvider time
 )
 {

@@ -10,7 +10,7 @@ namespace Cpctl.Agent.Shutdown;
 /// </summary>
 /// <param name="holdsAddress">Whether the node has the virtual IP.</param>
 /// <param name="wakeup">Wakes the agent's loop.</param>
-internal sealed class ShutdownRequest(Func<bool> holdsAddress, Wakeup wakeup, TimeProvider time)
+internal sealed class ShutdownRequest(Func<bool> holdsAddress, WakeupSignal wakeup, TimeProvider time)
 {
     /// <summary>
     /// How long a shutdown request stays active unless it is repeated. It is longer than the host's timeout for one request.
@@ -41,7 +41,7 @@ internal sealed class ShutdownRequest(Func<bool> holdsAddress, Wakeup wakeup, Ti
     {
         try
         {
-            await new Nft(["nft"], time).ApplyAsync(NftScript.DropRefusals, cancellationToken);
+            await new NftCli(["nft"], time).ApplyAsync(NftScript.DropRefusals, cancellationToken);
         }
         catch (NftablesException)
         {

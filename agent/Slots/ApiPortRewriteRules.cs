@@ -29,12 +29,12 @@ internal static class ApiPortRewriteRules
     /// <summary>Parses nft's listing of the table, and returns the API server ports (slots) whose connections it rewrites.</summary>
     internal static IReadOnlyList<int> ReadSlots(string? listing) =>
         [
-            .. from slot in new[] { ApiServerSlots.First, ApiServerSlots.Second }
+            .. from slot in new[] { ApiServerPortSwitch.First, ApiServerPortSwitch.Second }
             where listing?.Contains(Replies(slot), StringComparison.Ordinal) == true
             select slot,
         ];
 
-    private static int Label(int slot) => FirstLabel + slot - ApiServerSlots.First;
+    private static int Label(int slot) => FirstLabel + slot - ApiServerPortSwitch.First;
 
     private static string[] ExceptLoopback(string address) => [$"ip {address} 127.0.0.0/8 accept", $"ip6 {address} ::1 accept"];
 

@@ -13,7 +13,7 @@ internal static partial class NftScript
 {
     internal const string Table = "cpctl";
 
-    private static string ApiServerPorts => $"{ComponentPorts.ApiServer}-{ApiServerSlots.Second}";
+    private static string ApiServerPorts => $"{ComponentPorts.ApiServer}-{ApiServerPortSwitch.Second}";
 
     /// <summary>
     /// The nft script that redirects the API port to the port on which the API server listens (slot). It replaces the whole table in one

@@ -80,7 +80,7 @@ internal sealed record AgentState
     /// <summary>The image registry settings in use, as JSON; they are restored if new ones fail. Null until any have been read.</summary>
     public string? Registries { get; init; }
 
-    /// <summary>The <see cref="PendingCredentials.Version"/> of the image registry credentials that the node has applied.</summary>
+    /// <summary>The <see cref="PendingRegistryCredentials.Version"/> of the image registry credentials that the node has applied.</summary>
     public string? CredentialsVersion { get; init; }
 
     /// <summary>The last known client URLs of the etcd members, for finding them while no API is up.</summary>
@@ -92,7 +92,7 @@ internal sealed record AgentState
     /// <summary>
     /// The cluster, restored from a backup, that replaces this node's cluster; null when there is none, or once this node has joined it.
     /// </summary>
-    public Successor? Successor { get; init; }
+    public ReplacementClusterInfo? Successor { get; init; }
 
     /// <summary>
     /// True if the agent's state file was lost and rebuilt, and the ControlPlaneNode has not been read since; null otherwise.
@@ -145,7 +145,7 @@ internal sealed record AgentState
     /// Returns the state with a note that a cluster restored from a backup (the successor) replaces this node's cluster. Each restore
     /// increases the cluster's epoch number. A successor is ignored as outdated unless its epoch is higher than any that this node knows.
     /// </summary>
-    public AgentState WithSuccessor(Successor? successor) =>
+    public AgentState WithSuccessor(ReplacementClusterInfo? successor) =>
         successor is not null && successor.Epoch > Math.Max(Epoch, Successor?.Epoch ?? 0) ? this with { Successor = successor } : this;
 
     /// <summary>

@@ -14,7 +14,7 @@ public static class FirstRevisionSeeder
     /// <param name="slot">The port that the API server listens on: 6444 or 6445.</param>
     public static void Assign(Revision revision, int slot, NodeIdentity node, NodePaths paths)
     {
-        new StagedRevisions(paths, node).Stage(revision, slot, previous: null);
+        new StagedRevisionStore(paths, node).Stage(revision, slot, previous: null);
         new AgentStateStore(paths).Update(state => state with { Desired = revision.Number });
     }
 

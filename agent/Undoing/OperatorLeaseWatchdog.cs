@@ -33,7 +33,7 @@ internal sealed class OperatorLeaseWatchdog(
     /// </summary>
     private static readonly TimeSpan Stagger = TimeSpan.FromMinutes(3);
 
-    private LeaderElectionDeadline? _deadline;
+    private LeaderElectionFailureDetector? _deadline;
     private long? _revision;
     private DateTimeOffset? _renewed;
     private long _looked;
@@ -52,7 +52,7 @@ internal sealed class OperatorLeaseWatchdog(
 
         if (_deadline is null || _revision != revision)
         {
-            (_deadline, _revision) = (new LeaderElectionDeadline(Limit + (Stagger * ownRank())), revision);
+            (_deadline, _revision) = (new LeaderElectionFailureDetector(Limit + (Stagger * ownRank())), revision);
             await ObserveAsync(cancellationToken);
             _looked = time.GetTimestamp();
             return;

@@ -7,7 +7,7 @@ namespace Cpctl.Agent.Undoing;
 /// and roll out a fix. The reverted revision is marked as failed, so that the status shows it and no other node receives it.
 /// </summary>
 /// <param name="staged">The revisions on this node's disk. The instance must not be shared, because it is not thread-safe.</param>
-internal sealed class RevisionReverter(AgentStateStore memory, StagedRevisions staged)
+internal sealed class RevisionReverter(AgentStateStore memory, StagedRevisionStore staged)
 {
     private readonly Lock _gate = new();
 

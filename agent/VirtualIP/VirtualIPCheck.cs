@@ -10,7 +10,7 @@ namespace Cpctl.Agent.VirtualIP;
 /// <param name="answers">Whether a ready API server of this cluster answers at an address.</param>
 /// <param name="isHeld">Whether this node holds the virtual IP.</param>
 internal sealed class VirtualIPCheck(
-    Func<VirtualIPSpec, IVirtualAddress> open,
+    Func<VirtualIPSpec, ILocalVirtualIP> open,
     Func<string, CancellationToken, Task<bool>> answers,
     Func<bool> isHeld
 )

@@ -22,11 +22,11 @@ namespace Cpctl.Agent.VirtualIP;
 public sealed class VirtualIPController(
     string node,
     Func<VirtualIPSpec?> wanted,
-    Func<VirtualIPSpec, IVirtualAddress> open,
+    Func<VirtualIPSpec, ILocalVirtualIP> open,
     IVirtualIPLease lease,
     VirtualIPEligibility server,
     Func<bool> isLeaving,
-    Action<EventText> report,
+    Action<EventContent> report,
     TimeProvider time,
     ILogger logger
 ) : IController
@@ -58,7 +58,7 @@ public sealed class VirtualIPController(
     private const int BetweenAnnouncements = 10;
 
     private VirtualIPSpec? _spec;
-    private IVirtualAddress? _address;
+    private ILocalVirtualIP? _address;
     private VirtualIPHolderRecord? _record;
     private long _recordSince;
     private (long At, TimeSpan Lifetime)? _renewed;
@@ -169,7 +169,7 @@ public sealed class VirtualIPController(
         (_problem, _record) = (null, null);
     }
 
-    private async Task<TimeSpan> ActAsync(IVirtualAddress address, CancellationToken cancellationToken)
+    private async Task<TimeSpan> ActAsync(ILocalVirtualIP address, CancellationToken cancellationToken)
     {
         var obstacle =
             isLeaving() ? "the node leaves the cluster"
@@ -227,7 +227,7 @@ public sealed class VirtualIPController(
     /// Another node has just released the address, so the conflict probe is skipped to spare clients the wait.
     /// </param>
     private async Task<TimeSpan> TakeAsync(
-        IVirtualAddress address,
+        ILocalVirtualIP address,
         VirtualIPHolderRecord record,
         bool isHandedOver,
         CancellationToken cancellationToken
@@ -250,14 +250,14 @@ public sealed class VirtualIPController(
         {
             var before = record.Holder is { } other ? $", which {other} had before" : "";
             AgentLog.VirtualIPTaken(logger, _spec!.Address, before);
-            report(EventText.Normal(EventReasons.VirtualIPTaken, $"this node has the virtual address {_spec.Address} now{before}"));
+            report(EventContent.Normal(EventReasons.VirtualIPTaken, $"this node has the virtual address {_spec.Address} now{before}"));
         }
 
         return Interval;
     }
 
     /// <summary>Renews this node's hold on the virtual IP, and returns whether the node has the address now.</summary>
-    private async Task<bool> RenewAsync(IVirtualAddress address, VirtualIPHolderRecord record, CancellationToken cancellationToken)
+    private async Task<bool> RenewAsync(ILocalVirtualIP address, VirtualIPHolderRecord record, CancellationToken cancellationToken)
     {
         var start = time.GetTimestamp();
         var confirmed = await ConfirmAsync(record, cancellationToken);
@@ -296,7 +296,7 @@ public sealed class VirtualIPController(
     /// <summary>
     /// Announces the virtual IP and probes for conflicts. A conflict is reported, and the cluster keeps the address (RFC 5227, 2.4 c).
     /// </summary>
-    private async Task DefendAsync(IVirtualAddress address, CancellationToken cancellationToken)
+    private async Task DefendAsync(ILocalVirtualIP address, CancellationToken cancellationToken)
     {
         Report(_conflictProbe is { IsCompletedSuccessfully: true } ? await _conflictProbe : null);
         var isTime = _renewals % BetweenAnnouncements == 0;
@@ -309,21 +309,21 @@ public sealed class VirtualIPController(
     /// <summary>
     /// Removes the virtual IP from this machine and only then frees its record in etcd, because another node takes a free record at once.
     /// </summary>
-    private async Task ReleaseAsync(IVirtualAddress address, VirtualIPHolderRecord record, string why, CancellationToken cancellationToken)
+    private async Task ReleaseAsync(ILocalVirtualIP address, VirtualIPHolderRecord record, string why, CancellationToken cancellationToken)
     {
         GiveUp(address, why);
         if (record.Holder == node)
             await lease.WriteAsync(record.For(null), cancellationToken);
     }
 
-    private void GiveUp(IVirtualAddress address, string why)
+    private void GiveUp(ILocalVirtualIP address, string why)
     {
         Drop(address);
         AgentLog.VirtualIPReleased(logger, _spec!.Address, why);
-        report(EventText.Normal(EventReasons.VirtualIPReleased, $"this node released the virtual address {_spec.Address}: {why}"));
+        report(EventContent.Normal(EventReasons.VirtualIPReleased, $"this node released the virtual address {_spec.Address}: {why}"));
     }
 
-    private void Drop(IVirtualAddress address)
+    private void Drop(ILocalVirtualIP address)
     {
         _renewed = null;
         address.Remove();
@@ -337,7 +337,7 @@ public sealed class VirtualIPController(
         if (problem is not null && problem != _problem)
         {
             AgentLog.VirtualIPProblem(logger, problem);
-            report(EventText.Warning(EventReasons.VirtualIPProblem, problem));
+            report(EventContent.Warning(EventReasons.VirtualIPProblem, problem));
         }
 
         _problem = problem;

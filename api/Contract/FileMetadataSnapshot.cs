@@ -3,14 +3,14 @@ namespace Cpctl.Api.Contract;
 /// <summary>A snapshot of file metadata. It detects that a file was written, replaced or removed without reading the file.</summary>
 public sealed class FileMetadataSnapshot(IEnumerable<string> paths)
 {
-    private readonly Stamp[] _stamps = [.. paths.Select(Stamp.Of)];
+    private readonly FileMetadataEntry[] _stamps = [.. paths.Select(FileMetadataEntry.Of)];
 
     /// <summary>Whether any file's length, modification time, mode or existence has changed.</summary>
-    public bool Changed => _stamps.Any(stamp => Stamp.Of(stamp.Path) != stamp);
+    public bool Changed => _stamps.Any(stamp => FileMetadataEntry.Of(stamp.Path) != stamp);
 
-    private sealed record Stamp(string Path, long Length, DateTime Written, UnixFileMode Mode)
+    private sealed record FileMetadataEntry(string Path, long Length, DateTime Written, UnixFileMode Mode)
     {
-        public static Stamp Of(string path)
+        public static FileMetadataEntry Of(string path)
         {
             // Read the metadata of a symbolic link's final target, because the link stays unchanged when its target is replaced.
             var named = new FileInfo(path);

@@ -14,15 +14,15 @@ namespace Cpctl.Bootstrap.Install;
 /// <summary>
 /// Combines the user's arguments, the machine's defaults and the saved settings of an interrupted run into one installation request.
 /// </summary>
-public sealed class BootstrapRequestResolver(IHost host, ICri cri, NodePaths paths, TimeProvider time)
+public sealed class BootstrapRequestResolver(IHost host, ICriClient cri, NodePaths paths, TimeProvider time)
 {
     /// <param name="Record">The settings to install with.</param>
     /// <param name="IsResumed">Whether an interrupted installation is being resumed.</param>
     /// <param name="AlreadyDone">The message to print when the node is already installed; otherwise null.</param>
-    public sealed record Resolved(SavedBootstrapSettings Record, bool IsResumed, string? AlreadyDone)
+    public sealed record ResolvedBootstrapRequest(SavedBootstrapSettings Record, bool IsResumed, string? AlreadyDone)
     {
         /// <summary>The CAs that the user provided.</summary>
-        public ImportedAuthorities Provided { get; init; } = ImportedAuthorities.None;
+        public CaImportResult Provided { get; init; } = CaImportResult.None;
 
         /// <summary>Preflight checks whose errors are downgraded to warnings.</summary>
         public IReadOnlyList<string> Ignored { get; init; } = [];
@@ -32,7 +32,7 @@ public sealed class BootstrapRequestResolver(IHost host, ICri cri, NodePaths pat
     }
 
     /// <exception cref="CpctlException">Exit code 2: bad input. Exit code 3: an installation began with other settings.</exception>
-    public async Task<Resolved> ResolveAsync(BootstrapArguments arguments, CancellationToken cancellationToken)
+    public async Task<ResolvedBootstrapRequest> ResolveAsync(BootstrapArguments arguments, CancellationToken cancellationToken)
     {
         var provided = Provided(arguments.Authorities);
         var credentials = arguments.RegistryCredentials is { } file ? DockerConfigCredentials.Read(file) : null;
@@ -44,10 +44,14 @@ public sealed class BootstrapRequestResolver(IHost host, ICri cri, NodePaths pat
         if (SavedBootstrapSettings.TryLoad(paths) is { } begun && BootstrapJournal.Finished(paths) is null)
         {
             if (arguments.ChecksOnly)
-                RefuseDrift(begun.WithoutFiles(), given with { Given = ManifestFiles.RemoveFrom(given.Given, begun.Manifests) });
+                RefuseDrift(begun.WithoutFiles(), given with { Given = ManifestFileLoader.RemoveFrom(given.Given, begun.Manifests) });
             else
                 RefuseDrift(begun, given);
-            return new Resolved(begun, IsResumed: true, AlreadyDone: null) { Provided = provided, RegistryCredentials = credentials };
+            return new ResolvedBootstrapRequest(begun, IsResumed: true, AlreadyDone: null)
+            {
+                Provided = provided,
+                RegistryCredentials = credentials,
+            };
         }
 
         if (BootstrapJournal.Finished(paths) is { } finished && NodeIdentity.TryLoad(paths) is { } identity)
@@ -55,25 +59,25 @@ public sealed class BootstrapRequestResolver(IHost host, ICri cri, NodePaths pat
             RefuseOtherNode(arguments, identity);
             var text =
                 $"This node ({identity.Name}) already runs the control plane of cluster {identity.ClusterId} "
-                + $"at {identity.Endpoint} since {ReadableTime.Minutes(finished.Time)}. Nothing to do."
+                + $"at {identity.Endpoint} since {ReadableTimeFormatter.Minutes(finished.Time)}. Nothing to do."
                 + $"{Environment.NewLine}To change its settings: kubectl edit controlplane cluster{Environment.NewLine}";
-            return new Resolved(given, IsResumed: false, text);
+            return new ResolvedBootstrapRequest(given, IsResumed: false, text);
         }
 
         var completion = new NewClusterDefaults(cri) { RequiresImage = !arguments.ChecksOnly, Environment = host.Variable };
-        var complete = await completion.CompleteAsync(given.Given, new NodeNaming(given.NodeName, given.NodeIp), cancellationToken);
-        return new Resolved(given with { ControlPlane = complete }, IsResumed: false, AlreadyDone: null)
+        var complete = await completion.CompleteAsync(given.Given, new NodeNameAndAddress(given.NodeName, given.NodeIp), cancellationToken);
+        return new ResolvedBootstrapRequest(given with { ControlPlane = complete }, IsResumed: false, AlreadyDone: null)
         {
             Provided = provided,
             RegistryCredentials = credentials,
         };
     }
 
-    private ImportedAuthorities Provided(string? directory)
+    private CaImportResult Provided(string? directory)
     {
         if (directory is null)
-            return ImportedAuthorities.None;
-        var import = AuthorityFolderReader.Read(directory, time.GetUtcNow());
+            return CaImportResult.None;
+        var import = CaDirectoryReader.Read(directory, time.GetUtcNow());
         return import.Problems.Count == 0
             ? import
             : throw new CpctlException(
@@ -87,14 +91,14 @@ public sealed class BootstrapRequestResolver(IHost host, ICri cri, NodePaths pat
 
     private async Task<SavedBootstrapSettings> GivenAsync(BootstrapArguments arguments, CancellationToken cancellationToken)
     {
-        var node = NodeNaming.From(arguments.NodeName, arguments.NodeIp, host);
+        var node = NodeNameAndAddress.From(arguments.NodeName, arguments.NodeIp, host);
         var config = arguments.Config is { } file
-            ? await ConfigFile.ReadNewClusterAsync(file, cancellationToken)
+            ? await ClusterConfigFileLoader.ReadNewClusterAsync(file, cancellationToken)
             : await DefaultAsync(cancellationToken);
         if (arguments.Image is { } image)
-            config = ConfigFile.WithImage(config, image);
-        var manifests = await ManifestFiles.ReadAsync(arguments.Manifests, cancellationToken);
-        config = ManifestFiles.AddTo(config, manifests);
+            config = ClusterConfigFileLoader.WithImage(config, image);
+        var manifests = await ManifestFileLoader.ReadAsync(arguments.Manifests, cancellationToken);
+        config = ManifestFileLoader.AddTo(config, manifests);
         var objects = await ExtraFileReader.ReadAsync(arguments.Objects, cancellationToken);
         if (!arguments.ChecksOnly)
             objects.RequireFor(config.Spec);
@@ -108,11 +112,11 @@ public sealed class BootstrapRequestResolver(IHost host, ICri cri, NodePaths pat
 
     private async Task<ControlPlane> DefaultAsync(CancellationToken cancellationToken)
     {
-        var version = await KubeletVersion.ReadAsync(host, cancellationToken);
+        var version = await KubeletVersionReader.ReadAsync(host, cancellationToken);
         var standard = new ControlPlane { Metadata = { Name = ControlPlane.OnlyName }, Spec = { Version = version ?? "" } };
 
         // Skip validation if there is no kubelet to read the Kubernetes version from. Preflight reports that and stops the installation.
-        return version is null ? standard : ConfigFile.RequireRunnable(standard, "the standard configuration");
+        return version is null ? standard : ClusterConfigFileLoader.RequireRunnable(standard, "the standard configuration");
     }
 
     private static void RefuseDrift(SavedBootstrapSettings begun, SavedBootstrapSettings given)

@@ -11,11 +11,11 @@ using Cpctl.NodeLocal.Phases;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>Runs the phases that turn a bare machine into the first node of a self-hosted control plane.</summary>
-public sealed class BootstrapSequence(NodeServices services, ICri cri)
+public sealed class BootstrapSequence(NodeCommandDependencies services, ICriClient cri)
 {
     /// <returns>The closing message for the user.</returns>
     public async Task<string> RunAsync(
-        BootstrapRequestResolver.Resolved request,
+        BootstrapRequestResolver.ResolvedBootstrapRequest request,
         IPhaseProgress progress,
         CancellationToken cancellationToken
     )
@@ -23,15 +23,15 @@ public sealed class BootstrapSequence(NodeServices services, ICri cri)
         using var journal = await InstallPreflightPhase.PassAsync(request.Record, services, progress, () =>
             CheckAsync(request, progress, cancellationToken)
         );
-        using var installation = new Installation(request.Record, journal, services.Paths, services.Host, cri, services.Time)
+        using var installation = new InstallContext(request.Record, journal, services.Paths, services.Host, cri, services.Time)
         {
             Provided = request.Provided,
             RegistryCredentials = request.RegistryCredentials,
             SourcedFiles = request.Record.Objects.FilesFor(request.Record.ControlPlane.Spec).Files,
         };
-        var slots = new ApiServerSlots(services.Paths, services.Time);
+        var slots = new ApiServerPortSwitch(services.Paths, services.Time);
         var guard = new SharedEndpointGuard(installation, slots);
-        var objects = new ObjectsPhase(installation, guard);
+        var objects = new CreateApiObjectsPhase(installation, guard);
         await using var holder = BootstrapVirtualIPHolder.Begin(installation, progress.Warn);
         await using var etcd = new EtcdPhase(installation);
         await new PhaseRunner(journal, progress).RunAsync(
@@ -41,10 +41,10 @@ public sealed class BootstrapSequence(NodeServices services, ICri cri)
                 etcd,
                 new ApiServerPhase(installation, slots),
                 objects,
-                new AgentPhase(installation),
-                new RevisionPhase(installation),
+                new WaitForAgentPhase(installation),
+                new WaitForFirstRevisionPhase(installation),
                 new EtcdHandOverPhase(installation),
-                new DonePhase(installation, guard),
+                new VerifyInstallPhase(installation, guard),
             ],
             cancellationToken
         );
@@ -55,12 +55,19 @@ public sealed class BootstrapSequence(NodeServices services, ICri cri)
     }
 
     /// <summary>Runs the preflight checks without changing the machine.</summary>
-    public Task<PreflightReport> PreflightAsync(BootstrapRequestResolver.Resolved request, CancellationToken cancellationToken) =>
+    public Task<PreflightReport> PreflightAsync(
+        BootstrapRequestResolver.ResolvedBootstrapRequest request,
+        CancellationToken cancellationToken
+    ) =>
         PreflightRunner
             .Standard(services.Host, cri, services.Time)
-            .RunAsync(InstallPreflightInput.Subject(request, services.Paths), cancellationToken);
+            .RunAsync(InstallPreflightInputBuilder.Subject(request, services.Paths), cancellationToken);
 
-    private async Task CheckAsync(BootstrapRequestResolver.Resolved request, IPhaseProgress progress, CancellationToken cancellationToken)
+    private async Task CheckAsync(
+        BootstrapRequestResolver.ResolvedBootstrapRequest request,
+        IPhaseProgress progress,
+        CancellationToken cancellationToken
+    )
     {
         var report = await PreflightAsync(request, cancellationToken);
         foreach (var warning in report.Warnings)

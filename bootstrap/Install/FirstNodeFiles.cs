@@ -18,16 +18,16 @@ public sealed class FirstNodeFiles
     public const string Step = "files";
 
     /// <summary>The port of the first API server: the first of the two ports (slots) that a node's API servers alternate between.</summary>
-    internal const int SlotPort = ApiServerSlots.First;
+    internal const int SlotPort = ApiServerPortSwitch.First;
 
     private readonly string[] _startedAtOnce;
-    private readonly NodeNaming _node;
+    private readonly NodeNameAndAddress _node;
     private readonly IReadOnlyList<RevisionFile> _files;
     private readonly string _temporaryEtcd;
 
     private FirstNodeFiles(
         Revision revision,
-        NodeNaming node,
+        NodeNameAndAddress node,
         IReadOnlyList<RevisionFile> files,
         string temporaryEtcd,
         string[] startedAtOnce
@@ -57,7 +57,7 @@ public sealed class FirstNodeFiles
         ClusterKeysStatus? keys = null
     )
     {
-        var node = new NodeNaming(identity.Name, identity.Ip);
+        var node = new NodeNameAndAddress(identity.Name, identity.Ip);
         var facts = new ClusterRenderInputs(identity.ClusterId, identity.Endpoint, spec.Images.Cpctl ?? "")
         {
             SourcedFiles = sourced ?? [],
@@ -69,7 +69,12 @@ public sealed class FirstNodeFiles
             revision,
             node,
             NodePlaceholders.Fill(revision, identity, SlotPort),
-            TemporaryEtcd.Manifest(node, restored is null ? TemporaryEtcd.WithQuickElection(spec) : spec, Images.Etcd(spec), paths),
+            TemporaryEtcd.Manifest(
+                node,
+                restored is null ? TemporaryEtcd.WithQuickElection(spec) : spec,
+                ComponentImages.Etcd(spec),
+                paths
+            ),
             [ComponentNames.ApiServer, ComponentNames.Agent, .. restored is null ? [ComponentNames.Operator] : Array.Empty<string>()]
         );
     }
@@ -77,9 +82,9 @@ public sealed class FirstNodeFiles
     /// <summary>Writes the files that the first pods need, so that the kubelet finds them all when it starts.</summary>
     public void Write(NodePaths paths)
     {
-        EtcdMemberHandOver.Begin(paths, _node);
-        NodeDirectory.Ensure(paths.EtcdDataDirectory, FileModes.SecretDirectory);
-        NodeDirectory.Ensure(paths.BootstrapEtcdDataDirectory, FileModes.SecretDirectory);
+        TemporaryEtcdHandOverTracker.Begin(paths, _node);
+        DirectoryCreator.Ensure(paths.EtcdDataDirectory, FileModes.SecretDirectory);
+        DirectoryCreator.Ensure(paths.BootstrapEtcdDataDirectory, FileModes.SecretDirectory);
 
         // Never rewrite the temporary etcd's manifest: it would get a new --initial-cluster-token, which restarts the pod.
         if (!File.Exists(paths.Manifest(TemporaryEtcd.PodName)))

@@ -19,7 +19,7 @@ namespace Cpctl.Bootstrap.Install;
 /// Creates the initial API objects of a new cluster. A rerun overwrites CRDs and roles. It never overwrites what a user or the operator may
 /// have changed: the ControlPlane and a node's target revision.
 /// </summary>
-internal sealed class InitialClusterObjects(Installation installation, ApiStartupRetry persistence)
+internal sealed class InitialClusterObjects(InstallContext installation, ApiStartupRetry persistence)
 {
     private IKubernetesClient Api => installation.Api;
 
@@ -39,7 +39,7 @@ internal sealed class InitialClusterObjects(Installation installation, ApiStartu
     {
         await Task.WhenAll(
             EnsureNamespaceAsync(WellKnownNames.SystemNamespace, cancellationToken),
-            EnsureNamespaceAsync(ClusterInfo.Namespace, cancellationToken),
+            EnsureNamespaceAsync(ClusterInfoConfigMap.Namespace, cancellationToken),
             // Create the default namespace here: on a busy machine the API server creates it so late that creating roles in it times out.
             EnsureNamespaceAsync("default", cancellationToken)
         );
@@ -115,7 +115,7 @@ internal sealed class InitialClusterObjects(Installation installation, ApiStartu
             installation.Record.Manifests.Select(map =>
                 persistence.TryAsync(
                     () =>
-                        ManifestStorage.WriteAsync(
+                        ManifestConfigMapStore.WriteAsync(
                             Api,
                             JsonSerializer.SerializeToNode(map, ApiJson.Default.ConfigMap)!.AsObject(),
                             cancellationToken
@@ -128,7 +128,7 @@ internal sealed class InitialClusterObjects(Installation installation, ApiStartu
     /// <summary>Publishes the cluster's endpoint and CA in cluster-info, for users and tools. Joining does not use it.</summary>
     public Task EnsureClusterInfoAsync(CancellationToken cancellationToken) =>
         ApplyAsync(
-            ClusterInfo.Of(
+            ClusterInfoConfigMap.Of(
                 installation.Spec.ClusterName,
                 installation.Endpoint,
                 installation.Signers.Cluster.Bundle,
@@ -161,7 +161,7 @@ internal sealed class InitialClusterObjects(Installation installation, ApiStartu
         persistence.TryAsync(
             async () =>
                 (
-                    await new BootstrapTokens(Api, installation.Time).CreateAsync(
+                    await new BootstrapTokenStore(Api, installation.Time).CreateAsync(
                         NodeRole.ControlPlane,
                         null,
                         "printed by cpctl bootstrap",

@@ -22,14 +22,14 @@ public static class InstallPreflightPhase
     /// <returns>The journal of all further phases.</returns>
     /// <exception cref="CpctlException">Exit code 3: an older version of cpctl started the installation. Exceptions from
     /// <paramref name="check"/> are rethrown.</exception>
-    public static async Task<Journal> PassAsync(
+    public static async Task<PhaseJournal> PassAsync(
         SavedBootstrapSettings record,
-        NodeServices services,
+        NodeCommandDependencies services,
         IPhaseProgress progress,
         Func<Task> check
     )
     {
-        progress.Begin(PhaseNames.Preflight);
+        progress.Begin(BootstrapPhaseNames.Preflight);
         try
         {
             RefuseEarlierBuild(services.Paths);
@@ -37,15 +37,15 @@ public static class InstallPreflightPhase
         }
         catch
         {
-            progress.Fail(PhaseNames.Preflight);
+            progress.Fail(BootstrapPhaseNames.Preflight);
             throw;
         }
 
         // Save the installation's settings before any other change, so that the same command can resume after any interruption.
         record.Save(services.Paths);
-        var journal = new Journal(services.Paths.BootstrapJournal, services.Time);
-        journal.Append(PhaseNames.Preflight, null, PhaseJournalState.Done);
-        progress.End(PhaseNames.Preflight);
+        var journal = new PhaseJournal(services.Paths.BootstrapJournal, services.Time);
+        journal.Append(BootstrapPhaseNames.Preflight, null, PhaseJournalState.Done);
+        progress.End(BootstrapPhaseNames.Preflight);
         return journal;
     }
 

@@ -13,14 +13,14 @@ namespace Cpctl.Bootstrap.Install;
 /// <summary>The closing message of bootstrap: how to use the new cluster, and what it still lacks.</summary>
 public static class NextStepsMessage
 {
-    public static string Text(Installation installation, string token)
+    public static string Text(InstallContext installation, string token)
     {
         var admin = installation.Paths.OnNode(installation.Paths.AdminKubeconfig);
         var record = installation.Record;
         var missing = Missing(record.ControlPlane.Spec, record.Manifests, installation.Paths, isRestored: record.Restored is not null);
-        if (ManifestFiles.Reminder(record.ControlPlane.Spec, record.Manifests) is { } reminder)
+        if (ManifestFileLoader.Reminder(record.ControlPlane.Spec, record.Manifests) is { } reminder)
             missing = missing.Prepend(reminder);
-        return TerminalLine.Of(
+        return EscapedTerminalLine.Of(
             $"""
 
             The control plane is up and manages itself.
@@ -29,10 +29,10 @@ public static class NextStepsMessage
               kubectl --kubeconfig {admin} get nodes
 
             Join another control-plane node (this token admits one node within one hour; whoever holds it can become root of the cluster):
-              {JoinCommandLine.Text(
+              {JoinCommandLineBuilder.Text(
                 installation.Endpoint,
                 token,
-                AuthorityPin.Of(installation.Signers.Cluster.Active.Certificate),
+                CaPublicKeyPin.Of(installation.Signers.Cluster.Active.Certificate),
                 isWorker: false
             )}
 

@@ -10,7 +10,7 @@ namespace Cpctl.Bootstrap.Install;
 public sealed record RestoreOrigin(string Backup, long LastRevision, long Epoch)
 {
     /// <summary>The running cluster that the restored one replaces; null when there is none.</summary>
-    public TakenOver? TakenOver { get; init; }
+    public ReplacedCluster? TakenOver { get; init; }
 
     /// <summary>The highest etcd revision that the cluster is known to have reached; 0 if an older cpctl saved this record.</summary>
     public long HighestEtcdRevision { get; init; }
@@ -51,7 +51,7 @@ public sealed record RestoreOrigin(string Backup, long LastRevision, long Epoch)
     public static RestoreOrigin FromJson(JsonNode json) =>
         new(json["backup"]!.GetValue<string>(), json["lastRevision"]!.GetValue<long>(), json["epoch"]!.GetValue<long>())
         {
-            TakenOver = json["takenOver"] is { } taken ? TakenOver.FromJson(taken) : null,
+            TakenOver = json["takenOver"] is { } taken ? ReplacedCluster.FromJson(taken) : null,
             HighestEtcdRevision = json["highestEtcdRevision"]?.GetValue<long>() ?? 0,
             Patch = json["patch"]?.GetValue<string>(),
         };

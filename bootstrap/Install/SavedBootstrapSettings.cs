@@ -50,7 +50,7 @@ public sealed record SavedBootstrapSettings(
     {
         try
         {
-            return SavedSettingsFile.TryRead(PathOf(paths), json => new SavedBootstrapSettings(
+            return ResumeSettingsFile.TryRead(PathOf(paths), json => new SavedBootstrapSettings(
                 json["nodeName"]!.GetValue<string>(),
                 json["nodeIp"]!.GetValue<string>(),
                 Read(json["given"]),
@@ -98,7 +98,7 @@ public sealed record SavedBootstrapSettings(
     }
 
     /// <summary>Moves the file with the installation's settings to the node's archive. Called once the API stores those settings.</summary>
-    public static void Retire(NodePaths paths, TimeProvider time) => new Archive(paths, time).Move(PathOf(paths));
+    public static void Retire(NodePaths paths, TimeProvider time) => new NodeFileArchiver(paths, time).Move(PathOf(paths));
 
     /// <summary>Returns these settings without the user's CAs, registry credentials, manifests, Secrets and ConfigMaps.</summary>
     public SavedBootstrapSettings WithoutFiles() =>
@@ -108,7 +108,7 @@ public sealed record SavedBootstrapSettings(
             Manifests = [],
             Objects = ExtraFileSources.None,
             HasRegistryCredentials = false,
-            Given = ManifestFiles.RemoveFrom(Given, Manifests),
+            Given = ManifestFileLoader.RemoveFrom(Given, Manifests),
         };
 
     /// <summary>Lists the settings in which a new bootstrap request differs from those that the installation started with.</summary>

@@ -38,10 +38,10 @@ internal static class EtcdPortCheck
     /// <param name="apiServer">The result of probing port 6443. It distinguishes a firewall from a machine that is off, which is silent
     /// on all ports.</param>
     /// <param name="etcd">The result for each etcd port. A refused connection means a restarting member, not a firewall.</param>
-    internal static string? Judge(string ip, Reachability apiServer, IEnumerable<(int Port, Reachability Reach)> etcd)
+    internal static string? Judge(string ip, TcpConnectResult apiServer, IEnumerable<(int Port, TcpConnectResult Reach)> etcd)
     {
-        var silent = etcd.Where(port => port.Reach == Reachability.Silent).Select(port => port.Port).ToList();
-        return apiServer != Reachability.Answers || silent.Count == 0
+        var silent = etcd.Where(port => port.Reach == TcpConnectResult.Silent).Select(port => port.Port).ToList();
+        return apiServer != TcpConnectResult.Answers || silent.Count == 0
             ? null
             : $"{ip} answers on port {ComponentPorts.ApiServer}, but not on {string.Join(" and ", silent)} (etcd). "
                 + "Check the firewalls between control-plane nodes: without these ports, the etcd of this node cannot join.";
@@ -50,7 +50,7 @@ internal static class EtcdPortCheck
     private static async Task<string?> CheckAsync(IHost host, string ip, CancellationToken cancellationToken)
     {
         var etcd = await Task.WhenAll(OfEtcd.Select(async port => (port, await host.ReachAsync(ip, port, cancellationToken))));
-        return etcd.All(port => port.Item2 != Reachability.Silent)
+        return etcd.All(port => port.Item2 != TcpConnectResult.Silent)
             ? null
             : Judge(ip, await host.ReachAsync(ip, ComponentPorts.ApiServer, cancellationToken), etcd);
     }

@@ -21,16 +21,16 @@ public sealed class JoinKeyStagingFolder(NodePaths node)
     /// <summary>Whether an unfinished join has left keys in the staging folder.</summary>
     public bool Exists => File.Exists(RecordFile);
 
-    public void Begin(JoinInput input)
+    public void Begin(ValidatedJoinArguments input)
     {
-        NodeDirectory.Ensure(Root, FileModes.SecretDirectory);
+        DirectoryCreator.Ensure(Root, FileModes.SecretDirectory);
         AtomicFile.Write(RecordFile, ToJson(input).ToJsonString(), FileModes.Secret);
     }
 
     /// <summary>
     /// Whether the unfinished join was started for the same cluster, node name, address and role. The join token may differ.
     /// </summary>
-    public bool IsFor(JoinInput input)
+    public bool IsFor(ValidatedJoinArguments input)
     {
         try
         {
@@ -65,7 +65,7 @@ public sealed class JoinKeyStagingFolder(NodePaths node)
         }
     }
 
-    private static JsonObject ToJson(JoinInput input) =>
+    private static JsonObject ToJson(ValidatedJoinArguments input) =>
         new()
         {
             ["pin"] = input.Pin.Value,

@@ -20,7 +20,7 @@ public sealed class JoinSequence(JoinContext joining)
             // Skip preflight when cpctl adopts a running kubeadm node: preflight expects a bare machine, and `cpctl adopt` has checked it.
             if (!joining.Input.IsAdoption)
                 await PhaseRunner.ShowAsync(JoinPhaseNames.Preflight, progress, () => CheckAsync(progress, cancellationToken));
-            IPhase[] phases = [new TrustPhase(joining), new IdentityPhase(joining)];
+            IPhase[] phases = [new VerifyServerCaPhase(joining), new RequestClientCertificatePhase(joining)];
             foreach (var phase in phases)
                 await PhaseRunner.ShowAsync(phase.Name, progress, () => phase.RunAsync(progress, cancellationToken));
         }
@@ -31,16 +31,16 @@ public sealed class JoinSequence(JoinContext joining)
             throw;
         }
 
-        using var journal = new Journal(joining.Paths.JoinJournal, joining.Time);
+        using var journal = new PhaseJournal(joining.Paths.JoinJournal, joining.Time);
         journal.Append(JoinPhaseNames.Identity, null, PhaseJournalState.Done);
         await new PhaseRunner(journal, progress).RunAsync(
             [
                 new ClusterKeysPhase(joining),
                 new CertificatesPhase(joining),
                 new KubeletPhase(joining, journal),
-                new AgentPhase(joining),
-                new RevisionPhase(joining),
-                new DonePhase(joining),
+                new WaitForJoinedAgentPhase(joining),
+                new WaitForControlPlanePodsPhase(joining),
+                new VerifyJoinPhase(joining),
             ],
             cancellationToken
         );
@@ -53,13 +53,15 @@ public sealed class JoinSequence(JoinContext joining)
     public async Task DryRunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         await PhaseRunner.ShowAsync(JoinPhaseNames.Preflight, progress, () => CheckAsync(progress, cancellationToken));
-        await PhaseRunner.ShowAsync(JoinPhaseNames.Trust, progress, () => new TrustPhase(joining).RunAsync(progress, cancellationToken));
-        await new IdentityPhase(joining).CheckAsync(cancellationToken);
+        await PhaseRunner.ShowAsync(JoinPhaseNames.Trust, progress, () =>
+            new VerifyServerCaPhase(joining).RunAsync(progress, cancellationToken)
+        );
+        await new RequestClientCertificatePhase(joining).CheckAsync(cancellationToken);
     }
 
     private async Task CheckAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        var subject = JoinPreflightInput.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
+        var subject = JoinPreflightInputBuilder.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
         {
             Ignored = joining.Input.Ignored,
         };

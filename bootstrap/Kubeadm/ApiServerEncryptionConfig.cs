@@ -20,7 +20,7 @@ public static class ApiServerEncryptionConfig
     public static ImportedEncryptionKeys Read(NodePaths paths, ComponentPod server)
     {
         var import = FileOf(paths, server) is { } file
-            ? EncryptionFileReader.Parse(file, File.ReadAllText(file))
+            ? EncryptionConfigReader.Parse(file, File.ReadAllText(file))
             : ImportedEncryptionKeys.None;
         return import.Problems.Count == 0 ? import : throw new InvalidDataException(string.Join('\n', import.Problems));
     }

@@ -32,7 +32,7 @@ internal sealed class KubeadmFlagTranslator(KubeadmNode node, ComponentPod pod, 
         ["oidc-groups-prefix"] = "groupsPrefix",
     };
 
-    private readonly AdoptedVolumes _volumes = new(pod);
+    private readonly AdoptedVolumeSelector _volumes = new(pod);
 
     public IEnumerable<TranslatedKubeadmSetting> Read() =>
         [

@@ -22,7 +22,7 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
     public ComponentPod? Etcd => StaticPodManifestFile.PodOf(Manifests, ComponentNames.Etcd) ?? EtcdService?.Pod;
 
     /// <summary>The service that runs this node's etcd member; null for a static pod, and for etcd on other machines.</summary>
-    public EtcdService? EtcdService { get; init; }
+    public SystemdEtcdMember? EtcdService { get; init; }
 
     /// <summary>
     /// The paths of etcd's CA certificate and key. The key, which may be absent, is ca.key beside ca.crt, or ca-key.pem beside ca.pem. It
@@ -43,7 +43,7 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
         }
     }
 
-    public RunningKubelet? Kubelet { get; init; }
+    public RunningKubeletSettings? Kubelet { get; init; }
 
     public ILookup<string, string> KubeletFlags => Kubelet?.Flags ?? ComponentPod.FlagsOf([]);
 
@@ -114,7 +114,7 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
     /// <summary>Reads kubeadm's files on a control-plane node or a worker.</summary>
     public static KubeadmNode Read(NodePaths paths, IHost host)
     {
-        var kubelet = RunningKubelet.TryRead(paths, host);
+        var kubelet = RunningKubeletSettings.TryRead(paths, host);
         return new KubeadmNode(
             paths,
             kubelet?.Flags["hostname-override"].LastOrDefault()?.ToLowerInvariant() ?? host.HostName.ToLowerInvariant(),
@@ -140,7 +140,7 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
         Etcd is null && (ApiServer is not null || File.Exists(Paths.AdminKubeconfig))
             ? this with
             {
-                EtcdService = EtcdService.Find(Paths, host, EtcdServers),
+                EtcdService = SystemdEtcdMember.Find(Paths, host, EtcdServers),
             }
             : this;
 }

@@ -12,7 +12,7 @@ public sealed record StaticPodManifestFile(string FileName, string Text, Compone
     private const long LargestFile = 1 << 20;
 
     public static IReadOnlyList<StaticPodManifestFile> ReadAll(NodePaths paths) =>
-        [.. ManifestFolder.Files(paths).Select(file => Of(Path.GetFileName(file), TextOf(file)))];
+        [.. StaticPodManifestDirectory.Files(paths).Select(file => Of(Path.GetFileName(file), TextOf(file)))];
 
     public static StaticPodManifestFile Of(string fileName, string text)
     {

@@ -61,8 +61,8 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
     /// <param name="also">An extra visitor for each etcd key, so that the caller needs no second pass over the snapshot.</param>
     public static ControlPlaneInSnapshot Read(IByteSource snapshot, KeyVisitor? also, CancellationToken cancellationToken)
     {
-        var seen = new Seen();
-        SnapshotKeys.Visit(snapshot, new KeyVisitor(seen.Add) + also, cancellationToken);
+        var seen = new SnapshotObjectCollector();
+        SnapshotKeyReader.Visit(snapshot, new KeyVisitor(seen.Add) + also, cancellationToken);
         return seen.ToFacts();
     }
 
@@ -71,7 +71,7 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
     /// <exception cref="InvalidDataException">cpctl did not create this cluster.</exception>
     public static ControlPlaneInSnapshot Of(IEnumerable<KeyValuePair<string, byte[]>> values)
     {
-        var seen = new Seen();
+        var seen = new SnapshotObjectCollector();
         foreach (var (key, value) in values)
             seen.Add(Encoding.UTF8.GetBytes(key), value);
         return seen.ToFacts();
@@ -82,10 +82,14 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
     /// The backup that cpctl takes just before rolling out a commit is in this state.
     /// </summary>
     private static ControlPlane BeforeCommit(ControlPlane stored) =>
-        stored.Status is { Upgrade: { Trial: { Phase: TrialPhases.Committing } trial } upgrade } status && status.Version == trial.From
+        stored.Status is { Upgrade: { Trial: { Phase: UpgradeTrialPhases.Committing } trial } upgrade } status
+        && status.Version == trial.From
             ? stored with
             {
-                Status = status with { Upgrade = upgrade with { Trial = trial with { Phase = TrialPhases.Running, Message = null } } },
+                Status = status with
+                {
+                    Upgrade = upgrade with { Trial = trial with { Phase = UpgradeTrialPhases.Running, Message = null } },
+                },
             }
             : stored;
 
@@ -96,13 +100,13 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
     private static ControlPlane? BeforeHeldEdit(ControlPlane stored)
     {
         var spec = stored.Spec;
-        if (stored.Status is not { Version: { } ran } status || RehearsalHold.HeldVersion(stored) != spec.Version)
+        if (stored.Status is not { Version: { } ran } status || UpgradeRehearsalGate.HeldVersion(stored) != spec.Version)
             return null;
-        var before = TrialVersions.Before(spec, ran, (spec with { Version = ran }).EtcdVersion);
+        var before = UpgradeTrialVersions.Before(spec, ran, (spec with { Version = ran }).EtcdVersion);
         return stored with { Spec = before with { Etcd = spec.Etcd }, Status = status with { Upgrade = null } };
     }
 
-    private sealed class Seen
+    private sealed class SnapshotObjectCollector
     {
         private readonly List<ControlPlaneNode> _nodes = [];
         private ControlPlane? _controlPlane;

@@ -14,14 +14,14 @@ public sealed record EtcdMembersOnDisk(IReadOnlyList<EtcdMemberListEntry> Member
 {
     /// <returns>Null when the database is missing, unreadable or has no members. A damaged database yields the readable part.</returns>
     public static Task<EtcdMembersOnDisk?> TryReadAsync(NodePaths paths, CancellationToken cancellationToken) =>
-        Task.Run(() => TryRead(new DataDirectory(paths.EtcdDataDirectory).Database, cancellationToken), cancellationToken);
+        Task.Run(() => TryRead(new DataDirectoryValidator(paths.EtcdDataDirectory).Database, cancellationToken), cancellationToken);
 
     private static EtcdMembersOnDisk? TryRead(string path, CancellationToken cancellationToken)
     {
         try
         {
             using var file = new FileByteSource(path);
-            var members = SnapshotFile.ReadDatabase(file, cancellationToken).Members;
+            var members = SnapshotFileInspector.ReadDatabase(file, cancellationToken).Members;
             return members.Count == 0
                 ? null
                 : new EtcdMembersOnDisk(members, [.. members.SelectMany(member => member.ClientUrls), .. NodesIn(file, cancellationToken)]);

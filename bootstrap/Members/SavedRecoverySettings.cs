@@ -23,7 +23,7 @@ public sealed record SavedRecoverySettings(
 
     /// <exception cref="CpctlException">The file with the saved settings is damaged.</exception>
     public static SavedRecoverySettings? TryLoad(NodePaths paths) =>
-        SavedSettingsFile.TryRead(new RecoveryFiles(paths).Record, json => new SavedRecoverySettings(
+        ResumeSettingsFile.TryRead(new QuorumRecoveryFiles(paths).Record, json => new SavedRecoverySettings(
             json["token"]!.GetValue<string>(),
             json["knownEpoch"]!.GetValue<long>(),
             Texts(json["absentAreOff"]),
@@ -36,7 +36,7 @@ public sealed record SavedRecoverySettings(
 
     public void Save(NodePaths paths)
     {
-        NodeDirectory.Ensure(paths.RecoveryDirectory, FileModes.SecretDirectory);
+        DirectoryCreator.Ensure(paths.RecoveryDirectory, FileModes.SecretDirectory);
         var json = new JsonObject
         {
             ["token"] = Token,
@@ -46,7 +46,7 @@ public sealed record SavedRecoverySettings(
             ["begunAt"] = BegunAt,
             ["pausesBackups"] = PausesBackups,
         };
-        AtomicFile.Write(new RecoveryFiles(paths).Record, json.ToJsonString(), FileModes.Secret);
+        AtomicFile.Write(new QuorumRecoveryFiles(paths).Record, json.ToJsonString(), FileModes.Secret);
     }
 
     private static JsonNode Json(OtherEtcdVoter other) =>

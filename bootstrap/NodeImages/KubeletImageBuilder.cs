@@ -29,7 +29,7 @@ public static class KubeletImageBuilder
         try
         {
             var (name, architecture) = await IdentifyAsync(program, image, cancellationToken);
-            var recipe = new ImageRecipe(
+            var recipe = new ImageBuildSpec(
                 name,
                 [
                     [new ImageFile(Path.GetFullPath(program), Place)],
@@ -40,7 +40,7 @@ public static class KubeletImageBuilder
                 Architecture = architecture,
                 IsCompressed = true,
             };
-            return (name, await OciArchive.WriteAsync(recipe, Path.GetFullPath(file), cancellationToken));
+            return (name, await OciArchiveWriter.WriteAsync(recipe, Path.GetFullPath(file), cancellationToken));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -88,7 +88,7 @@ public static class KubeletImageBuilder
                     )
                     : $"{new ControlPlaneSpec().ImageRepository}/kubelet:{version}"
             );
-        if (ImageTag.Version(name) is { } tagged && (version is null || ReleaseVersion.TryParse(version) == tagged))
+        if (ImageTagParser.Version(name) is { } tagged && (version is null || ReleaseVersion.TryParse(version) == tagged))
             return name;
         throw new CpctlException(
             ExitCode.BadInput,

@@ -10,7 +10,7 @@ namespace Cpctl.Bootstrap.Nodes;
 /// Fills in the settings of a new cluster that depend on the first node: the endpoint (the virtual IP, else the node's), the cpctl image,
 /// <see cref="KubeProxyEnabledDefault"/> and <see cref="ProxyEnvironment"/>.
 /// </summary>
-public sealed class NewClusterDefaults(ICri cri)
+public sealed class NewClusterDefaults(ICriClient cri)
 {
     /// <summary>Whether to throw if no image for the agent and the operator is found. When false, the image stays unset.</summary>
     public bool RequiresImage { get; init; } = true;
@@ -21,7 +21,7 @@ public sealed class NewClusterDefaults(ICri cri)
     /// </summary>
     public Func<string, string?> Environment { get; init; } = _ => null;
 
-    public async Task<ControlPlane> CompleteAsync(ControlPlane given, NodeNaming node, CancellationToken cancellationToken)
+    public async Task<ControlPlane> CompleteAsync(ControlPlane given, NodeNameAndAddress node, CancellationToken cancellationToken)
     {
         var spec = KubeProxyEnabledDefault.OfNewCluster(given.Spec) with
         {
@@ -35,7 +35,7 @@ public sealed class NewClusterDefaults(ICri cri)
         };
     }
 
-    private static NodeNaming Shared(ControlPlaneSpec spec, NodeNaming node) =>
+    private static NodeNameAndAddress Shared(ControlPlaneSpec spec, NodeNameAndAddress node) =>
         spec.VirtualAddresses is [var address, ..] ? node with { Ip = address } : node;
 
     // Finds the cpctl image. Returns null if the container runtime does not answer and this build has no released image; the preflight
@@ -44,11 +44,11 @@ public sealed class NewClusterDefaults(ICri cri)
     {
         try
         {
-            return await CpctlImage.FindAsync(cri, BuildInfo.Version, ReleasedImage.OfThisProgram, cancellationToken);
+            return await CpctlImageSelector.FindAsync(cri, BuildInfo.Version, ReleasedCpctlImageLocator.OfThisProgram, cancellationToken);
         }
         catch (CriException)
         {
-            return ReleasedImage.OfThisProgram;
+            return ReleasedCpctlImageLocator.OfThisProgram;
         }
         catch (CpctlException) when (!RequiresImage)
         {

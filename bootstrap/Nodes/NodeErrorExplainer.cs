@@ -20,7 +20,7 @@ public static class NodeErrorExplainer
                 ExitCode.Failed,
                 "this node's nftables rules can't be read or changed",
                 exception.Message,
-                $"A node needs nft and the kernel modules {string.Join(", ", NftProbe.Modules)}. "
+                $"A node needs nft and the kernel modules {string.Join(", ", NftPreflightRuleset.Modules)}. "
                     + "Correct the problem, then run the same command again: it continues where it stopped.",
                 exception
             ),

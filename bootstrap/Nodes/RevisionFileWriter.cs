@@ -11,7 +11,7 @@ public static class RevisionFileWriter
 {
     public static void Write(IReadOnlyList<RevisionFile> files, NodePaths paths)
     {
-        NodeDirectory.Ensure(paths.ManifestsDirectory);
+        DirectoryCreator.Ensure(paths.ManifestsDirectory);
         foreach (var file in files.OrderBy(file => Order(file, paths)))
             AtomicFile.Write(paths.At(file.Path), file.Text, FileModes.Secret);
     }

@@ -4,25 +4,25 @@ using Cpctl.Bootstrap.Preflight.Checks;
 
 namespace Cpctl.Bootstrap.Preflight;
 
-public sealed record PreflightReport(IReadOnlyList<Finding> Findings)
+public sealed record PreflightReport(IReadOnlyList<CheckFinding> Findings)
 {
     /// <summary>The preflight findings that do not block the command, including those of checks that could not run.</summary>
-    public IEnumerable<Finding> Warnings => Findings.Where(finding => !finding.IsError);
+    public IEnumerable<CheckFinding> Warnings => Findings.Where(finding => !finding.IsError);
 
-    public IReadOnlyList<Finding> Blocking => [.. Findings.Where(finding => finding.IsError)];
+    public IReadOnlyList<CheckFinding> Blocking => [.. Findings.Where(finding => finding.IsError)];
 
     /// <summary>
     /// The exit code for the findings: 0 when none blocks the command, 3 when the command would harm existing data, and 1 otherwise.
     /// </summary>
     public ExitCode Code =>
         Blocking.Count == 0 ? ExitCode.Done
-        : Blocking.Any(finding => finding.Severity == Severity.Harm) ? ExitCode.Refused
+        : Blocking.Any(finding => finding.Severity == FindingSeverity.Harm) ? ExitCode.Refused
         : ExitCode.Failed;
 
     /// <summary>Names of the checks whose findings <c>cpctl preflight --fix</c> can correct.</summary>
     public IReadOnlyList<string> Fixable =>
         [
-            .. PreflightCatalog
+            .. PreflightCheckCatalog
                 .All.Where(check => check.Fix is not null && Findings.Any(finding => finding.Check == check.Name && !finding.IsManual))
                 .Select(check => check.Name),
         ];
@@ -31,10 +31,10 @@ public sealed record PreflightReport(IReadOnlyList<Finding> Findings)
     internal PreflightReport Ignoring(IReadOnlyList<string> names) =>
         new([
             .. Findings.Select(finding =>
-                finding.Severity == Severity.Error && names.Contains(finding.Check, StringComparer.Ordinal)
+                finding.Severity == FindingSeverity.Error && names.Contains(finding.Check, StringComparer.Ordinal)
                     ? finding with
                     {
-                        Severity = Severity.Warning,
+                        Severity = FindingSeverity.Warning,
                         IsIgnored = true,
                     }
                     : finding
@@ -45,8 +45,8 @@ public sealed record PreflightReport(IReadOnlyList<Finding> Findings)
     /// If the machine is already a node, keeps only that finding: its used ports and existing files are consequences of it.
     /// </summary>
     internal PreflightReport RootCauseOnly() =>
-        Findings.Any(finding => finding.Check == OtherClusterCheck.Definition.Name)
-            ? new([.. Findings.Where(finding => finding.Check == OtherClusterCheck.Definition.Name)])
+        Findings.Any(finding => finding.Check == ExistingClusterMembershipCheck.Definition.Name)
+            ? new([.. Findings.Where(finding => finding.Check == ExistingClusterMembershipCheck.Definition.Name)])
             : this;
 
     /// <exception cref="CpctlException">Lists every blocking finding with its remedy. The exit code is 3 (refused) if the command would

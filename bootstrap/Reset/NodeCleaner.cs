@@ -15,8 +15,8 @@ namespace Cpctl.Bootstrap.Reset;
 /// </summary>
 internal sealed class NodeCleaner(
     NodePaths paths,
-    ICri cri,
-    IApiServerSlots slots,
+    ICriClient cri,
+    IApiServerPortSwitch slots,
     KubeletServiceControl kubelet,
     Polling polling,
     TimeProvider time
@@ -30,8 +30,8 @@ internal sealed class NodeCleaner(
     public async Task<string?> RunAsync(bool destroyKeys, Action<string> report, CancellationToken cancellationToken)
     {
         // Archive all files of this reset in one folder.
-        var folder = Path.Combine(paths.ArchiveDirectory, CompactTime.Seconds(time.GetUtcNow()) + "-reset");
-        var archive = new Archive(folder, time);
+        var folder = Path.Combine(paths.ArchiveDirectory, CompactTimeFormatter.Seconds(time.GetUtcNow()) + "-reset");
+        var archive = new NodeFileArchiver(folder, time);
         report("stopping the kubelet");
         StopKubeletBeforePods(archive);
         await kubelet.EnsureStoppedAsync(cancellationToken);
@@ -57,7 +57,7 @@ internal sealed class NodeCleaner(
         {
             // Destroy the keys before archiving: a rerun would not find keys that were already moved.
             report("destroying this node's keys and its copies of the cluster's");
-            KeyDestruction.Run(paths);
+            NodeCredentialShredder.Run(paths);
         }
 
         foreach (var trace in CpctlNodeFiles.Of(paths))
@@ -74,21 +74,21 @@ internal sealed class NodeCleaner(
     private string NameOf(string trace) => paths.OnNode(trace).Trim('/').Replace('/', '-');
 
     /// <summary>Archives the manifests and the kubelet's files, so that neither the pods nor the kubelet start again.</summary>
-    private void StopKubeletBeforePods(Archive archive)
+    private void StopKubeletBeforePods(NodeFileArchiver archive)
     {
         PutManifestsAside(archive);
         archive.Move(paths.KubeletEnvironmentFile, NameOf(paths.KubeletEnvironmentFile));
         archive.Move(paths.KubeletConfigFile, NameOf(paths.KubeletConfigFile));
     }
 
-    private void PutManifestsAside(Archive archive)
+    private void PutManifestsAside(NodeFileArchiver archive)
     {
         if (!Directory.Exists(paths.ManifestsDirectory))
             return;
 
         // Leave hidden files, which belong to others such as the kubelet's package, except temporary files of an interrupted cpctl write.
         var unfinished = Directory.GetFiles(paths.ManifestsDirectory, ".*.yaml.*.tmp");
-        foreach (var manifest in ManifestFolder.Files(paths).Concat(unfinished))
+        foreach (var manifest in StaticPodManifestDirectory.Files(paths).Concat(unfinished))
             archive.Move(manifest, NameOf(manifest));
     }
 

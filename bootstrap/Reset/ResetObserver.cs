@@ -33,7 +33,7 @@ internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
     /// Derives from etcd's member list whether this node is a member, and how many other voters are healthy. Without a quorum the result
     /// reports a problem, unless this node is the only voter or has no etcd data.
     /// </summary>
-    internal ResetObservations FromView(NodeIdentity identity, bool traces, ClusterView view)
+    internal ResetObservations FromView(NodeIdentity identity, bool traces, EtcdClusterView view)
     {
         var own = view.FindByPeerUrl(EtcdUrls.Peer(identity.Ip));
         if (!view.IsLinearizable)
@@ -58,7 +58,7 @@ internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
     /// Whether this is a cluster's first node and its bootstrap is unfinished. The only other etcd member is then the temporary one that
     /// bootstrap started.
     /// </summary>
-    private bool IsBeingInstalled() => File.Exists(paths.BootstrapEtcdEndpointFile) && AppliedRevision.Of(paths) is null;
+    private bool IsBeingInstalled() => File.Exists(paths.BootstrapEtcdEndpointFile) && AppliedRevisionReader.Of(paths) is null;
 
     private bool HasMemberData() => CpctlNodeFiles.Contents(paths.EtcdDataDirectory).Any();
 }

@@ -20,7 +20,7 @@ namespace Cpctl.Bootstrap.Reset;
 
 /// <summary>Resets a node: removes it from its cluster if necessary, then stops its pods and archives its files.</summary>
 /// <param name="options">Client options for requests to the other nodes' API servers.</param>
-internal sealed class ResetSequence(NodeServices services, KubernetesClientOptions options)
+internal sealed class ResetSequence(NodeCommandDependencies services, KubernetesClientOptions options)
 {
     private const string LeavePhase = "leave";
     private const string CleanPhase = "clean-up";
@@ -43,7 +43,7 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
             return null;
         try
         {
-            if (SignerSet.TryLoad(services.Paths) is not { } own)
+            if (ClusterKeySet.TryLoad(services.Paths) is not { } own)
                 return null;
             using var peers = await PeersAsync(identity, cancellationToken);
             var nodes = await peers.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken);
@@ -82,7 +82,7 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
         if (now.Kind != plan.Kind)
             throw Changed(now);
         var polling = new Polling(services.Time);
-        var slots = new ApiServerSlots(services.Paths, services.Time);
+        var slots = new ApiServerPortSwitch(services.Paths, services.Time);
         if (plan.Kind == ResetKind.LeaveFirst)
         {
             await PhaseRunner.ShowAsync(LeavePhase, progress, async () =>
@@ -124,7 +124,9 @@ internal sealed class ResetSequence(NodeServices services, KubernetesClientOptio
         );
         var others = nodes
             .Where(node => node.Metadata.Name != identity.Name && node.Spec.Role == NodeRoles.ControlPlane)
-            .Select(node => new Uri($"https://{new NodeNaming(node.Metadata.Name!, node.Spec.Ip).Endpoint(ComponentPorts.ApiServer)}"));
+            .Select(node => new Uri(
+                $"https://{new NodeNameAndAddress(node.Metadata.Name!, node.Spec.Ip).Endpoint(ComponentPorts.ApiServer)}"
+            ));
         return new KubernetesClient(
             access.WithEndpoints([.. others, new Uri($"https://{identity.Endpoint}")]),
             services.Time,

@@ -137,7 +137,7 @@ internal sealed class ClusterSupportCollector(KubernetesClient api)
                 pod.Metadata.Name!,
                 ComponentNames.Agent,
                 command,
-                ObservedStream.Limited(content, maxBytes, () => new InvalidDataException($"it sends more than {maxBytes / 1e6:0} MB")),
+                ByteCallbackStream.Limited(content, maxBytes, () => new InvalidDataException($"it sends more than {maxBytes / 1e6:0} MB")),
                 limit.Token
             );
 

@@ -9,5 +9,5 @@ namespace Cpctl.Bootstrap.Support;
     WriteIndented = true,
     GenerationMode = JsonSourceGenerationMode.Metadata
 )]
-[JsonSerializable(typeof(NodeReport))]
+[JsonSerializable(typeof(AgentNodeReport))]
 internal sealed partial class SupportJson : JsonSerializerContext;

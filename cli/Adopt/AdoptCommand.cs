@@ -75,7 +75,12 @@ internal static class AdoptCommand
                 if (parsed.GetValue(dryRun))
                     return await ShowAsync(services, given, OutputFormat.Table, cancellationToken);
 
-                var adoption = new ClusterAdoption(services.Backups, given, new ConsoleDialog(services, "adopt start"), AdoptionText.Of);
+                var adoption = new ClusterAdoption(
+                    services.Backups,
+                    given,
+                    new ConsoleDialog(services, "adopt start"),
+                    AdoptionPlanFormatter.Of
+                );
                 await services.Console.Out.WriteAsync(await adoption.RunAsync(cancellationToken));
                 return (int)ExitCode.Done;
             }
@@ -101,7 +106,7 @@ internal static class AdoptCommand
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var abort = new AdoptionAbort(services, new ConsoleDialog(services, "adopt abort"));
+                var abort = new AdoptionAborter(services, new ConsoleDialog(services, "adopt abort"));
                 await services.Console.Out.WriteAsync(
                     await abort.RunAsync(parsed.GetValue(yes), parsed.GetValue(dryRun), cancellationToken)
                 );
@@ -122,7 +127,7 @@ internal static class AdoptCommand
         var skip = command.AddFlag("--skip-workers", "Leave the workers without agents for now.");
         return async (parsed, cancellationToken) =>
             new(
-                parsed.GetValue(patch) is { } file ? await ConfigFile.ReadPatchAsync(file, cancellationToken) : null,
+                parsed.GetValue(patch) is { } file ? await ClusterConfigFileLoader.ReadPatchAsync(file, cancellationToken) : null,
                 parsed.GetValue(image),
                 parsed.GetValue(skip)
             );
@@ -137,7 +142,7 @@ internal static class AdoptCommand
     {
         var plan = await new AdoptionPlanner(services, options).RunAsync(cancellationToken);
         if (format == OutputFormat.Table)
-            await services.Console.Out.WriteAsync(AdoptionText.Of(plan));
+            await services.Console.Out.WriteAsync(AdoptionPlanFormatter.Of(plan));
         else
             ResultWriter.Write(services.Console.Out, format, plan, AdoptJson.Default.AdoptionPlan);
         return (int)(plan.Refusals.Count == 0 ? ExitCode.Done : ExitCode.Refused);

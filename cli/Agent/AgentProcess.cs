@@ -67,7 +67,7 @@ internal static class AgentProcess
                 : [backups];
 
             Task AdministrateAsync(Func<IKubernetesClient, Task> work) =>
-                new NodeDiskObjectRestorer(services.Paths, context.Node).AdministrateAsync(
+                new ApiObjectsFromDiskRestorer(services.Paths, context.Node).AdministrateAsync(
                     ClusterConnectionConfig.FromKubeconfig(services.Paths.AgentKubeconfig),
                     "agent",
                     work,
@@ -75,7 +75,7 @@ internal static class AgentProcess
                     loggers
                 );
 
-            async Task<IReadOnlyList<RehearsalFinding>> RehearseAsync(ControlPlaneSpec spec, CancellationToken token)
+            async Task<IReadOnlyList<UpgradeRehearsalFinding>> RehearseAsync(ControlPlaneSpec spec, CancellationToken token)
             {
                 // Read the ConfigMaps that the spec names as an administrator, because the agent's own RBAC role does not allow that.
                 RehearsalRequest? request = null;
@@ -85,7 +85,7 @@ internal static class AgentProcess
         }
 
         // Whether the agent can access a host directory. In a pod, the directory must be mounted; outside a pod, it always can.
-        bool Reaches(string directory) => podName is null || HostMounts.Reach(directory);
+        bool Reaches(string directory) => podName is null || HostMountDetector.Reach(directory);
     }
 
     private static ObjectRestorerRunner KeepingOf(
@@ -97,8 +97,8 @@ internal static class AgentProcess
         ILoggerFactory loggers
     )
     {
-        var own = new NodeObjectRebuilder(services.Paths, node, token =>
-            new ClusterObserver(members).ObserveAsync([EtcdConnection.LocalUrl.GetLeftPart(UriPartial.Authority)], token)
+        var own = new ControlPlaneNodeRebuilder(services.Paths, node, token =>
+            new EtcdClusterObserver(members).ObserveAsync([EtcdConnection.LocalUrl.GetLeftPart(UriPartial.Authority)], token)
         );
         IObjectRestorer[] restorers =
         [

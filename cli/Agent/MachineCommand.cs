@@ -20,9 +20,9 @@ internal static class MachineCommand
         var repair = new Command("repair", "Repairs the node's units, and brings a lost agent back.") { Hidden = true };
         repair.SetAction((_, cancellationToken) => RepairAsync(services, cancellationToken));
         var task = new Command("task", "Adopts this node, or returns it to kubeadm.") { Hidden = true };
-        task.SetAction((_, cancellationToken) => new TaskSystemdUnit(services).ServeAsync(services.Console.Error, cancellationToken));
+        task.SetAction((_, cancellationToken) => new NodeTaskSystemdUnit(services).ServeAsync(services.Console.Error, cancellationToken));
         var pod = new Command("task-pod", "Brings a task from a pod to its host.") { Hidden = true };
-        pod.SetAction((_, cancellationToken) => TaskPodProgram.RunAsync(services, services.Console.Out, cancellationToken));
+        pod.SetAction((_, cancellationToken) => NodeTaskPodEntrypoint.RunAsync(services, services.Console.Out, cancellationToken));
         return new Command("machine", "Runs in units of systemd; not for interactive use.")
         {
             Hidden = true,
@@ -34,7 +34,7 @@ internal static class MachineCommand
     {
         try
         {
-            await MachineServiceRunRecorder.RunAsync(
+            await MachineServiceHeartbeatWriter.RunAsync(
                 services.Paths,
                 progress => MachineService.RunAsync(services.Paths, services.Console.Error, progress, services.Time, cancellationToken),
                 services.Time

@@ -46,7 +46,7 @@ internal static class ApplyCommand
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var lines = new HostProgressDisplay(services.Console, services.Time);
+                var lines = new MultiHostProgressDisplay(services.Console, services.Time);
                 var cluster = await ClusterFile.ReadAsync(parsed.GetRequiredValue(file), cancellationToken);
                 var apply = new ClusterApply(cluster, ssh.Of(parsed), services.Time, lines)
                 {
@@ -54,7 +54,7 @@ internal static class ApplyCommand
                     Prunes = parsed.GetValue(prune),
                     RolloutLimit = parsed.GetValue(noWait) ? null : parsed.GetValue(limit) ?? TimeSpan.FromHours(1),
                 };
-                return ApplyReportText.Write(
+                return ApplyReportPrinter.Write(
                     services.Console,
                     await lines.ShowAsync(apply.RunAsync(cancellationToken), cancellationToken),
                     apply.IsDryRun

@@ -20,7 +20,7 @@ internal static class WorkstationHelperCommand
         cluster.SetAction(
             async (_, cancellationToken) =>
             {
-                using var api = ClusterConnection.Open(services, ClusterChoice.WithoutHome);
+                using var api = ClusterConnection.Open(services, KubeconfigSelection.WithoutHome);
                 var asked = await services.Console.In.ReadToEndAsync(cancellationToken);
                 await services.Console.Out.WriteLineAsync(await WorkstationRequestHandler.AnswerAsync(api, asked, cancellationToken));
             }
@@ -30,15 +30,18 @@ internal static class WorkstationHelperCommand
         drain.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var api = ClusterConnection.Open(services, ClusterChoice.WithoutHome);
-                await new RemovalDrain(api, services.Time, services.Console.Out).RunAsync(parsed.GetRequiredValue(name), cancellationToken);
+                using var api = ClusterConnection.Open(services, KubeconfigSelection.WithoutHome);
+                await new NodeRemovalDrainer(api, services.Time, services.Console.Out).RunAsync(
+                    parsed.GetRequiredValue(name),
+                    cancellationToken
+                );
             }
         );
         var dns = new Command("dns", "Waits until the cluster's DNS has settled after the removal of a node.");
         dns.SetAction(
             async (_, cancellationToken) =>
             {
-                using var api = ClusterConnection.Open(services, ClusterChoice.WithoutHome);
+                using var api = ClusterConnection.Open(services, KubeconfigSelection.WithoutHome);
                 await new DnsReadyWaiter(api, services.Time, services.Console.Out).RunAsync(cancellationToken);
             }
         );
@@ -46,9 +49,9 @@ internal static class WorkstationHelperCommand
         ready.SetAction(
             async (_, cancellationToken) =>
             {
-                using var api = ClusterConnection.Open(services, ClusterChoice.WithoutHome);
+                using var api = ClusterConnection.Open(services, KubeconfigSelection.WithoutHome);
                 var nodes = (await services.Console.In.ReadToEndAsync(cancellationToken)).Split(' ', StringSplitOptions.TrimEntries);
-                await new NodeReadyWait(api, services.Time, services.Console.Out).RunAsync(nodes, cancellationToken);
+                await new NodeReadyWaiter(api, services.Time, services.Console.Out).RunAsync(nodes, cancellationToken);
             }
         );
         var survivor = new Command("survivor", "Reports whether this node could recover etcd's quorum.");
@@ -72,7 +75,7 @@ internal static class WorkstationHelperCommand
         backup.SetAction(
             async (parsed, cancellationToken) =>
                 await services.Console.Out.WriteLineAsync(
-                    await BackupRequestHandler.AnswerAsync(services.Backups, parsed.GetValue(request)!, cancellationToken)
+                    await BackupInspectionHandler.AnswerAsync(services.Backups, parsed.GetValue(request)!, cancellationToken)
                 )
         );
         var files = new Command(BackupHeaderReader.Subcommand, "Lists a backup, or reads the starts of its files, as standard input asks.");

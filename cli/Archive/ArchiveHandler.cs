@@ -11,7 +11,7 @@ namespace Cpctl.Cli.Archive;
 /// <summary><c>cpctl archive list</c> and <c>prune</c>: list and remove the files that cpctl has archived on this node.</summary>
 internal sealed class ArchiveHandler(CliServices services)
 {
-    private readonly ArchiveContents _contents = new(services.Paths);
+    private readonly NodeArchiveStore _contents = new(services.Paths);
 
     public void List(OutputFormat format)
     {
@@ -20,7 +20,7 @@ internal sealed class ArchiveHandler(CliServices services)
         var items = new JsonArray();
         foreach (var entry in entries)
         {
-            table.Add(entry.Kind, Time(entry), Megabytes.Of(entry.Bytes), services.Paths.OnNode(entry.Path));
+            table.Add(entry.Kind, Time(entry), MegabyteFormatter.Of(entry.Bytes), services.Paths.OnNode(entry.Path));
             items.Add(
                 (JsonNode)
                     new JsonObject
@@ -47,18 +47,18 @@ internal sealed class ArchiveHandler(CliServices services)
         using var only = dryRun ? null : NodeOperationLock.Take(services.Paths);
         if (!dryRun)
             Attempt(_contents.FinishRemovals, "a leftover of an earlier removal");
-        var hasData = new DataDirectory(services.Paths.EtcdDataDirectory).HasLog;
-        var gone = ArchivePrunePlan.Remove(entries, rule, hasData, services.Time.GetUtcNow());
+        var hasData = new DataDirectoryValidator(services.Paths.EtcdDataDirectory).HasLog;
+        var gone = ArchivePrunePlanner.Remove(entries, rule, hasData, services.Time.GetUtcNow());
         foreach (var entry in gone)
         {
             if (!dryRun)
                 Attempt(() => _contents.Remove(entry), entry.Path);
             services.Console.Out.WriteLine(
-                $"{(dryRun ? "would remove" : "removed")} {services.Paths.OnNode(entry.Path)} ({Megabytes.Of(entry.Bytes)} MB)"
+                $"{(dryRun ? "would remove" : "removed")} {services.Paths.OnNode(entry.Path)} ({MegabyteFormatter.Of(entry.Bytes)} MB)"
             );
         }
 
-        var freed = Megabytes.Of(gone.Sum(entry => entry.Bytes));
+        var freed = MegabyteFormatter.Of(gone.Sum(entry => entry.Bytes));
         services.Console.Error.WriteLine($"{gone.Count} of {entries.Count} {(dryRun ? "would be removed" : "removed")}, {freed} MB");
         if (!hasData && entries.Any(entry => entry.HoldsData))
         {

@@ -173,7 +173,7 @@ internal static class BackupCommand
             """
         );
         var output = command.AddRequired("--output", "FILE", "File to write the key to. It must not exist.", "-o");
-        command.SetAction((parsed, _) => new KeygenHandler(services).RunAsync(parsed.GetValue(output)!));
+        command.SetAction((parsed, _) => new BackupKeygenHandler(services).RunAsync(parsed.GetValue(output)!));
         return command;
     }
 

@@ -28,14 +28,14 @@ internal sealed class BackupPruneHandler(CliServices services)
         return (int)ExitCode.Done;
     }
 
-    private async Task ReportAsync(string name, Deletion outcome, bool dryRun)
+    private async Task ReportAsync(string name, FileDeletionResult outcome, bool dryRun)
     {
         var notes = services.Console.Error;
-        if (outcome == Deletion.Locked)
+        if (outcome == FileDeletionResult.Locked)
             await notes.WriteLineAsync($"note: {name} stays until its Object Lock ends; the next prune after that removes it.");
         else
             await services.Console.Out.WriteLineAsync($"{(dryRun ? "would remove" : "removed")} {name}");
-        if (outcome == Deletion.Hidden)
+        if (outcome == FileDeletionResult.Hidden)
             await notes.WriteLineAsync($"warning: the bucket keeps {name} as a noncurrent version. {BackupPruneCommand.HiddenRemedy}");
     }
 }

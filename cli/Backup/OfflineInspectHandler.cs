@@ -14,9 +14,9 @@ internal sealed class OfflineInspectHandler(CliServices services)
     {
         var found = await InspectedDataDirectory.ReadAsync(directory, cancellationToken);
         if (format == OutputFormat.Table)
-            OfflineInspectionText.Write(services.Console.Out, found);
+            OfflineInspectionFormatter.Write(services.Console.Out, found);
         else
-            ResultWriter.Write(services.Console.Out, format, OfflineInspectionText.ToJson(found));
+            ResultWriter.Write(services.Console.Out, format, OfflineInspectionFormatter.ToJson(found));
         return Exit(found.Content.IsIntact);
     }
 
@@ -31,9 +31,9 @@ internal sealed class OfflineInspectHandler(CliServices services)
     {
         var found = await InspectedBackup.ReadAsync(services.Backups, backup, identities, cancellationToken);
         if (format == OutputFormat.Table)
-            OfflineInspectionText.Write(services.Console.Out, found);
+            OfflineInspectionFormatter.Write(services.Console.Out, found);
         else
-            ResultWriter.Write(services.Console.Out, format, OfflineInspectionText.ToJson(found));
+            ResultWriter.Write(services.Console.Out, format, OfflineInspectionFormatter.ToJson(found));
         return Exit(found.IsGood);
     }
 
@@ -41,7 +41,7 @@ internal sealed class OfflineInspectHandler(CliServices services)
     public async Task<int> VerifyAsync(string backup, IReadOnlyList<string> identities, CancellationToken cancellationToken)
     {
         var found = await InspectedBackup.ReadAsync(services.Backups, backup, identities, cancellationToken);
-        OfflineInspectionText.WriteVerdict(services.Console.Out, backup, found);
+        OfflineInspectionFormatter.WriteVerdict(services.Console.Out, backup, found);
         return Exit(found.IsGood);
     }
 

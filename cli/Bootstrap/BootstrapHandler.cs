@@ -34,7 +34,7 @@ internal sealed class BootstrapHandler(CliServices services)
         if (arguments.DryRun)
             return await DryRunAsync(request, cri, cancellationToken);
         var result = await new ConsoleDialog(services, "bootstrap").ShowAsync(
-            PhaseNames.All,
+            BootstrapPhaseNames.All,
             progress => new BootstrapSequence(services, cri).RunAsync(request, progress, cancellationToken),
             cancellationToken
         );
@@ -42,13 +42,17 @@ internal sealed class BootstrapHandler(CliServices services)
         return (int)ExitCode.Done;
     }
 
-    private async Task<int> DryRunAsync(BootstrapRequestResolver.Resolved request, ICri cri, CancellationToken cancellationToken)
+    private async Task<int> DryRunAsync(
+        BootstrapRequestResolver.ResolvedBootstrapRequest request,
+        ICriClient cri,
+        CancellationToken cancellationToken
+    )
     {
         var report = await new BootstrapSequence(services, cri).PreflightAsync(request, cancellationToken);
         foreach (var warning in report.Warnings)
             await services.Console.Error.WriteLineAsync($"warning: {warning.What}\n  do: {new IndentedText(warning.Remedy, 4)}");
         report.ThrowIfBlocked();
-        await DryRunText.WriteAsync(services.Console.Out, request);
+        await BootstrapDryRunFormatter.WriteAsync(services.Console.Out, request);
         return (int)ExitCode.Done;
     }
 }

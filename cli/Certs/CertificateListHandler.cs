@@ -11,21 +11,21 @@ namespace Cpctl.Cli.Certs;
 /// <summary>
 /// <c>cpctl certs list</c>: lists the certificates that the agents report. If the API does not answer, lists only this node's.
 /// </summary>
-internal sealed class CertificateListHandler(CliServices services, ClusterChoice kubeconfig)
+internal sealed class CertificateListHandler(CliServices services, KubeconfigSelection kubeconfig)
 {
     /// <param name="node">Null for all nodes.</param>
     /// <returns>The exit code: 1 when a certificate needs attention.</returns>
     public async Task<int> RunAsync(string? node, OutputFormat format, CancellationToken cancellationToken)
     {
-        var list = await new ApiWithAgentFallback(services, kubeconfig).QueryAsync(
+        var list = await new ApiOrLocalAgentReader(services, kubeconfig).QueryAsync(
             api => FromApiAsync(api, cancellationToken),
-            (report, _) => CertificateList.Of(StatusSource.Agent, [report.Node], Now),
+            (report, _) => CertificateList.Of(StatusReportSource.Agent, [report.Node], Now),
             cancellationToken
         );
         if (node is not null)
             list = Only(node, list);
         if (format == OutputFormat.Table)
-            CertificateTable.Write(services.Console.Out, list);
+            CertificateTableWriter.Write(services.Console.Out, list);
         else
             ResultWriter.Write(services.Console.Out, format, list, CertificatesJson.Default.CertificateList);
         return (int)(list.NeedsAttention ? ExitCode.Failed : ExitCode.Done);
@@ -34,7 +34,11 @@ internal sealed class CertificateListHandler(CliServices services, ClusterChoice
     private DateTimeOffset Now => services.Time.GetUtcNow();
 
     private async Task<CertificateList> FromApiAsync(KubernetesClient api, CancellationToken cancellationToken) =>
-        CertificateList.Of(StatusSource.Api, await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken), Now);
+        CertificateList.Of(
+            StatusReportSource.Api,
+            await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken),
+            Now
+        );
 
     private static CertificateList Only(string node, CertificateList list) =>
         list.Items.Any(item => item.Node == node) || list.Silent.Contains(node, StringComparer.Ordinal)

@@ -88,7 +88,7 @@ internal static class CertsCommand
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var access = new BreakGlassAccess(services, services.Console.Out) { IsDryRun = parsed.GetValue(dryRun) };
+                var access = new BreakGlassKubeconfigIssuer(services, services.Console.Out) { IsDryRun = parsed.GetValue(dryRun) };
                 await services.Console.Error.WriteLineAsync(
                     await access.IssueAsync(parsed.GetValue(output), parsed.GetValue(validFor)!, parsed.GetValue(server), cancellationToken)
                 );
@@ -135,7 +135,7 @@ internal static class CertsCommand
             {
                 if (parsed.GetValue(kubeadm))
                 {
-                    var renewal = new KubeadmRenewal(services, services.Console.Out, services.Console.Error)
+                    var renewal = new KubeadmCertificateRenewal(services, services.Console.Out, services.Console.Error)
                     {
                         IsDryRun = parsed.GetValue(dryRun),
                         Waits = !parsed.GetValue(noWait),
@@ -146,7 +146,7 @@ internal static class CertsCommand
                 }
 
                 using var api = ClusterConnection.Open(services, kubeconfig.Of(parsed));
-                await new RenewalRequester(api, services.Time, services.Console.Out, services.Console.Error).RunAsync(
+                await new CertificateRenewalRequester(api, services.Time, services.Console.Out, services.Console.Error).RunAsync(
                     parsed.GetValue(node),
                     parsed.GetValue(name),
                     parsed.GetValue(dryRun),
@@ -185,7 +185,7 @@ internal static class CertsCommand
               cpctl certs rotate service-account --no-wait
             """
         );
-        var name = command.AddArgument<string>("name", $"What to rotate: {string.Join(", ", RotationName.All)}.");
+        var name = command.AddArgument<string>("name", $"What to rotate: {string.Join(", ", RotationTargetNames.All)}.");
         var authorities = command.AddText(
             "--pki",
             "DIRECTORY",

@@ -13,7 +13,7 @@ internal sealed class KeyRotationWatcher(IKubernetesClient api, TimeProvider tim
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>The steps of a key rotation before Complete, which the progress display shows as phases.</summary>
-    public static IReadOnlyList<string> Phases { get; } = [.. RotationSteps.All.Where(step => step != RotationSteps.Complete)];
+    public static IReadOnlyList<string> Phases { get; } = [.. RotationStepNames.All.Where(step => step != RotationStepNames.Complete)];
 
     /// <exception cref="CpctlException">Refused (3): the operator can't use the CA that the user provided.</exception>
     public async Task<KeyRotationStatus> FollowAsync(string id, IPhaseProgress progress, CancellationToken cancellationToken)
@@ -36,11 +36,11 @@ internal sealed class KeyRotationWatcher(IKubernetesClient api, TimeProvider tim
 
     private static void RequireAccepted(KeyRotationStatus rotation)
     {
-        if (rotation.Step != RotationSteps.Refused)
+        if (rotation.Step != RotationStepNames.Refused)
             return;
         throw new CpctlException(
             ExitCode.Refused,
-            $"the operator refuses this as the next {RotationName.Title(rotation.Name)}",
+            $"the operator refuses this as the next {RotationTargetNames.Title(rotation.Name)}",
             rotation.Waiting ?? "it gives no reason",
             "Use another CA, or omit --pki to let cpctl generate one. Nothing was changed."
         );
@@ -75,7 +75,7 @@ internal sealed class KeyRotationWatcher(IKubernetesClient api, TimeProvider tim
             var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
             return controlPlane?.Status?.Rotation is { } rotation && rotation.Id == id ? rotation : null;
         }
-        catch (Exception e) when (TransientApiFailure.Is(e))
+        catch (Exception e) when (TransientApiErrorClassifier.Is(e))
         {
             progress.Report("the API server does not answer at the moment");
             return null;

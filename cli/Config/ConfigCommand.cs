@@ -32,7 +32,7 @@ internal static class ConfigCommand
               helm template . | cpctl config validate -f -
             """
         );
-        var file = new ConfigFileInput(command, "File with a ControlPlane object");
+        var file = new ConfigFileOption(command, "File with a ControlPlane object");
         command.SetAction((parsed, cancellationToken) => new ConfigHandler(services).ValidateAsync(file.Of(parsed), cancellationToken));
         return command;
     }
@@ -52,7 +52,7 @@ internal static class ConfigCommand
               cpctl config print -f cluster.yaml --node-ip 10.0.0.1 > complete.yaml
             """
         );
-        var file = new ConfigFileInput(command, "File with a ControlPlane object");
+        var file = new ConfigFileOption(command, "File with a ControlPlane object");
         var ip = command.AddText("--node-ip", "IP", "Address of the first node, for spec.controlPlaneEndpoint. [default: this machine's]");
         command.SetAction(
             (parsed, cancellationToken) => new ConfigHandler(services).PrintAsync(file.Of(parsed), parsed.GetValue(ip), cancellationToken)
@@ -75,7 +75,7 @@ internal static class ConfigCommand
               cpctl config migrate -f cluster.yaml | kubectl diff -f -
             """
         );
-        var file = new ConfigFileInput(command, "File with objects of cpctl");
+        var file = new ConfigFileOption(command, "File with objects of cpctl");
         command.SetAction((parsed, cancellationToken) => new ConfigHandler(services).MigrateAsync(file.Of(parsed), cancellationToken));
         return command;
     }

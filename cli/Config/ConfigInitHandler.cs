@@ -91,19 +91,19 @@ internal sealed class ConfigInitHandler(CliServices services)
         {
             NoOverwriteFile.RequireAbsent(
                 key,
-                KeygenHandler.MayBeTheOnlyKey,
+                BackupKeygenHandler.MayBeTheOnlyKey,
                 "To use that key, pass its line \"public key\" to --recipient. For a new key, give another name with --recovery-key."
             );
         }
     }
 
-    private async Task<(StarterConfig Settings, string? Note)> CompleteAsync(
+    private async Task<(StarterConfigGenerator Settings, string? Note)> CompleteAsync(
         ConfigInitRequest request,
         string recipient,
         CancellationToken cancellationToken
     )
     {
-        var patch = request.PatchFile is null ? null : await ConfigFile.ReadPatchAsync(request.PatchFile, cancellationToken);
+        var patch = request.PatchFile is null ? null : await ClusterConfigFileLoader.ReadPatchAsync(request.PatchFile, cancellationToken);
         var given = request.Settings with
         {
             Version = request.Settings.Version ?? patch?.Fields["version"]?.ToString(),
@@ -112,13 +112,13 @@ internal sealed class ConfigInitHandler(CliServices services)
         };
         if (request.Hosts.Count > 0)
         {
-            var lines = new HostProgressDisplay(services.Console, services.Time);
-            var survey = new InitialConfigSurvey(request.Ssh, services.Time, lines);
+            var lines = new MultiHostProgressDisplay(services.Console, services.Time);
+            var survey = new InitialConfigHostInspector(request.Ssh, services.Time, lines);
             return await lines.ShowAsync(survey.ProposeAsync(given, request.Hosts, cancellationToken), cancellationToken);
         }
 
         var version = given.Version
-            ?? await KubeletVersion.ReadAsync(services.Host, cancellationToken)
+            ?? await KubeletVersionReader.ReadAsync(services.Host, cancellationToken)
             ?? throw Bad(
                 "the version of Kubernetes is not known",
                 "this machine has no kubelet that tells it",
@@ -135,7 +135,7 @@ internal sealed class ConfigInitHandler(CliServices services)
 /// <summary>The command line of <c>cpctl config init</c>.</summary>
 internal sealed record ConfigInitRequest(
     string File,
-    StarterConfig Settings,
+    StarterConfigGenerator Settings,
     string? KeyFile,
     string? PatchFile,
     bool IsDryRun,

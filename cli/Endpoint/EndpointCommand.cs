@@ -48,7 +48,7 @@ internal static class EndpointCommand
             {
                 var to = EndpointParser.Complete(parsed.GetRequiredValue(endpoint));
                 using var api = ClusterConnection.Open(services, kubeconfig.Of(parsed));
-                var move = new EndpointMoveRequest(api, services.Time, services.Console.Error);
+                var move = new EndpointMoveRequester(api, services.Time, services.Console.Error);
                 var result = await ApiErrorTranslator.ExplainAsync(() =>
                     move.RunAsync(to, parsed.GetValue(partial), parsed.GetValue(dryRun), parsed.GetValue(limit) ?? Limit, cancellationToken)
                 );

@@ -18,7 +18,7 @@ internal static class EtcdCommand
             CreateDefragment(services),
             CreateMoveLeader(services),
             CreateAlarms(services),
-            MakeRoomCommand.Create(services),
+            EtcdMakeRoomCommand.Create(services),
             CreateRepair(services),
             CreateInspect(services),
         };

@@ -14,30 +14,35 @@ internal sealed class EtcdStatusHandler(CliServices services)
     public async Task<int> StatusAsync(OutputFormat format, CancellationToken cancellationToken)
     {
         var view = await ObserveAsync(cancellationToken);
-        Write(format, view, EtcdMembersText.WriteStatus, () => EtcdMembersText.ToJson(view));
+        Write(format, view, EtcdMembersFormatter.WriteStatus, () => EtcdMembersFormatter.ToJson(view));
         return (int)(view is { IsLinearizable: true, EveryVoterIsHealthy: true, Alarms.Count: 0 } ? ExitCode.Done : ExitCode.Failed);
     }
 
     public async Task ListAsync(OutputFormat format, CancellationToken cancellationToken)
     {
         var view = await ObserveAsync(cancellationToken);
-        Write(format, view, EtcdMembersText.WriteMembers, () => EtcdMembersText.ToJson(view));
+        Write(format, view, EtcdMembersFormatter.WriteMembers, () => EtcdMembersFormatter.ToJson(view));
     }
 
     public async Task AlarmsAsync(OutputFormat format, CancellationToken cancellationToken)
     {
         using var etcd = NodeEtcdAccess.Open(services);
         var view = await etcd.ObserveQuorumAsync(cancellationToken);
-        Write(format, view, EtcdMembersText.WriteAlarms, () => new JsonObject { ["items"] = EtcdMembersText.AlarmsToJson(view) });
+        Write(format, view, EtcdMembersFormatter.WriteAlarms, () => new JsonObject { ["items"] = EtcdMembersFormatter.AlarmsToJson(view) });
     }
 
-    private async Task<ClusterView> ObserveAsync(CancellationToken cancellationToken)
+    private async Task<EtcdClusterView> ObserveAsync(CancellationToken cancellationToken)
     {
         using var etcd = NodeEtcdAccess.Open(services);
         return await etcd.ObserveAsync(cancellationToken);
     }
 
-    private void Write(OutputFormat format, ClusterView view, Action<TerminalWriter, ClusterView> table, Func<JsonObject> json)
+    private void Write(
+        OutputFormat format,
+        EtcdClusterView view,
+        Action<SanitizingTerminalWriter, EtcdClusterView> table,
+        Func<JsonObject> json
+    )
     {
         if (format == OutputFormat.Table)
             table(services.Console.Out, view);

@@ -36,7 +36,7 @@ internal static class EtcdUsageCommand
                     ? await EtcdUsageReader.OfBackupAsync(services.Backups, backup, parsed.GetValue(identity) ?? [], cancellationToken)
                     : await EtcdUsageReader.OfClusterAsync(services, cancellationToken);
                 if (output.Of(parsed) == OutputFormat.Table)
-                    EtcdUsageText.Write(services.Console.Out, usage);
+                    EtcdUsageFormatter.Write(services.Console.Out, usage);
                 else
                     ResultWriter.Write(services.Console.Out, output.Of(parsed), usage, EtcdUsageJson.Default.EtcdUsage);
             }

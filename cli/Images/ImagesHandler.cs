@@ -18,9 +18,9 @@ internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
         using var cri = Runtime();
         var images = await NeededAsync(selection, cri, cancellationToken);
         if (format == OutputFormat.Table)
-            ImagesText.Write(services.Console.Out, images);
+            ImageListFormatter.Write(services.Console.Out, images);
         else
-            ResultWriter.Write(services.Console.Out, format, ImagesText.ToJson(images));
+            ResultWriter.Write(services.Console.Out, format, ImageListFormatter.ToJson(images));
     }
 
     public async Task PullAsync(ImageSelection selection, string? credentials, CancellationToken cancellationToken)
@@ -38,7 +38,7 @@ internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
         if (selection.Config is { } file && !File.Exists(services.Paths.NodeIdentityFile))
             await PutRegistriesInPlaceAsync(file, cancellationToken);
         var puller = new ImagePuller(cri, credentials ?? services.Paths.RegistryCredentialsFile);
-        await new ImagePull(puller).PullAsync(
+        await new RuntimeImagePuller(puller).PullAsync(
             await NeededAsync(selection, cri, cancellationToken),
             services.Console.Out.WriteLine,
             cancellationToken
@@ -88,12 +88,16 @@ internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
     /// </summary>
     private async Task PutRegistriesInPlaceAsync(string file, CancellationToken cancellationToken)
     {
-        var registries = (await ConfigFile.ReadAsync(file, cancellationToken)).Spec.Registries;
+        var registries = (await ClusterConfigFileLoader.ReadAsync(file, cancellationToken)).Spec.Registries;
         if (new ContainerdRegistryConfig(services.Paths, services.Time).Apply(registries).Problem is { } problem)
             await services.Console.Error.WriteLineAsync($"warning: {problem}");
     }
 
-    private async Task<IReadOnlyList<NeededImage>> NeededAsync(ImageSelection selection, ICri cri, CancellationToken cancellationToken) =>
+    private async Task<IReadOnlyList<NeededImage>> NeededAsync(
+        ImageSelection selection,
+        ICriClient cri,
+        CancellationToken cancellationToken
+    ) =>
         await new NeededImages(services.Host, cri, services.Paths).ListAsync(
             await ConfigurationAsync(selection, cancellationToken),
             selection.Further,
@@ -103,11 +107,11 @@ internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
     private async Task<ControlPlane> ConfigurationAsync(ImageSelection selection, CancellationToken cancellationToken)
     {
         if (selection.Config is { } file)
-            return await ConfigFile.ReadAsync(file, cancellationToken);
+            return await ClusterConfigFileLoader.ReadAsync(file, cancellationToken);
         try
         {
             using var api = ClusterConnection.Open(services, selection.Kubeconfig);
-            return await ApiErrorTranslator.ExplainAsync(() => LiveClusterConfig.ReadAsync(api, cancellationToken));
+            return await ApiErrorTranslator.ExplainAsync(() => LiveClusterConfigReader.ReadAsync(api, cancellationToken));
         }
         catch (CpctlException e)
         {

@@ -23,7 +23,7 @@ internal sealed class KubeconfigIssueHandler(IKubernetesClient api, ClusterConne
             await console.Out.WriteAsync(issued.Text);
         else
             Write(file, issued.Text);
-        IssuedKubeconfigText.Write(console.Error, user, issued);
+        IssuedKubeconfigNotes.Write(console.Error, user, issued);
         return (int)ExitCode.Done;
     }
 

@@ -12,12 +12,17 @@ internal sealed class KubeconfigListHandler(IKubernetesClient api, CliConsole co
 {
     public async Task<int> RunAsync(OutputFormat format, CancellationToken cancellationToken)
     {
-        var issued = await new IssuedKubeconfigs(api, time).ListAsync(cancellationToken);
+        var issued = await new IssuedKubeconfigStore(api, time).ListAsync(cancellationToken);
         if (format == OutputFormat.Table)
         {
             var table = new TextTable("USER", "GROUPS", "ISSUED", "VALID UNTIL");
             foreach (var one in issued)
-                table.Add(one.User, string.Join(',', one.Groups), ReadableTime.Minutes(one.IssuedAt), ReadableTime.Minutes(one.ExpiresAt));
+                table.Add(
+                    one.User,
+                    string.Join(',', one.Groups),
+                    ReadableTimeFormatter.Minutes(one.IssuedAt),
+                    ReadableTimeFormatter.Minutes(one.ExpiresAt)
+                );
             table.Write(console.Out);
             return (int)ExitCode.Done;
         }

@@ -11,7 +11,7 @@ internal sealed class KubeconfigRevokeHandler(IKubernetesClient api, CliConsole 
 {
     public async Task<int> RunAsync(string user, bool dryRun, CancellationToken cancellationToken)
     {
-        var revoked = await new UserRevocation(api, time).RevokeAsync(user, dryRun, cancellationToken);
+        var revoked = await new UserAccessRevoker(api, time).RevokeAsync(user, dryRun, cancellationToken);
         foreach (var binding in revoked.Removed)
             await console.Out.WriteLineAsync($"{(dryRun ? "would remove" : "removed")} clusterrolebinding/{binding.Name}: {binding.Role}");
         if (revoked.Others.Count > 0)
@@ -19,7 +19,7 @@ internal sealed class KubeconfigRevokeHandler(IKubernetesClient api, CliConsole 
             await console.Out.WriteLineAsync(
                 $"{user} keeps these roles, which others gave. To remove one: kubectl delete BINDING --namespace=NAMESPACE"
             );
-            RoleBindingTable.Write(console.Out, revoked.Others);
+            RoleBindingTableWriter.Write(console.Out, revoked.Others);
         }
         else
         {
@@ -28,7 +28,7 @@ internal sealed class KubeconfigRevokeHandler(IKubernetesClient api, CliConsole 
 
         await console.Out.WriteLineAsync(
             revoked.Certificates is [.., var last]
-                ? $"The certificate of {user} is valid until {ReadableTime.Minutes(last.ExpiresAt)}: "
+                ? $"The certificate of {user} is valid until {ReadableTimeFormatter.Minutes(last.ExpiresAt)}: "
                     + $"until then, roles that are bound to {user} or its groups take effect. "
                     + "Only `cpctl certs rotate cluster` invalidates it earlier, and with it everybody's kubeconfig."
                 : $"cpctl issued no certificate to {user} that is still valid"

@@ -6,7 +6,7 @@ using Cpctl.StaticPods.NodeObjects;
 namespace Cpctl.Cli.Node;
 
 /// <summary><c>cpctl node pool</c> and <c>describe</c>: assign a node to a NodePool, and show its effective settings.</summary>
-internal sealed class NodePoolHandler(CliServices services, ClusterChoice kubeconfig)
+internal sealed class NodePoolHandler(CliServices services, KubeconfigSelection kubeconfig)
 {
     /// <param name="pool">Null removes the node from its pool.</param>
     public async Task AssignAsync(string name, string? pool, bool dryRun, CancellationToken cancellationToken)
@@ -26,8 +26,8 @@ internal sealed class NodePoolHandler(CliServices services, ClusterChoice kubeco
         using var api = ClusterConnection.Open(services, kubeconfig);
         var description = await NodeDescription.ReadAsync(api, name, cancellationToken);
         if (format == OutputFormat.Table)
-            NodeDescriptionText.Write(services.Console.Out, description);
+            NodeDescriptionFormatter.Write(services.Console.Out, description);
         else
-            ResultWriter.Write(services.Console.Out, format, NodeDescriptionText.ToJson(description));
+            ResultWriter.Write(services.Console.Out, format, NodeDescriptionFormatter.ToJson(description));
     }
 }

@@ -45,7 +45,7 @@ internal static class UserDataCommand
             {
                 using var api = ClusterConnection.Open(services, kubeconfig.Of(parsed));
                 var (name, workers) = (parsed.GetRequiredValue(pool), parsed.GetValue(count) ?? 1);
-                var lifetime = parsed.GetValue(ttl) ?? BootstrapTokens.WorkerLifetime;
+                var lifetime = parsed.GetValue(ttl) ?? BootstrapTokenStore.WorkerLifetime;
                 var request = new JoinTokenCreator(api, services.Time)
                 {
                     Count = workers,
@@ -56,7 +56,7 @@ internal static class UserDataCommand
                     await services.Console.Out.WriteAsync(data.CloudInit());
                 else
                     ResultWriter.Write(services.Console.Out, OutputFormat.Json, data.Ignition());
-                var expires = ReadableTime.Minutes(services.Time.GetUtcNow() + lifetime);
+                var expires = ReadableTimeFormatter.Minutes(services.Time.GetUtcNow() + lifetime);
                 await services.Console.Error.WriteLineAsync(
                     parsed.GetValue(dryRun)
                         ? "No token was created: no machine can join with this user data."

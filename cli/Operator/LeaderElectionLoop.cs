@@ -13,8 +13,8 @@ internal sealed class LeaderElectionLoop(
     IKubernetesClient client,
     LeaderElector elector,
     string node,
-    Func<OperatorControllers> newComposition,
-    OperatorState state,
+    Func<OperatorControllerFactory> newComposition,
+    OperatorProblemTracker state,
     CliServices services,
     ILoggerFactory loggers
 ) : IController
@@ -32,7 +32,7 @@ internal sealed class LeaderElectionLoop(
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         await WaitForControlPlaneAsync(cancellationToken);
-        var own = new LocalSignerSetCache(services.Paths);
+        var own = new LocalClusterKeySetCache(services.Paths);
 
         // Create the controllers once and reuse them in every leadership term: they stay subscribed to the caches, so a second set would
         // duplicate the subscriptions.
@@ -47,7 +47,7 @@ internal sealed class LeaderElectionLoop(
         ).RunAsync(together.Token);
         try
         {
-            var usable = new SignersLeaseGuard(own, state, services.Time)
+            var usable = new LeaderSigningKeyGuard(own, state, services.Time)
             {
                 IsDemoted = () => controllers.Caches.Nodes.Get(null, node)?.Spec.Role == NodeRoles.Worker,
             };

@@ -27,7 +27,7 @@ internal sealed class OperatorMetrics : IDisposable
     }
 
     /// <summary>All metrics of the operator, for the generated reference page.</summary>
-    public static IReadOnlyList<MetricDefinition> All { get; } = [Leader, .. MetricReference.Operator, .. BackupMetrics.All];
+    public static IReadOnlyList<MetricDefinition> All { get; } = [Leader, .. MetricCatalog.Operator, .. BackupMetrics.All];
 
     /// <summary>The meter on which the controllers record their metrics.</summary>
     public Meter Meter { get; } = new("Cpctl.Operator");

@@ -33,13 +33,13 @@ internal static partial class OperatorProcess
             );
         LogStarting(logger, BuildInfo.Version, identity.Name);
         using var client = new KubernetesClient(
-            OperatorApiAccess.Of(services.Paths, identity),
+            OperatorConnectionConfig.Of(services.Paths, identity),
             services.Time,
             loggers.CreateLogger<KubernetesClient>()
         );
         var elector = new LeaderElector(client, LeaseOf(identity), services.Time, loggers.CreateLogger<LeaderElector>());
         using var metrics = new OperatorMetrics(() => elector.IsLeader, services.Time);
-        var state = new OperatorState(identity.Name, services.Time, logger);
+        var state = new OperatorProblemTracker(identity.Name, services.Time, logger);
         var health = new ProcessHealth(
             ComponentPorts.Operator,
             metrics.Write,
@@ -47,7 +47,7 @@ internal static partial class OperatorProcess
             services.Time,
             loggers
         );
-        var cluster = new NodeDiskObjectRestorer(services.Paths, identity);
+        var cluster = new ApiObjectsFromDiskRestorer(services.Paths, identity);
         using var composition = NewComposition();
         var own = composition.ComposeOwnObjects(() => state.Now(elector.IsLeader, elector.Problem));
         var host = new ControllerHost(
@@ -56,12 +56,12 @@ internal static partial class OperatorProcess
             services.Time,
             loggers.CreateLogger<ControllerHost>()
         );
-        await NodeIdentityWatch.RunAsync(host.RunAsync, identity, services.Paths, services.Time, cancellationToken);
+        await NodeIdentityChangeWatcher.RunAsync(host.RunAsync, identity, services.Paths, services.Time, cancellationToken);
 
-        OperatorControllers NewComposition() => new(client, AdministrateAsync, metrics, state, services, identity, loggers);
+        OperatorControllerFactory NewComposition() => new(client, AdministrateAsync, metrics, state, services, identity, loggers);
 
         Task AdministrateAsync(string user, Func<KubernetesClient, Task> work) =>
-            cluster.AdministrateAsync(OperatorApiAccess.Of(services.Paths, identity), user, work, services.Time, loggers);
+            cluster.AdministrateAsync(OperatorConnectionConfig.Of(services.Paths, identity), user, work, services.Time, loggers);
     }
 
     private static LeaderElectorOptions LeaseOf(NodeIdentity identity) =>

@@ -51,7 +51,7 @@ internal static class FormerOptionNames
 
     private static IEnumerable<(Option Option, string Alias)> Of(Command command)
     {
-        var path = CommandPath.Of(command);
+        var path = CommandNameFormatter.Of(command);
         foreach (var (name, former, commands) in Renames)
         {
             if (Array.IndexOf(commands, path) < 0 || command.Options.FirstOrDefault(one => one.Name == name) is not { } option)

@@ -45,9 +45,9 @@ internal sealed class PreflightHandler(CliServices services)
         }
 
         if (format == OutputFormat.Table)
-            PreflightText.Write(services.Console.Out, report);
+            PreflightReportFormatter.Write(services.Console.Out, report);
         else
-            ResultWriter.Write(services.Console.Out, format, PreflightText.ToJson(report));
+            ResultWriter.Write(services.Console.Out, format, PreflightReportFormatter.ToJson(report));
         return (int)report.Code;
     }
 

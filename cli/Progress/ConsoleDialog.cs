@@ -16,7 +16,7 @@ internal sealed class ConsoleDialog(CliServices services, string command) : IUse
     )
     {
         var result = "";
-        await ProgressDisplay.RunAsync(
+        await ProgressDisplaySelector.RunAsync(
             services.Console,
             services.Time,
             phases,
@@ -30,5 +30,5 @@ internal sealed class ConsoleDialog(CliServices services, string command) : IUse
 
     public void Note(string text) => services.Console.Error.WriteLine(text);
 
-    public void Confirm(string plan, string answer = "yes") => Confirmation.Ask(services.Console, command, plan, answer);
+    public void Confirm(string plan, string answer = "yes") => ConfirmationPrompt.Ask(services.Console, command, plan, answer);
 }

@@ -68,7 +68,7 @@ internal static class RecoverClusterCommand
                         "Run `cpctl recover -f cluster.yaml` on your own machine, or `cpctl recover quorum` on a node."
                     );
                 var (console, isDryRun) = (services.Console, parsed.GetValue(dryRun));
-                var lines = new HostProgressDisplay(console, services.Time);
+                var lines = new MultiHostProgressDisplay(console, services.Time);
                 var source = new RestoreSource(
                     parsed.GetValue(backup),
                     parsed.GetValue(at),
@@ -82,8 +82,8 @@ internal static class RecoverClusterCommand
                 if (isDryRun)
                     return (int)ExitCode.Done;
                 if (proposal.Steps.Count > 0 && !parsed.GetValue(yes))
-                    Confirmation.Ask(console, "recover", "", "recover");
-                return ApplyReportText.Write(
+                    ConfirmationPrompt.Ask(console, "recover", "", "recover");
+                return ApplyReportPrinter.Write(
                     console,
                     await lines.ShowAsync(recovery.RunAsync(cancellationToken), cancellationToken),
                     isDryRun: false
@@ -93,7 +93,7 @@ internal static class RecoverClusterCommand
         return command;
     }
 
-    internal static void Write(TerminalWriter output, RecoveryProposal proposal)
+    internal static void Write(SanitizingTerminalWriter output, RecoveryProposal proposal)
     {
         var table = new TextTable("HOST", "NODE", "FOUND");
         foreach (var (host, name, state) in proposal.Hosts)

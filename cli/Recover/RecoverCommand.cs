@@ -69,7 +69,7 @@ internal static class RecoverCommand
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var arguments = new RecoverArguments(
+                var arguments = new QuorumRecoveryArguments(
                     parsed.GetValue(yes),
                     parsed.GetValue(off) ?? [],
                     parsed.GetValue(dryRun),

@@ -25,7 +25,7 @@ internal sealed class HostOption : Option<string?>
     )
     {
         var (target, console) = (SshTarget.Parse(parsed.GetValue(this)!), services.Console);
-        var remote = new RemoteCpctl(target, ssh.Of(parsed), services.Time, console.Out, console.Error);
+        var remote = new SshCpctlRunner(target, ssh.Of(parsed), services.Time, console.Out, console.Error);
         var line = new ParsedCommandLine(parsed);
         var words = line.Without([Name, result, .. ssh.All.Select(option => option.Name)]);
         string[] arguments = [.. words.Select(word => FormerOptionNames.ForNode(parsed, word))];

@@ -12,7 +12,7 @@ using Cpctl.Workstation.Files;
 
 namespace Cpctl.Cli.Remote;
 
-/// <summary>Adds the options that a command's <see cref="Placement"/> requires, and runs the command locally or on a node.</summary>
+/// <summary>Adds the options that a command's <see cref="CommandPlacement"/> requires, and runs the command locally or on a node.</summary>
 internal sealed class NodeTargetOptions
 {
     private const string FileVariable = "CPCTL_CLUSTER_FILE";
@@ -26,7 +26,7 @@ internal sealed class NodeTargetOptions
 
     private readonly HostOption _host = new();
     private readonly CliServices _services;
-    private readonly Placement _placement;
+    private readonly CommandPlacement _placement;
     private readonly CommandLineAction _local;
     private readonly KubeconfigOption _kubeconfig;
     private readonly SshOptionSet? _ssh;
@@ -34,7 +34,7 @@ internal sealed class NodeTargetOptions
     /// <summary>Whether the command itself uses --kubeconfig. If so, that option does not forward the command to a node.</summary>
     private readonly bool _usesKubeconfig;
 
-    private NodeTargetOptions(Command command, Placement placement, CommandLineAction local, CliServices services)
+    private NodeTargetOptions(Command command, CommandPlacement placement, CommandLineAction local, CliServices services)
     {
         (_services, _placement, _local) = (services, placement, local);
         var own = command.Options.OfType<KubeconfigOption>().FirstOrDefault();
@@ -57,7 +57,7 @@ internal sealed class NodeTargetOptions
     {
         foreach (var subcommand in command.Subcommands)
             AddTo(subcommand, services);
-        if (command.Action is not { } local || !CommandPlacements.All.TryGetValue(CommandPath.Of(command), out var placement))
+        if (command.Action is not { } local || !CommandPlacementTable.All.TryGetValue(CommandNameFormatter.Of(command), out var placement))
             return;
         if (placement.Place is CommandLocation.Here or CommandLocation.OnlyOnNode && !command.Options.OfType<KubeconfigOption>().Any())
             return;
@@ -103,7 +103,7 @@ internal sealed class NodeTargetOptions
         if (file is not null && line.HasFlag("--kubeadm"))
             return await RenewOnEachHostAsync(parsed, file, cluster, cancellationToken);
 
-        var route = CommandRouting.Of(place, node is not null, namesCluster, file is not null, isOnNode);
+        var route = CommandRouter.Of(place, node is not null, namesCluster, file is not null, isOnNode);
         switch (route)
         {
             case CommandRoute.Local:
@@ -113,7 +113,7 @@ internal sealed class NodeTargetOptions
                 return await RunWithoutClusterAsync(parsed, problem, cancellationToken);
         }
 
-        var carried = new ForwardedCommand(_services, parsed, _placement with { Place = place }, Consumed(parsed))
+        var carried = new CommandForwarder(_services, parsed, _placement with { Place = place }, Consumed(parsed))
         {
             IsApiDown = route == CommandRoute.SshIfApiIsDown,
         };
@@ -127,7 +127,7 @@ internal sealed class NodeTargetOptions
     /// Runs <c>certs renew --kubeadm</c> over ssh on each control-plane host in turn. API servers that were down are awaited in a second
     /// pass, because etcd has no quorum until most hosts are renewed. The run stops early only if a host fails after its renewal.
     /// </summary>
-    private async Task<int> RenewOnEachHostAsync(ParseResult parsed, string file, ClusterChoice? cluster, CancellationToken token)
+    private async Task<int> RenewOnEachHostAsync(ParseResult parsed, string file, KubeconfigSelection? cluster, CancellationToken token)
     {
         var (line, worst) = (new ParsedCommandLine(parsed), 0);
         List<string> hosts = line.Value("--node") is { } only ? [only] : [.. (await HostsFile.ReadAsync(file, token)).ControlPlaneHosts];
@@ -150,7 +150,7 @@ internal sealed class NodeTargetOptions
         {
             try
             {
-                var carried = new ForwardedCommand(_services, parsed, _placement, without) { IsApiDown = true, Added = added };
+                var carried = new CommandForwarder(_services, parsed, _placement, without) { IsApiDown = true, Added = added };
                 return await carried.RunAsync(host, cluster, file, _ssh!.Of(parsed), token);
             }
             catch (CpctlException e) when (e.Code == ExitCode.Unreachable)
@@ -197,7 +197,7 @@ internal sealed class NodeTargetOptions
         }
     }
 
-    private string? KubeconfigProblem(ClusterChoice cluster)
+    private string? KubeconfigProblem(KubeconfigSelection cluster)
     {
         try
         {
@@ -211,7 +211,7 @@ internal sealed class NodeTargetOptions
     }
 
     /// <summary>Whether the API works. It reads an object, because an API server without etcd still answers /version.</summary>
-    private async Task<bool> ApiAnswersAsync(ClusterChoice cluster, CancellationToken cancellationToken)
+    private async Task<bool> ApiAnswersAsync(KubeconfigSelection cluster, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(_services, cluster);
         try
@@ -219,7 +219,7 @@ internal sealed class NodeTargetOptions
             _ = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
             return true;
         }
-        catch (Exception e) when (TransientApiFailure.Is(e) || e is KubernetesApiException { Status: HttpStatusCode.Unauthorized })
+        catch (Exception e) when (TransientApiErrorClassifier.Is(e) || e is KubernetesApiException { Status: HttpStatusCode.Unauthorized })
         {
             await _services.Console.Error.WriteLineAsync($"note: the command goes over ssh, because the API does not serve: {e.Message}");
             return false;

@@ -4,7 +4,7 @@ using Word = System.CommandLine.Parsing.Token;
 
 namespace Cpctl.Cli.Remote;
 
-/// <summary>Looks up the options and arguments of a parsed command line by the names in <see cref="CommandPlacements"/>.</summary>
+/// <summary>Looks up the options and arguments of a parsed command line by the names in <see cref="CommandPlacementTable"/>.</summary>
 internal sealed class ParsedCommandLine(ParseResult parsed)
 {
     public bool HasFlag(string name) =>

@@ -23,7 +23,7 @@ internal sealed class ResetHandler(CliServices services, bool yes, bool dryRun)
 
     public async Task<int> ClusterAsync(string path, SshOptions ssh, string? key, bool skipsBackup, CancellationToken cancellationToken)
     {
-        var (console, lines) = (services.Console, new HostProgressDisplay(services.Console, services.Time));
+        var (console, lines) = (services.Console, new MultiHostProgressDisplay(services.Console, services.Time));
         var file = await ClusterFile.ReadAsync(path, cancellationToken);
         using var reset = new ClusterReset(file, ssh, dryRun, services.Time, lines);
         var steps = await lines.ShowAsync(reset.PlanAsync(key, skipsBackup, cancellationToken), cancellationToken);
@@ -32,7 +32,11 @@ internal sealed class ResetHandler(CliServices services, bool yes, bool dryRun)
         if (dryRun || steps.Count == 0)
             return (int)ExitCode.Done;
         if (!yes)
-            Confirmation.Ask(console, "reset", "This ends the cluster and all its pods.", file.Endpoint);
-        return ApplyReportText.Write(console, await lines.ShowAsync(reset.RunAsync(cancellationToken), cancellationToken), isDryRun: false);
+            ConfirmationPrompt.Ask(console, "reset", "This ends the cluster and all its pods.", file.Endpoint);
+        return ApplyReportPrinter.Write(
+            console,
+            await lines.ShowAsync(reset.RunAsync(cancellationToken), cancellationToken),
+            isDryRun: false
+        );
     }
 }

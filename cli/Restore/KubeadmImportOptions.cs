@@ -39,8 +39,8 @@ internal sealed class KubeadmImportOptions
     public bool AreGiven(CommandResult parsed) => parsed.GetValue(_pki) is not null;
 
     /// <returns>The options' values; null without --pki, which means that a cpctl backup is restored.</returns>
-    public ForeignRestoreArguments? Read(ParseResult parsed) =>
+    public ExternalClusterRestoreArguments? Read(ParseResult parsed) =>
         parsed.GetValue(_pki) is { } pki && parsed.GetValue(_config) is { } config
-            ? new ForeignRestoreArguments(pki, config, parsed.GetValue(_encryption))
+            ? new ExternalClusterRestoreArguments(pki, config, parsed.GetValue(_encryption))
             : null;
 }

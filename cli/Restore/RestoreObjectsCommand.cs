@@ -59,7 +59,7 @@ internal static class RestoreObjectsCommand
                     ShowSecrets = objects.ShowsSecrets(parsed),
                 };
                 var dialog = new ConsoleDialog(services, "restore objects");
-                await new ObjectRestoreRun(
+                await new ObjectRestoreRunner(
                     past.Cluster(services, parsed),
                     BackupBrowseOptions.Live(services),
                     dialog,

@@ -92,7 +92,7 @@ internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole con
             var (controlPlane, report) = await ReportAsync(cancellationToken);
             return await renewals.JudgeAsync(controlPlane, report, cancellationToken);
         }
-        catch (Exception e) when (TransientApiFailure.Is(e))
+        catch (Exception e) when (TransientApiErrorClassifier.Is(e))
         {
             return null;
         }

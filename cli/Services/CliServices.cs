@@ -8,9 +8,10 @@ using Cpctl.Updates.Automatic;
 namespace Cpctl.Cli.Services;
 
 /// <summary>The dependencies of every command: console streams, clock, host and node paths.</summary>
-internal sealed record CliServices(CliConsole Console, TimeProvider Time, IHost Host, NodePaths Paths) : NodeServices(Time, Host, Paths)
+internal sealed record CliServices(CliConsole Console, TimeProvider Time, IHost Host, NodePaths Paths)
+    : NodeCommandDependencies(Time, Host, Paths)
 {
-    public TargetClusterLine TargetClusterLine { get; init; } = new(Console.Error);
+    public TargetClusterPrinter TargetClusterLine { get; init; } = new(Console.Error);
 
     /// <summary>Whether the command runs on a node after being forwarded from a workstation.</summary>
     public bool IsRemote { get; init; }
@@ -19,12 +20,12 @@ internal sealed record CliServices(CliConsole Console, TimeProvider Time, IHost 
     public Func<TimeProvider, IDisposable?> TrimMemory { get; init; } = time => new MemoryTrimmer(time);
 
     /// <summary>A hook that can replace the dependencies of automatic updates and upgrade trials, such as <c>cpctl verify</c>.</summary>
-    public Func<UpdateDependencies, UpdateDependencies> Updates { get; init; } = usual => usual;
+    public Func<UpdateControllerDependencies, UpdateControllerDependencies> Updates { get; init; } = usual => usual;
 
     /// <summary>The dependencies for opening backups in a command that has no --kubeconfig option. They never use ~/.kube/config.</summary>
-    public BackupOpenDependencies Backups => BackupsOf(ClusterChoice.WithoutHome);
+    public BackupOpenDependencies Backups => BackupsOf(KubeconfigSelection.WithoutHome);
 
-    public BackupOpenDependencies BackupsOf(ClusterChoice cluster) =>
+    public BackupOpenDependencies BackupsOf(KubeconfigSelection cluster) =>
         new(this, () => ClusterConnection.Open(this, cluster), Console.InIsTerminal ? null : Console.OpenInput);
 
     public static CliServices OfProcess()

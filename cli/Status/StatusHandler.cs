@@ -14,24 +14,28 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Cli.Status;
 
 /// <summary><c>cpctl status</c>: reads the status from the API, or from this node's agent when the API does not answer.</summary>
-internal sealed class StatusHandler(CliServices services, ClusterChoice kubeconfig)
+internal sealed class StatusHandler(CliServices services, KubeconfigSelection kubeconfig)
 {
     public async Task<int> RunAsync(OutputFormat format, CancellationToken cancellationToken)
     {
         // Most of the time is spent initializing TLS and JSON for each kind of request, so run the requests in parallel.
         var local = Task.Run(() => LocalAsync(cancellationToken), cancellationToken);
-        var report = await new ApiWithAgentFallback(services, kubeconfig).QueryAsync(
+        var report = await new ApiOrLocalAgentReader(services, kubeconfig).QueryAsync(
             api => FromApiAsync(api, local, cancellationToken),
             StatusReportBuilder.OfNode,
             cancellationToken
         );
         if ((await local)?.Etcd?.Alarms.Any(alarm => alarm.Kind is nameof(EtcdAlarmKind.NoSpace)) == true)
-            report = report with { Health = Health.Degraded, Problems = [await WriterAsync(cancellationToken), .. report.Problems] };
+            report = report with
+            {
+                Health = ClusterHealthState.Degraded,
+                Problems = [await WriterAsync(cancellationToken), .. report.Problems],
+            };
         if (format == OutputFormat.Table)
-            StatusTable.Write(services.Console.Out, report);
+            StatusReportWriter.Write(services.Console.Out, report);
         else
             ResultWriter.Write(services.Console.Out, format, report, StatusJson.Default.StatusReport);
-        return (int)(report.Health == Health.Healthy ? ExitCode.Done : ExitCode.Failed);
+        return (int)(report.Health == ClusterHealthState.Healthy ? ExitCode.Done : ExitCode.Failed);
     }
 
     /// <summary>Describes a full etcd database and its largest writer. Reads etcd itself, as the operator can't write a status.</summary>
@@ -42,7 +46,7 @@ internal sealed class StatusHandler(CliServices services, ClusterChoice kubeconf
         try
         {
             var usage = await EtcdUsageReader.OfClusterAsync(services, cancellationToken);
-            return usage.Top is { } top ? $"{full}; its largest writer is {EtcdUsageText.Of(top)} {remedy}" : $"{full} {remedy}";
+            return usage.Top is { } top ? $"{full}; its largest writer is {EtcdUsageFormatter.Of(top)} {remedy}" : $"{full} {remedy}";
         }
         catch (CpctlException e)
         {
@@ -50,7 +54,7 @@ internal sealed class StatusHandler(CliServices services, ClusterChoice kubeconf
         }
     }
 
-    private async Task<StatusReport> FromApiAsync(KubernetesClient api, Task<NodeReport?> local, CancellationToken cancellationToken)
+    private async Task<StatusReport> FromApiAsync(KubernetesClient api, Task<AgentNodeReport?> local, CancellationToken cancellationToken)
     {
         var nodes = Task.Run(() => api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken), cancellationToken);
         var controlPlane = await new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken);
@@ -66,7 +70,7 @@ internal sealed class StatusHandler(CliServices services, ClusterChoice kubeconf
     /// Fetches the local agent's report, which may hold state that the agent could not write to the API. Null when the agent does not
     /// answer or the command uses another kubeconfig than this node's.
     /// </summary>
-    private async Task<NodeReport?> LocalAsync(CancellationToken cancellationToken)
+    private async Task<AgentNodeReport?> LocalAsync(CancellationToken cancellationToken)
     {
         if (!ClusterConnection.IsOwn(services, kubeconfig) || !Path.Exists(services.Paths.AgentSocket))
             return null;

@@ -16,7 +16,7 @@ internal sealed class SupportHandler(CliServices services)
     private SupportFormatters Texts =>
         new(
             ContainerTable,
-            view => Text(writer => ResultWriter.Write(writer, OutputFormat.Json, EtcdMembersText.ToJson(view))),
+            view => Text(writer => ResultWriter.Write(writer, OutputFormat.Json, EtcdMembersFormatter.ToJson(view))),
             async (api, redact, token) => OverviewPage.Filled(await LiveClusterOverview.ReadAsync(api, services.Time, token), redact)
         );
 
@@ -26,7 +26,7 @@ internal sealed class SupportHandler(CliServices services)
     /// <returns>The exit code: 1 when some data could not be collected.</returns>
     public async Task<int> RunAsync(
         string? output,
-        ClusterChoice kubeconfig,
+        KubeconfigSelection kubeconfig,
         bool thisNode,
         int logMegabytes,
         CancellationToken cancellationToken

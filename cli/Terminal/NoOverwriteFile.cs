@@ -22,7 +22,7 @@ internal static class NoOverwriteFile
             if (OperatingSystem.IsLinux())
                 AtomicFile.Write(file, text, mode);
             else
-                LocalFiles.Write(file, text);
+                LocalSecretFileWriter.Write(file, text);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {

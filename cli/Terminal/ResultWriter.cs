@@ -17,7 +17,7 @@ internal static class ResultWriter
     {
         if (format == OutputFormat.Yaml)
         {
-            output.Write(Yaml.Write(result));
+            output.Write(YamlJsonConverter.Write(result));
             return;
         }
 

@@ -13,7 +13,7 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.Cli.Token;
 
 /// <summary><c>cpctl token</c>: creates, lists and deletes join tokens.</summary>
-internal sealed class TokenHandler(CliServices services, ClusterChoice kubeconfig)
+internal sealed class TokenHandler(CliServices services, KubeconfigSelection kubeconfig)
 {
     public async Task CreateAsync(
         bool isWorker,
@@ -58,7 +58,7 @@ internal sealed class TokenHandler(CliServices services, ClusterChoice kubeconfi
     public async Task ListAsync(OutputFormat format, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
-        var tokens = await ApiErrorTranslator.ExplainAsync(() => new BootstrapTokens(api, services.Time).ListAsync(cancellationToken));
+        var tokens = await ApiErrorTranslator.ExplainAsync(() => new BootstrapTokenStore(api, services.Time).ListAsync(cancellationToken));
         if (format == OutputFormat.Table)
         {
             var table = new TextTable("ID", "FOR", "EXPIRES", "USES", "DESCRIPTION");
@@ -75,7 +75,7 @@ internal sealed class TokenHandler(CliServices services, ClusterChoice kubeconfi
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
         var id = idOrToken.Split('.')[0];
-        if (!await ApiErrorTranslator.ExplainAsync(() => new BootstrapTokens(api, services.Time).DeleteAsync(id, cancellationToken)))
+        if (!await ApiErrorTranslator.ExplainAsync(() => new BootstrapTokenStore(api, services.Time).DeleteAsync(id, cancellationToken)))
         {
             throw new CpctlException(
                 ExitCode.BadInput,
@@ -122,6 +122,6 @@ internal sealed class TokenHandler(CliServices services, ClusterChoice kubeconfi
         {
             null => "never",
             { } end when end <= services.Time.GetUtcNow() => "expired",
-            { } end => ReadableTime.Minutes(end),
+            { } end => ReadableTimeFormatter.Minutes(end),
         };
 }

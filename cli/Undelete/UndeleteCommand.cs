@@ -56,7 +56,7 @@ internal static class UndeleteCommand
                     BackupBrowseOptions.Access(services),
                     await past.SourceAsync(services, parsed, cancellationToken),
                     parsed.GetValue(since) ?? (words.Length < 2 ? FileKeyRequest.Recent : null),
-                    text => services.Console.Error.WriteLine(EscapedText.OfLine(text))
+                    text => services.Console.Error.WriteLine(UntrustedTextEscaper.OfLine(text))
                 );
                 var (scope, format) = (parsed.GetValue(ns), output.Of(parsed));
                 if (words.Length < 2)
@@ -64,7 +64,7 @@ internal static class UndeleteCommand
                 if (await finder.FindAsync(words[0], words[1], scope, cancellationToken) is not { } found)
                     return FileKeyRequest.NeedsOlderKeys;
 
-                await new ObjectRestoreRun(
+                await new ObjectRestoreRunner(
                     past.Cluster(services, parsed),
                     BackupBrowseOptions.Live(services),
                     new ConsoleDialog(services, "undelete"),

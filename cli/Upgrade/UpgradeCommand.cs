@@ -11,10 +11,10 @@ internal static class UpgradeCommand
         new("upgrade", "Check an upgrade before you start it, and end its trial.")
         {
             CreatePlan(services),
-            RehearsalCommands.Rehearse(services),
-            RehearsalCommands.Approve(services),
-            TrialCommands.Commit(services),
-            TrialCommands.Undo(services),
+            UpgradeRehearsalCommands.Rehearse(services),
+            UpgradeRehearsalCommands.Approve(services),
+            UpgradeTrialCommands.Commit(services),
+            UpgradeTrialCommands.Undo(services),
         };
 
     private static CommandWithLongHelp CreatePlan(CliServices services)

@@ -10,7 +10,7 @@ using Cpctl.StaticPods.Upgrades;
 namespace Cpctl.Cli.Upgrade;
 
 /// <summary><c>cpctl upgrade plan</c>: checks whether an upgrade is possible and prints the plan. Changes nothing.</summary>
-internal sealed class UpgradePlanHandler(CliServices services, ClusterChoice kubeconfig)
+internal sealed class UpgradePlanHandler(CliServices services, KubeconfigSelection kubeconfig)
 {
     public async Task<int> RunAsync(string? version, string? etcdVersion, OutputFormat format, CancellationToken cancellationToken)
     {
@@ -22,7 +22,7 @@ internal sealed class UpgradePlanHandler(CliServices services, ClusterChoice kub
             )
         );
         if (format == OutputFormat.Table)
-            UpgradeTable.Write(services.Console.Out, plan);
+            UpgradePlanWriter.Write(services.Console.Out, plan);
         else
             ResultWriter.Write(services.Console.Out, format, UpgradeReport.Of(plan), UpgradeJson.Default.UpgradeReport);
         return (int)(plan.IsPossible ? ExitCode.Done : ExitCode.Refused);

@@ -38,7 +38,7 @@ internal sealed class UpgradeRehearseHandler(CliServices services)
 
     /// <summary>Returns a warning if the rehearsed spec would fail validation in a real upgrade; null if the spec is valid.</summary>
     internal static string? RefusalWarning(ControlPlaneSpec candidate) =>
-        SpecRules.Check(candidate, [], []) is [var problem, ..]
+        ControlPlaneSpecValidator.Check(candidate, [], []) is [var problem, ..]
             ? $"warning: the upgrade to {candidate.Version} would be refused: {problem}"
             : null;
 
@@ -58,25 +58,25 @@ internal sealed class UpgradeRehearseHandler(CliServices services)
         {
             // Not a cpctl control-plane node, so assume a kubeadm node. If it is neither, the rehearsal fails with an explanation.
             var image = KubeadmNode.TryRead(services.Paths, services.Host)?.ApiServer?.Image;
-            CheckStep(image is null ? null : ImageTag.Of(image), version);
+            CheckStep(image is null ? null : ImageTagParser.Of(image), version);
             return await UpgradeRehearsal.RunAsync(new RehearsalRequest(services, version), error.WriteLine, cancellationToken);
         }
 
         // Ignore $KUBECONFIG, which may point to a different cluster from the one whose data is on this node.
-        using var api = ClusterConnection.Open(services, new ClusterChoice(services.Paths.AdminKubeconfig));
+        using var api = ClusterConnection.Open(services, new KubeconfigSelection(services.Paths.AdminKubeconfig));
         var controlPlane = await new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken);
         var from = controlPlane.Status?.Version ?? controlPlane.Spec.Version;
         CheckStep(from, version);
-        var candidate = RehearsalHold.Candidate(controlPlane, version);
+        var candidate = UpgradeRehearsalGate.Candidate(controlPlane, version);
         if (RefusalWarning(candidate) is { } warning)
             await error.WriteLineAsync(warning);
-        var begun = RehearsalRecorder.Begun(candidate, from, node.Name, time.GetUtcNow());
+        var begun = RehearsalStatusWriter.Begun(candidate, from, node.Name, time.GetUtcNow());
         var request = await RequestAsync(api, candidate, cancellationToken);
         var report = await UpgradeRehearsal.RunAsync(request, error.WriteLine, cancellationToken);
         try
         {
-            var result = RehearsalRecorder.Finished(begun, report.Findings, time.GetUtcNow());
-            await RehearsalRecorder.WriteAsync(api, result, seen: null, cancellationToken);
+            var result = RehearsalStatusWriter.Finished(begun, report.Findings, time.GetUtcNow());
+            await RehearsalStatusWriter.WriteAsync(api, result, seen: null, cancellationToken);
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {

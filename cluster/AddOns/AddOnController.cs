@@ -11,7 +11,7 @@ namespace Cpctl.Cluster.AddOns;
 /// Drives the rollouts of kube-proxy and DNS: replaces kube-proxy's pods in batches and reports the progress. The changes to the DaemonSet
 /// and Deployment are applied by the manifests controller, which this one triggers. Runs in the leading operator.
 /// </summary>
-public sealed class AddOnController : ControlPlaneController
+public sealed class AddOnController : ControlPlaneControllerBase
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
@@ -43,7 +43,9 @@ public sealed class AddOnController : ControlPlaneController
         : base(Declaration.Name, caches.ControlPlanes, Debounce, time, logger)
     {
         (_client, _rollouts, _board, _apply) = (client, rollouts, board, apply);
-        Follow(caches.ControlPlanes, change => !Equals(BatchRolloutHold.Inputs(change.Previous), BatchRolloutHold.Inputs(change.Object)));
+        Follow(caches.ControlPlanes, change =>
+            !Equals(BatchRolloutPauseRule.Inputs(change.Previous), BatchRolloutPauseRule.Inputs(change.Object))
+        );
         Follow(caches.Nodes, BuiltInManifestSets.DependOn);
         Follow(caches.KubeNodes, BuiltInManifestSets.DependOn);
         Read(caches.RevisionSecrets);
@@ -63,7 +65,7 @@ public sealed class AddOnController : ControlPlaneController
     {
         var decisions = await _rollouts.DecideAsync(controlPlane, cancellationToken);
         BatchRolloutSummary[] lines = [.. decisions.Select(decision => decision.Line).OfType<BatchRolloutSummary>()];
-        _board.Publish(BatchRolloutSource.AddOns, lines);
+        _board.Publish(BatchRolloutControllerKind.AddOns, lines);
 
         // Trigger the manifests controller only when the state to apply changes; that controller retries rejected objects itself.
         var request = string.Join('\n', decisions.Select(decision => $"{decision.Unapplied} {decision.Sets is [{ Set: null }]}"));

@@ -3,7 +3,7 @@ using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cluster.AddOns;
 
-/// <summary>Converts an add-on's pods to the input of <see cref="BatchRolloutPlan"/>. A ready pod counts as working.</summary>
+/// <summary>Converts an add-on's pods to the input of <see cref="BatchRolloutPlanner"/>. A ready pod counts as working.</summary>
 internal static class AddOnPodRolloutInputs
 {
     /// <summary>The restart count at which an unready pod counts as failed. A lower count may have causes other than the rollout.</summary>

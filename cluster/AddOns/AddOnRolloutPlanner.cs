@@ -29,13 +29,13 @@ public sealed class AddOnRolloutPlanner(
     public async Task<IReadOnlyList<LoadedManifestSet>> ReadSetsAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
         [.. (await DecideAsync(controlPlane, cancellationToken)).SelectMany(decision => decision.Sets)];
 
-    internal async Task<AddOnDecision[]> DecideAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
+    internal async Task<AddOnRolloutDecision[]> DecideAsync(ControlPlane controlPlane, CancellationToken cancellationToken) =>
         [
             await DecideAsync(AddOnDefinition.KubeProxy, controlPlane, await kubeProxy(controlPlane, cancellationToken), cancellationToken),
             await DecideAsync(AddOnDefinition.Dns, controlPlane, dns(controlPlane.Spec), cancellationToken),
         ];
 
-    private async Task<AddOnDecision> DecideAsync(
+    private async Task<AddOnRolloutDecision> DecideAsync(
         AddOnDefinition addOn,
         ControlPlane cluster,
         ManifestSet? set,
@@ -49,16 +49,16 @@ public sealed class AddOnRolloutPlanner(
             // delay, because it is not removed until a user deletes its ConfigMap.
             var isOwn =
                 addOn == AddOnDefinition.KubeProxy && (string?)live?["metadata"]?["labels"]?[ManifestApplyPreparer.Label] == addOn.Set;
-            return isOwn && BatchRolloutHold.OfSpec(cluster) is { } hold
+            return isOwn && BatchRolloutPauseRule.OfSpec(cluster) is { } hold
                 ? new([new(addOn.Set, null, $"{addOn.Set} is not removed yet: {hold.Reason}")], Line(hold, 0, 0))
                 : new([], null);
         }
 
-        if (set is null || BatchRolloutHold.Judgement(cluster) == ConditionStatus.False)
+        if (set is null || BatchRolloutPauseRule.Judgement(cluster) == ConditionStatus.False)
         {
             return new(
                 BuiltInManifestSets.Loaded(addOn.Set, null),
-                Line(new BatchRolloutStep.Wait("it waits for a valid spec and its revision"), 0, 0)
+                Line(new BatchRolloutStep.RolloutWaiting("it waits for a valid spec and its revision"), 0, 0)
             );
         }
 
@@ -75,16 +75,16 @@ public sealed class AddOnRolloutPlanner(
         if (addOn.IsDaemonSet)
             _withoutPod = withoutPod;
         var members = isOnTrial ? AddOnPodRolloutInputs.Of(wanted.Id!, pods, all, withoutPod, limit, now) : [];
-        var (state, step) = AddOnRolloutPlan.Next(addOn, cluster, wanted, live, members);
+        var (state, step) = AddOnTemplatePlanner.Next(addOn, cluster, wanted, live, members);
         var surges = !addOn.IsDaemonSet && present is { Previous: null } && state.Previous is not null;
         var obstacle = surges ? await DnsCapacityCheck.ObstacleAsync(client, live!, rendered, all, cancellationToken) : null;
         if (obstacle is not null)
-            (state, step) = (present!, new BatchRolloutStep.Wait(obstacle));
+            (state, step) = (present!, new BatchRolloutStep.RolloutWaiting(obstacle));
 
         var total = isOnTrial ? members.Count : (live is null ? null : WorkloadPodCounts.Of(live))?.Desired ?? 0;
-        var updated = step is BatchRolloutStep.Settled ? total : members.Count(member => member.Has(wanted.Id));
-        if (step is BatchRolloutStep.Settled && cluster.Status?.Version != cluster.Spec.Version)
-            step = new BatchRolloutStep.Wait("its version follows the API servers'");
+        var updated = step is BatchRolloutStep.RolloutComplete ? total : members.Count(member => member.Has(wanted.Id));
+        if (step is BatchRolloutStep.RolloutComplete && cluster.Status?.Version != cluster.Spec.Version)
+            step = new BatchRolloutStep.RolloutWaiting("its version follows the API servers'");
 
         // Keep the live ConfigMap until the rollout is complete, because old pods that mount it would read the new data on a restart.
         var kept =
@@ -97,7 +97,7 @@ public sealed class AddOnRolloutPlanner(
             IsOnTrial = state.Previous is not null,
             LacksRoom = obstacle is not null,
             Replace =
-                addOn.IsDaemonSet && step is BatchRolloutStep.Give give && IsObserved(live!)
+                addOn.IsDaemonSet && step is BatchRolloutStep.AssignSettingsToNodes give && IsObserved(live!)
                     ? [.. pods.Where(pod => give.Nodes.Contains(pod.Spec?.NodeName, StringComparer.Ordinal))]
                     : [],
         };
@@ -128,7 +128,7 @@ public sealed class AddOnRolloutPlanner(
 /// <summary>The next step in the rollout of kube-proxy or DNS: the manifests to apply and the pods to replace.</summary>
 /// <param name="Sets">The manifest sets that the manifests controller should apply.</param>
 /// <param name="Line">The add-on's progress; null if cpctl does not run it.</param>
-internal sealed record AddOnDecision(IReadOnlyList<LoadedManifestSet> Sets, BatchRolloutSummary? Line)
+internal sealed record AddOnRolloutDecision(IReadOnlyList<LoadedManifestSet> Sets, BatchRolloutSummary? Line)
 {
     /// <summary>Identifies the rollout state that has yet to be applied to the workload; null if the workload already has it.</summary>
     public string? Unapplied { get; init; }

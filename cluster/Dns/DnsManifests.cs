@@ -47,7 +47,7 @@ internal static class DnsManifests
         Find("ConfigMap")["data"] = files;
         CompleteService(Find("Service")["spec"]!, [.. DnsAddresses.OfService(spec).Select(address => address.ToString())]);
 
-        var image = Images.CoreDns(spec, $"v{version}");
+        var image = ComponentImages.CoreDns(spec, $"v{version}");
         var deployment = Find("Deployment")["spec"]!;
 
         // Cap the replicas at the number of usable nodes. A further pod would stay pending, and the disruption budget would block drains.
@@ -86,7 +86,7 @@ internal static class DnsManifests
         service["clusterIP"] = addresses[0];
         if (addresses.Length == 1)
             return;
-        service["clusterIPs"] = JsonTree.Strings(addresses);
+        service["clusterIPs"] = JsonNodeBuilder.Strings(addresses);
         service["ipFamilyPolicy"] = "RequireDualStack";
     }
 
@@ -106,8 +106,8 @@ internal static class DnsManifests
         // other images the capability has no effect for a non-root user, so the sysctl is needed too.
         var container = pod["containers"]![0]!;
         container["image"] = image;
-        container["securityContext"] = PodSecurity.Container(["NET_BIND_SERVICE"], user: isNonRoot ? User : 0);
-        pod["securityContext"] = PodSecurity.Pod();
+        container["securityContext"] = StaticPodSecurityContexts.Container(["NET_BIND_SERVICE"], user: isNonRoot ? User : 0);
+        pod["securityContext"] = StaticPodSecurityContexts.Pod();
         if (isNonRoot)
         {
             JsonNode sysctl = new JsonObject { ["name"] = "net.ipv4.ip_unprivileged_port_start", ["value"] = $"{DnsAddresses.Port}" };

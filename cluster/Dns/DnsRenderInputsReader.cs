@@ -12,7 +12,7 @@ public sealed class DnsRenderInputsReader(
     Informer<ControlPlaneNode> nodes,
     Informer<KubeNode> kubeNodes,
     RevisionStore revisions,
-    Func<SignerSet?> signers
+    Func<ClusterKeySet?> signers
 )
 {
     /// <inheritdoc cref="DnsManifests.Render"/>

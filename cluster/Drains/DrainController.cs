@@ -11,7 +11,7 @@ namespace Cpctl.Cluster.Drains;
 /// Cordons the nodes that have <c>spec.drain</c> and evicts their pods, and uncordons them when the field is removed. A cordon that cpctl
 /// did not set stays. Runs in the leading operator.
 /// </summary>
-public sealed partial class DrainController : ControlPlaneController
+public sealed partial class DrainController : ControlPlaneControllerBase
 {
     /// <summary>The annotation that marks a Node as cordoned by cpctl. Its value is the reason.</summary>
     public const string CordonedFor = "cpctl.dev/cordoned-for";
@@ -70,10 +70,10 @@ public sealed partial class DrainController : ControlPlaneController
             states.Add(drain.State);
             if ((drain.State, drain.Message, drain.Pods?.Count) != (before.State, before.Message, before.Pods?.Count))
             {
-                var patched = await NodePatch.SendAsync(
+                var patched = await ControlPlaneNodeSpecPatch.SendAsync(
                     _client,
                     node,
-                    NodePatch.Of("drain", drain, ApiJson.Default.NodeDrain),
+                    ControlPlaneNodeSpecPatch.Of("drain", drain, ApiJson.Default.NodeDrainProgress),
                     cancellationToken
                 );
                 if (DrainProgress.Of(patched) is { } progress)
@@ -81,22 +81,22 @@ public sealed partial class DrainController : ControlPlaneController
             }
         }
 
-        return states.Contains(NodeDrain.Evicting) ? ReconcileResult.After(WhileEvicting)
-            : states.Contains(NodeDrain.Blocked) ? ReconcileResult.After(WhileBlocked)
+        return states.Contains(NodeDrainProgress.Evicting) ? ReconcileResult.After(WhileEvicting)
+            : states.Contains(NodeDrainProgress.Blocked) ? ReconcileResult.After(WhileBlocked)
             : ReconcileResult.Done;
     }
 
-    private async Task<NodeDrain> AdvanceAsync(ControlPlaneNode node, NodeDrain drain, CancellationToken cancellationToken)
+    private async Task<NodeDrainProgress> AdvanceAsync(ControlPlaneNode node, NodeDrainProgress drain, CancellationToken cancellationToken)
     {
         var name = node.Metadata.Name!;
         if (_caches.KubeNodes.Get(null, name) is { } kubeNode && kubeNode.Spec?.Unschedulable != true)
         {
             // Cordon again if a user has uncordoned the node. Restart the drain, because pods may have been scheduled since.
             await CordonAsync(kubeNode, drain.Reason, cancellationToken);
-            return drain with { State = NodeDrain.Evicting, Pods = null };
+            return drain with { State = NodeDrainProgress.Evicting, Pods = null };
         }
 
-        if (drain.State == NodeDrain.Done)
+        if (drain.State == NodeDrainProgress.Done)
             return drain;
 
         var remaining = new List<(Pod, string)>();
@@ -109,12 +109,12 @@ public sealed partial class DrainController : ControlPlaneController
                 new ListOptions { FieldSelector = $"spec.nodeName={name}" },
                 cancellationToken
             );
-            foreach (var pod in PodEvictionPlan.Remaining(drain, pods.Items))
+            foreach (var pod in PodEvictionPlanner.Remaining(drain, pods.Items))
                 remaining.Add((pod, await EvictAsync(_client, pod, cancellationToken)));
         }
 
         var policy = (node.Spec.Pool is { } pool ? _caches.Pools.Get(null, pool) : null)?.Spec.Drain ?? new();
-        return PodEvictionPlan.After(drain, remaining, policy, Time.GetUtcNow());
+        return PodEvictionPlanner.After(drain, remaining, policy, Time.GetUtcNow());
     }
 
     /// <returns>Why the pod is still on the node.</returns>

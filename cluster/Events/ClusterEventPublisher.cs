@@ -66,7 +66,7 @@ public sealed class ClusterEventPublisher : IController
         var (before, after) = (_lastStep, _progress.Step);
         _lastStep = after;
         if (after is not null)
-            Publish(RolloutEvents.Of(before, after));
+            Publish(RolloutEventBuilder.Of(before, after));
     }
 
     private void OnRevisionCreated(long number)
@@ -79,11 +79,11 @@ public sealed class ClusterEventPublisher : IController
         if (!_leads)
             return;
 
-        Publish([EventText.Normal(EventReasons.RevisionMade, $"created revision {number}, which changes {Changed(number)}")]);
-        if (_lastStep is RolloutStep.SetTarget or RolloutStep.Wait or RolloutStep.Paused)
+        Publish([EventContent.Normal(EventReasons.RevisionMade, $"created revision {number}, which changes {Changed(number)}")]);
+        if (_lastStep is RolloutStep.SetNodeTargetRevision or RolloutStep.RevisionRolloutWaiting or RolloutStep.RevisionRolloutPaused)
         {
             Publish([
-                EventText.Normal(
+                EventContent.Normal(
                     EventReasons.RolloutSuperseded,
                     $"revision {number} replaces revision {previous}, which had not reached every node"
                 ),
@@ -106,10 +106,10 @@ public sealed class ClusterEventPublisher : IController
     private void Conditions(ControlPlane? before, ControlPlane after)
     {
         if (before is not null)
-            Publish(ConditionEvents.Of(before.Status?.Conditions ?? [], after.Status?.Conditions ?? []));
+            Publish(ConditionEventBuilder.Of(before.Status?.Conditions ?? [], after.Status?.Conditions ?? []));
     }
 
-    private void Publish(IEnumerable<EventText> reportProgress)
+    private void Publish(IEnumerable<EventContent> reportProgress)
     {
         if (!_leads || _controlPlanes.List() is not [var controlPlane, ..])
             return;

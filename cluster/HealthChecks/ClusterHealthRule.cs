@@ -20,9 +20,9 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
     /// </summary>
     private const int MaxListed = 3;
 
-    private readonly HealthCheckReader _reader = new(client, reapply, time);
-    private readonly FindingTimers _ofNodes = new(time);
-    private readonly FindingTimers _ofWork = new(time);
+    private readonly HealthCheckInputReader _reader = new(client, reapply, time);
+    private readonly HealthFindingDurationTracker _ofNodes = new(time);
+    private readonly HealthFindingDurationTracker _ofWork = new(time);
     private volatile StatusFieldAge _checked = new(ConditionTypes.DataPlaneReady, time);
     private Action? _changed;
     private bool _hadNetwork;
@@ -92,7 +92,7 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
         {
             yield return (
                 NoticeReasons.WorkersSilent,
-                $"the state of {NameList.Of(silent)} is unknown: the agent there does not report "
+                $"the state of {NameListFormatter.Of(silent)} is unknown: the agent there does not report "
                     + "(if the machine is up, run `cpctl machine repair` on it)"
             );
         }
@@ -116,13 +116,13 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
         // Remember whether the cluster ever had a network plugin: only then is a missing plugin a fault. For a newly elected operator, a
         // status message that already reports the plugin's loss also counts as proof.
         _hadNetwork |= kubeNodes.Any(node => node.IsReady()) || reported.Contains(NodeHealthCheck.NetworkRemedy, StringComparison.Ordinal);
-        var cluster = new ObservedCluster(controlPlane, nodes, kubeNodes, time.GetUtcNow())
+        var cluster = new HealthCheckClusterState(controlPlane, nodes, kubeNodes, time.GetUtcNow())
         {
             HasNoNetworkPlugin = !_hadNetwork && KubeNode.HaveNoNetworkPlugin(kubeNodes),
         };
         (_workers, _hasNoNetworkPlugin) = (cluster.Workers.Count(), cluster.HasNoNetworkPlugin);
         _retiredWorkers = [.. cluster.SilentWorkers.Except(cluster.Workers.Select(node => node.Metadata.Name!), StringComparer.Ordinal)];
-        if (_ofNodes.Observe([.. NodeHealthCheck.Of(cluster), .. ApiServerCheck.Of(cluster)], reported))
+        if (_ofNodes.Observe([.. NodeHealthCheck.Of(cluster), .. ApiServerReachabilityCheck.Of(cluster)], reported))
             _changed?.Invoke();
 
         try
@@ -145,7 +145,7 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
         }
     }
 
-    private List<Finding> Lasting(string reason) =>
+    private List<CheckFinding> Lasting(string reason) =>
         [.. (_ofNodes.Lasting ?? []).Concat(_ofWork.Lasting ?? []).Select(timed => timed.Finding).Where(one => one.Check == reason)];
 
     /// <summary>Whether any worker is not Ready, or most workers are under resource pressure.</summary>

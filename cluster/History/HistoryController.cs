@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cluster.History;
 
 /// <summary>Records when operations start and end. The history is only informational. Runs in the leading operator.</summary>
-public sealed class HistoryController : ControlPlaneController
+public sealed class HistoryController : ControlPlaneControllerBase
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(200);
 
@@ -24,8 +24,8 @@ public sealed class HistoryController : ControlPlaneController
         : base(Declaration.Name, controlPlanes, Debounce, time, logger)
     {
         (_client, _nodes) = (client, nodes);
-        Follow(controlPlanes, change => Differs(change, CurrentActivities.Of));
-        Follow(nodes, change => Differs(change, CurrentActivities.Of));
+        Follow(controlPlanes, change => Differs(change, RunningOperationFinder.Of));
+        Follow(nodes, change => Differs(change, RunningOperationFinder.Of));
     }
 
     public static ControllerAccessDeclaration Declaration { get; } =
@@ -45,7 +45,10 @@ public sealed class HistoryController : ControlPlaneController
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
-        var (now, current) = (Time.GetUtcNow(), CurrentActivities.Of(controlPlane).Concat(_nodes.List().SelectMany(CurrentActivities.Of)));
+        var (now, current) = (
+            Time.GetUtcNow(),
+            RunningOperationFinder.Of(controlPlane).Concat(_nodes.List().SelectMany(RunningOperationFinder.Of))
+        );
         var map = await _client.TryGetAsync(
             ResourceTypes.ConfigMaps,
             WellKnownNames.SystemNamespace,
@@ -66,7 +69,7 @@ public sealed class HistoryController : ControlPlaneController
         return ReconcileResult.Done;
     }
 
-    private static bool Differs<T>(InformerChange<T> change, Func<T, IEnumerable<Activity>> activities)
+    private static bool Differs<T>(InformerChange<T> change, Func<T, IEnumerable<OperationHistoryEntry>> activities)
         where T : class, IKubeObject =>
         !activities(change.Object)
             .SequenceEqual(change is { Type: WatchEventType.Modified, Previous: { } before } ? activities(before) : []);

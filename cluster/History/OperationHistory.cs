@@ -20,7 +20,7 @@ public static class OperationHistory
     private const int KeptActivities = 300;
 
     /// <summary>The activities, oldest first; none if the content is missing or damaged; null if a later release has written it.</summary>
-    public static IReadOnlyList<Activity>? Read(ConfigMap? map)
+    public static IReadOnlyList<OperationHistoryEntry>? Read(ConfigMap? map)
     {
         if (map?.Data?.GetValueOrDefault(Key) is not { } content)
             return [];
@@ -29,7 +29,7 @@ public static class OperationHistory
             using var document = JsonDocument.Parse(content);
             if (document.RootElement.GetProperty("formatVersion").GetInt32() > FormatVersion)
                 return null;
-            var stored = document.Deserialize(HistoryJson.Default.StoredHistory)!.Activities ?? [];
+            var stored = document.Deserialize(HistoryJson.Default.StoredOperationHistory)!.Activities ?? [];
             return [.. stored.Where(one => one is { Operation: not null, Kind: not null, Title: not null })];
         }
         catch (Exception e) when (e is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
@@ -38,11 +38,15 @@ public static class OperationHistory
         }
     }
 
-    internal static string Write(IReadOnlyList<Activity> activities) =>
-        JsonSerializer.Serialize(new StoredHistory(FormatVersion, activities), HistoryJson.Default.StoredHistory);
+    internal static string Write(IReadOnlyList<OperationHistoryEntry> activities) =>
+        JsonSerializer.Serialize(new StoredOperationHistory(FormatVersion, activities), HistoryJson.Default.StoredOperationHistory);
 
     /// <summary>Ends the activities that are over, adds those that have begun, and forgets the oldest operations.</summary>
-    internal static List<Activity> Next(IReadOnlyList<Activity> before, IEnumerable<Activity> current, DateTimeOffset now)
+    internal static List<OperationHistoryEntry> Next(
+        IReadOnlyList<OperationHistoryEntry> before,
+        IEnumerable<OperationHistoryEntry> current,
+        DateTimeOffset now
+    )
     {
         var (at, seen) = (Rfc3339.WholeSecond(now), current.ToList());
         var failed = seen.FindAll(one => one.Failed);

@@ -21,8 +21,8 @@ public sealed class KubeProxyInputsReader
     private readonly Informer<KubeNode> _kubeNodes;
     private readonly RevisionStore _revisions;
     private readonly ClusterRenderInputs _cluster;
-    private readonly Func<SignerSet?> _signers;
-    private readonly ConcurrentDictionary<string, LocalEndpointOutage> _lost = new(StringComparer.Ordinal);
+    private readonly Func<ClusterKeySet?> _signers;
+    private readonly ConcurrentDictionary<string, LocalApiEndpointOutage> _lost = new(StringComparer.Ordinal);
 
     /// <param name="client">Fetches the running kube-proxy DaemonSet.</param>
     /// <param name="nodes">
@@ -37,7 +37,7 @@ public sealed class KubeProxyInputsReader
         Informer<KubeNode> kubeNodes,
         RevisionStore revisions,
         ClusterRenderInputs cluster,
-        Func<SignerSet?> signers
+        Func<ClusterKeySet?> signers
     )
     {
         (_client, _nodes, _kubeNodes, _revisions, _cluster, _signers) = (client, nodes, kubeNodes, revisions, cluster, signers);
@@ -49,7 +49,7 @@ public sealed class KubeProxyInputsReader
     /// <exception cref="KubernetesApiException">The API server refuses the request for the running kube-proxy.</exception>
     public async Task<ManifestSet?> ReadAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
-        var running = await RunningKubeProxy.ReadAsync(_client, cancellationToken);
+        var running = await ObservedKubeProxy.ReadAsync(_client, cancellationToken);
         var spec = KubeProxyEnabledDefault.OfExistingCluster(controlPlane.Spec, running.IsOwn);
         var keys = _signers();
         var facts = new KubeProxyRenderInputs(
@@ -70,7 +70,7 @@ public sealed class KubeProxyInputsReader
     /// may not be reachable yet.
     /// </summary>
     private string SharedEndpoint() =>
-        (_revisions.Latest() is { } latest ? NodeSettings.Of(latest).ControlPlaneEndpoint : null) ?? _cluster.ControlPlaneEndpoint;
+        (_revisions.Latest() is { } latest ? AgentAppliedSettings.Of(latest).ControlPlaneEndpoint : null) ?? _cluster.ControlPlaneEndpoint;
 
     /// <summary>
     /// Tracks how long each node has lacked its local endpoint (the agent's loopback proxy for the API). Runs on standby operators too, so
@@ -79,7 +79,7 @@ public sealed class KubeProxyInputsReader
     internal void OnNodeChanged(InformerChange<ControlPlaneNode> change)
     {
         var name = change.Object.Metadata.Name!;
-        if (change.Type != WatchEventType.Deleted && LocalEndpointOutage.Next(_lost.GetValueOrDefault(name), change.Object) is { } lost)
+        if (change.Type != WatchEventType.Deleted && LocalApiEndpointOutage.Next(_lost.GetValueOrDefault(name), change.Object) is { } lost)
             _lost[name] = lost;
         else
             _lost.TryRemove(name, out _);
@@ -89,14 +89,14 @@ public sealed class KubeProxyInputsReader
     /// Whether kube-proxy can use the local endpoint, the agent's loopback proxy for the API. kube-proxy also runs on workers that another
     /// tool has joined; these have no agent, and so never have a local endpoint.
     /// </summary>
-    private bool UsesLocalEndpoint(RunningKubeProxy running)
+    private bool UsesLocalEndpoint(ObservedKubeProxy running)
     {
         var known = _nodes.List();
         var names = known.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
         var lost = known
-            .Select(node => LocalEndpointOutage.Next(_lost.GetValueOrDefault(node.Metadata.Name!), node))
-            .OfType<LocalEndpointOutage>();
-        return LocalEndpointOutage.AllowsUse(running.Endpoint == LocalEndpoint, lost)
+            .Select(node => LocalApiEndpointOutage.Next(_lost.GetValueOrDefault(node.Metadata.Name!), node))
+            .OfType<LocalApiEndpointOutage>();
+        return LocalApiEndpointOutage.AllowsUse(running.Endpoint == LocalEndpoint, lost)
             && _kubeNodes.List().All(node => names.Contains(node.Metadata.Name));
     }
 }

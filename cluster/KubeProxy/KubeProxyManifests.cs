@@ -41,12 +41,14 @@ internal static class KubeProxyManifests
         if (spec.KubeProxy.Enabled != true)
             return new ManifestSet(Name, []);
 
-        return KubeProxyVersion.Choose(spec.Version, facts) is { } version ? new ManifestSet(Name, Objects(spec, facts, version)) : null;
+        return KubeProxyVersionSelector.Choose(spec.Version, facts) is { } version
+            ? new ManifestSet(Name, Objects(spec, facts, version))
+            : null;
     }
 
     private static IReadOnlyList<JsonObject> Objects(ControlPlaneSpec spec, KubeProxyRenderInputs facts, string version)
     {
-        var files = KubeProxyConfiguration.Files(spec, facts, ReleaseVersion.Parse(version));
+        var files = KubeProxyConfigRenderer.Files(spec, facts, ReleaseVersion.Parse(version));
         using var text = new StreamReader(typeof(KubeProxyManifests).Assembly.GetManifestResourceStream(Template)!);
         var objects = ManifestParser.Read(Template, text.ReadToEnd());
         var daemonSet = objects.Single(obj => (string?)obj["kind"] == "DaemonSet");
@@ -90,5 +92,5 @@ internal static class KubeProxyManifests
     private static string Image(ControlPlaneSpec spec, KubeProxyRenderInputs facts, string version) =>
         (version != spec.Version || spec.TrialVersion() is not null) && version == facts.Running && facts.RunningImage is { } running
             ? running
-            : Images.KubeProxy(spec, version);
+            : ComponentImages.KubeProxy(spec, version);
 }

@@ -93,7 +93,7 @@ public sealed partial class ServiceEndpointsController(
         var version = ReleaseVersion.Parse(controlPlane.Status?.Version ?? controlPlane.Spec.Version);
         try
         {
-            foreach (var manifest in ServiceEndpoints.For(_servers.Published, version))
+            foreach (var manifest in KubernetesEndpointsRenderer.For(_servers.Published, version))
                 await client.ApplyAsync(manifest, FieldManager, cancellationToken);
 
             LogPublished(logger, string.Join(", ", _servers.Published));
@@ -101,7 +101,7 @@ public sealed partial class ServiceEndpointsController(
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
-            Attempt.Fail(e);
+            TrackedWorkAttempt.Fail(e);
             return false;
         }
     }

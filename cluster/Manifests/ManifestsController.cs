@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cluster.Manifests;
 
 /// <summary>Keeps manifests applied. Runs in the leading operator; revisions and rollouts never wait for it.</summary>
-public sealed partial class ManifestsController : ControlPlaneController
+public sealed partial class ManifestsController : ControlPlaneControllerBase
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
@@ -22,9 +22,9 @@ public sealed partial class ManifestsController : ControlPlaneController
     private readonly Func<ControlPlane, CancellationToken, Task<IReadOnlyList<LoadedManifestSet>>> _builtInManifestSets;
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly BatchRolloutTracker _board;
-    private readonly StoppedWorkloadDetector _stopped;
+    private readonly UnavailableWorkloadDetector _stopped;
     private readonly ILogger _logger;
-    private volatile ManifestsReport? _report;
+    private volatile ManifestReconcileResult? _report;
     private int _failures;
 
     /// <param name="client">The operator's own client.</param>
@@ -48,14 +48,14 @@ public sealed partial class ManifestsController : ControlPlaneController
         _builtInManifestSets = builtInManifestSets;
         _nodes = caches.Nodes;
         _board = board;
-        _stopped = new StoppedWorkloadDetector(() => KubeNode.HaveNoNetworkPlugin(caches.KubeNodes.List()), time);
+        _stopped = new UnavailableWorkloadDetector(() => KubeNode.HaveNoNetworkPlugin(caches.KubeNodes.List()), time);
         _logger = logger;
         Follow(caches.ControlPlanes, change =>
             ResetBackoffIf(
                 change.Previous is not { } previous
                     || previous.Metadata.Generation != change.Object.Metadata.Generation
                     || BuiltInManifestSets.IsEjecting(previous) != BuiltInManifestSets.IsEjecting(change.Object)
-                    || BatchRolloutHold.OfSpec(previous)?.Reason != BatchRolloutHold.OfSpec(change.Object)?.Reason
+                    || BatchRolloutPauseRule.OfSpec(previous)?.Reason != BatchRolloutPauseRule.OfSpec(change.Object)?.Reason
             )
         );
         Follow(caches.Nodes, BuiltInManifestSets.DependOn);
@@ -91,7 +91,7 @@ public sealed partial class ManifestsController : ControlPlaneController
         );
 
     /// <summary>The result of the last reconciliation; null before the first.</summary>
-    public ManifestsReport? Report => _report;
+    public ManifestReconcileResult? Report => _report;
 
     /// <summary>The time limit of one reconciliation. It is long, because each one applies every object of every manifest set.</summary>
     protected override TimeSpan Limit => TimeSpan.FromMinutes(5);
@@ -119,7 +119,7 @@ public sealed partial class ManifestsController : ControlPlaneController
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            _report = new ManifestsReport(0, 0, [$"manifests can't be applied: {e.Message}"], _report?.Kept ?? [])
+            _report = new ManifestReconcileResult(0, 0, [$"manifests can't be applied: {e.Message}"], _report?.Kept ?? [])
             {
                 KeptSets = _report?.KeptSets ?? [],
             };
@@ -138,12 +138,12 @@ public sealed partial class ManifestsController : ControlPlaneController
         var inventory = ManifestInventory.Of(
             await _client.TryGetAsync(ResourceTypes.ConfigMaps, WellKnownNames.SystemNamespace, ManifestInventory.Name, cancellationToken)
         );
-        var (report, waits) = (new ManifestsReport(0, 0, [], []), false);
+        var (report, waits) = (new ManifestReconcileResult(0, 0, [], []), false);
         if (sets.Length > 0 || inventory.Objects.Count > 0)
         {
             await _administrate(async admin =>
             {
-                var run = new ManifestApplyPass(_client, admin)
+                var run = new ManifestSetApplier(_client, admin)
                 {
                     HoldsChanges = ManifestsRollout.Hold(controlPlane, inventory) is not null,
                 };
@@ -176,7 +176,7 @@ public sealed partial class ManifestsController : ControlPlaneController
     private bool IsBeingInstalled() => _nodes.List() is [{ Spec.TargetRevision: 1, Status: null or { LastGoodRevision: null } }];
 
     private void Publish(ControlPlane controlPlane) =>
-        _board.Publish(BatchRolloutSource.Manifests, ManifestsRollout.Lines(controlPlane, _report));
+        _board.Publish(BatchRolloutControllerKind.Manifests, ManifestsRollout.Lines(controlPlane, _report));
 
     /// <summary>A watch filter that returns its argument. If true, it resets the back-off, so old failures do not delay a fix.</summary>
     private bool ResetBackoffIf(bool isIt)

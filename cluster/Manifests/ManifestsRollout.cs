@@ -17,24 +17,24 @@ internal static class ManifestsRollout
     public static BatchRolloutStep? Hold(ControlPlane cluster, ManifestInventory inventory) =>
         cluster.Metadata.Generation == 1 && inventory.Objects.All(one => BuiltInManifestSets.Contains(one.Set))
             ? null
-            : BatchRolloutHold.OfSpec(cluster);
+            : BatchRolloutPauseRule.OfSpec(cluster);
 
     /// <summary>
     /// The entry in status.rollouts for the user's manifests, which counts objects instead of nodes; empty if there are no manifests.
     /// </summary>
     /// <param name="report">Null while the manifests are being applied for the first time.</param>
-    public static IReadOnlyList<BatchRolloutSummary> Lines(ControlPlane cluster, ManifestsReport? report)
+    public static IReadOnlyList<BatchRolloutSummary> Lines(ControlPlane cluster, ManifestReconcileResult? report)
     {
         var ((applied, problems), held) = (report?.OfUser ?? (0, []), report?.Held ?? []);
         var step =
-            report is null ? new BatchRolloutStep.Wait("the operator has not applied them yet")
-            : held.Count > 0 && BatchRolloutHold.OfSpec(cluster) is { } hold
+            report is null ? new BatchRolloutStep.RolloutWaiting("the operator has not applied them yet")
+            : held.Count > 0 && BatchRolloutPauseRule.OfSpec(cluster) is { } hold
                 ? hold with
                 {
-                    Reason = $"{hold.Reason}; {NameList.Of(held)} would change next",
+                    Reason = $"{hold.Reason}; {NameListFormatter.Of(held)} would change next",
                 }
-            : problems.Count > 0 ? (BatchRolloutStep)new BatchRolloutStep.Stopped(problems[0])
-            : new BatchRolloutStep.Settled { Reason = "every object is applied" };
+            : problems.Count > 0 ? (BatchRolloutStep)new BatchRolloutStep.RolloutFailed(problems[0])
+            : new BatchRolloutStep.RolloutComplete { Reason = "every object is applied" };
         return cluster.Spec.Manifests.Count + held.Count == 0
             ? []
             : [BatchRolloutTracker.Line(BatchRolloutSummary.Manifests, cluster, step, applied, applied + held.Count + problems.Count, [])];

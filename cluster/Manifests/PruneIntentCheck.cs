@@ -49,27 +49,27 @@ internal sealed class PruneIntentCheck
 
     /// <param name="set">The set that the object has left.</param>
     /// <param name="refused">The objects that could not be applied in this run, each with its set.</param>
-    public RemovalIntent Decide(
+    public PruneIntent Decide(
         string set,
         ManifestObjectReference leaving,
         IReadOnlyList<(string Set, ManifestObjectReference Object)> refused
     )
     {
         if (_kept.Exists(kept => kept.Name == set))
-            return RemovalIntent.SetKept;
+            return PruneIntent.SetKept;
 
         // Keep the object while any set is unreadable or its own set has a problem. If its set was removed, any set's problem keeps it.
         var isRemoved = IsRemoved(set);
         var troubled = _plan.Problems.Select(problem => problem.Set).Concat(refused.Select(one => one.Set));
         if (_sets.Any(one => one.Problem is not null) || troubled.Any(other => isRemoved || other == set))
-            return RemovalIntent.InDoubt;
+            return PruneIntent.InDoubt;
 
         // Do not prune the object if the API server rejected a possible replacement under a new name, kind or API group.
         if (refused.Any(one => one.Object.Kind == leaving.Kind || one.Object.Name == leaving.Name))
-            return RemovalIntent.InDoubt;
+            return PruneIntent.InDoubt;
         return isRemoved && !BuiltInManifestSets.Contains(set) && !_plan.Inventory.ConfigMaps.ContainsKey(set)
-            ? RemovalIntent.Unknown
-            : RemovalIntent.GivenUp;
+            ? PruneIntent.Unknown
+            : PruneIntent.GivenUp;
     }
 
     private bool IsRemoved(string set) => _sets.All(one => one.Name != set);
@@ -88,7 +88,7 @@ internal sealed class PruneIntentCheck
 }
 
 /// <summary>Whether the user meant to remove an applied object that no manifest set contains any more.</summary>
-internal enum RemovalIntent
+internal enum PruneIntent
 {
     /// <summary>The user removed the object from the manifests on purpose, so it may be deleted.</summary>
     GivenUp,

@@ -100,7 +100,7 @@ public sealed class ClusterMetrics
         Meter meter,
         Informer<ControlPlane> controlPlanes,
         Informer<ControlPlaneNode> nodes,
-        NodeClocks clocks,
+        NodeClockOffsetTracker clocks,
         RevisionStore revisions,
         Func<bool> leads
     )

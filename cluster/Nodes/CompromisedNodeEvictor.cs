@@ -10,9 +10,9 @@ namespace Cpctl.Cluster.Nodes;
 /// Shuts a possibly compromised node out of the cluster. It first records the node's identity and the keys to rotate, then revokes the
 /// node's access to the cluster's CA and signing keys, and deletes the bootstrap tokens.
 /// </summary>
-internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<SignerSet> signers, TimeProvider time)
+internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<ClusterKeySet> signers, TimeProvider time)
 {
-    private readonly BootstrapTokens _tokens = new(client, time);
+    private readonly BootstrapTokenStore _tokens = new(client, time);
 
     /// <summary>
     /// Adds a possibly compromised node to the list of evicted nodes, revokes its access to the cluster's CA and signing keys, and deletes
@@ -22,7 +22,9 @@ internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<Sign
     public async Task<bool> RecordAsync(ControlPlaneNode node, CancellationToken cancellationToken)
     {
         var name = node.Metadata.Name!;
-        var known = (await new EvictedNodes(client).ListAsync(cancellationToken)).FirstOrDefault(other => other.Uid == node.Metadata.Uid);
+        var known = (await new EvictedNodeStore(client).ListAsync(cancellationToken)).FirstOrDefault(other =>
+            other.Uid == node.Metadata.Uid
+        );
         var evicted = known
             ?? new EvictedNode
             {
@@ -38,7 +40,7 @@ internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<Sign
                 Unrotated = PostEvictionRotations.Of(node),
             };
         if (known is null)
-            await new EvictedNodes(client).PutAsync(evicted, cancellationToken);
+            await new EvictedNodeStore(client).PutAsync(evicted, cancellationToken);
 
         var sealedSigners = new SignersSecretStore(client);
         await sealedSigners.RemoveAsync(name, signers(), cancellationToken);
@@ -49,7 +51,7 @@ internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<Sign
                 Generation = evicted.Generation ?? await sealedSigners.GenerationAsync(cancellationToken) ?? signers().Generation,
                 Tokens = evicted.Tokens ?? [.. (await _tokens.ListAsync(cancellationToken)).Select(token => token.Id)],
             };
-            await new EvictedNodes(client).PutAsync(evicted, cancellationToken);
+            await new EvictedNodeStore(client).PutAsync(evicted, cancellationToken);
         }
 
         foreach (var token in evicted.Tokens)
@@ -59,5 +61,5 @@ internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<Sign
     }
 
     public async Task<bool> IsEvictedAsync(string name, CancellationToken cancellationToken) =>
-        (await new EvictedNodes(client).ListAsync(cancellationToken)).Any(node => node.Name == name);
+        (await new EvictedNodeStore(client).ListAsync(cancellationToken)).Any(node => node.Name == name);
 }

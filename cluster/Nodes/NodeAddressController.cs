@@ -68,19 +68,19 @@ public sealed partial class NodeAddressController : KeyedController<string>
 
         if (_boots.TakeSecond(name) is { } second)
         {
-            await PatchStatusAsync(name, DuplicateNodePatch.Seen(node.Spec.Ip, Time.GetUtcNow(), second), cancellationToken);
+            await PatchStatusAsync(name, DuplicateNodePatchBuilder.Seen(node.Spec.Ip, Time.GetUtcNow(), second), cancellationToken);
             return ReconcileResult.After(Recheck);
         }
 
-        var (address, refusal) = NodeAddressChangePlan.For(node, _nodes.List());
+        var (address, refusal) = NodeAddressChangePlanner.For(node, _nodes.List());
         if (refusal is not null)
-            Attempt.Fail($"the new address of {name} is refused: {refusal}", "Give each machine an address of its own.");
+            TrackedWorkAttempt.Fail($"the new address of {name} is refused: {refusal}", "Give each machine an address of its own.");
 
         var isDuplicate = address is not null && await _answers(name, node.Spec.Ip, cancellationToken);
         if (isDuplicate)
         {
             if (node.Status!.Duplicate?.Address != address)
-                await PatchStatusAsync(name, DuplicateNodePatch.Seen(address!, Time.GetUtcNow()), cancellationToken);
+                await PatchStatusAsync(name, DuplicateNodePatchBuilder.Seen(address!, Time.GetUtcNow()), cancellationToken);
             (address, refusal) = (null, $"a second machine claims {name} at {address}, but {name} still answers at {node.Spec.Ip}");
         }
 
@@ -125,7 +125,7 @@ public sealed partial class NodeAddressController : KeyedController<string>
                 _duplicates[name] = known = (duplicate, Time.GetTimestamp());
             if (Time.GetElapsedTime(known.Since) < DuplicateLifetime)
                 return true;
-            await PatchStatusAsync(name, DuplicateNodePatch.Gone(), cancellationToken);
+            await PatchStatusAsync(name, DuplicateNodePatchBuilder.Gone(), cancellationToken);
         }
 
         _duplicates.Remove(name);

@@ -30,7 +30,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
     private readonly EventRecorder _events;
     private readonly NodeRemovalCaches _caches;
     private readonly ObserveEtcd _observe;
-    private readonly Func<SignerSet> _signers;
+    private readonly Func<ClusterKeySet> _signers;
     private readonly CompromisedNodeEvictor _eviction;
 
     public NodeRemovalController(
@@ -38,7 +38,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
         EventRecorder events,
         NodeRemovalCaches caches,
         ObserveEtcd observe,
-        Func<SignerSet> signers,
+        Func<ClusterKeySet> signers,
         TimeProvider time,
         ILogger<NodeRemovalController> logger
     )
@@ -102,18 +102,21 @@ public sealed partial class NodeRemovalController : KeyedController<string>
         if (_caches.Nodes.Get(null, name) is { Spec.Role: NodeRoles.Worker } worker)
             return await ForgetWorkerAsync(worker, name, cancellationToken);
 
-        if (_caches.Nodes.Get(null, name) is not { } node || !NodeRemovalPlan.Concerns(node, _caches.KubeNodes.Get(null, name) is not null))
+        if (
+            _caches.Nodes.Get(null, name) is not { } node
+            || !NodeRemovalPlanner.Concerns(node, _caches.KubeNodes.Get(null, name) is not null)
+        )
             return ReconcileResult.Done;
 
         var all = _caches.Nodes.List();
         var view = await _observe(KnownEtcdEndpoints.Of(all, _caches.ControlPlanes.Get(null, ControlPlane.OnlyName)), cancellationToken);
-        switch (NodeRemovalPlan.Next(node, _caches.KubeNodes.Get(null, name) is not null, all, view, Time.GetUtcNow()))
+        switch (NodeRemovalPlanner.Next(node, _caches.KubeNodes.Get(null, name) is not null, all, view, Time.GetUtcNow()))
         {
-            case NodeRemovalStep.Leave leave:
+            case NodeRemovalStep.MarkNodeLeaving leave:
                 await PatchSpecAsync(name, new JsonObject { ["leave"] = true }, cancellationToken);
                 await ReportAsync(node, EventReasons.NodeLeaves, $"{name} leaves the control plane: {leave.Reason}", cancellationToken);
                 return ReconcileResult.After(BusyRequeueAfter);
-            case NodeRemovalStep.Register register:
+            case NodeRemovalStep.RequestReregistration register:
                 await PatchSpecAsync(name, new JsonObject { ["registerNode"] = register.Request }, cancellationToken);
                 await ReportAsync(
                     node,
@@ -122,10 +125,10 @@ public sealed partial class NodeRemovalController : KeyedController<string>
                     cancellationToken
                 );
                 return ReconcileResult.After(BusyRequeueAfter);
-            case NodeRemovalStep.Registered:
+            case NodeRemovalStep.NodeReregistered:
                 await PatchSpecAsync(name, new JsonObject { ["registerNode"] = null }, cancellationToken);
                 return ReconcileResult.Done;
-            case NodeRemovalStep.Forget forget:
+            case NodeRemovalStep.DeleteNodeObjects forget:
                 await ForgetAsync(name, cancellationToken);
                 await ReportAsync(
                     node,
@@ -159,7 +162,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
             return ReconcileResult.Done;
         }
 
-        if (WorkerRemovalPlan.UntilGone(worker, isRegistered, Time.GetUtcNow()) is not { } left)
+        if (WorkerRemovalPlanner.UntilGone(worker, isRegistered, Time.GetUtcNow()) is not { } left)
             return ReconcileResult.Done;
 
         // Requeue for the time at which the worker will count as gone. Cap the delay: a wrong clock may date a heartbeat years ahead.
@@ -196,7 +199,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
                 ["targetRevision"] = 0,
             },
         };
-        await NodePatch.SendAsync(_client, node, patch, cancellationToken);
+        await ControlPlaneNodeSpecPatch.SendAsync(_client, node, patch, cancellationToken);
     }
 
     /// <summary>Deletes the node's objects, the ControlPlaneNode last: while that exists, an interrupted removal is resumed.</summary>
@@ -214,7 +217,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
         if (await new OrphanedPodDeleter(_client, Time).DeleteOnAsync(name, cancellationToken) is { } warning)
         {
             LogStep(Logger, warning);
-            Attempt.Fail(warning);
+            TrackedWorkAttempt.Fail(warning);
         }
     }
 

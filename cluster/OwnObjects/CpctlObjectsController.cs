@@ -22,7 +22,7 @@ namespace Cpctl.Cluster.OwnObjects;
 public sealed partial class CpctlObjectsController(
     IKubernetesClient client,
     Func<Func<IKubernetesClient, Task>, Task> administrate,
-    NodeDiskObjectRestorer cluster,
+    ApiObjectsFromDiskRestorer cluster,
     Func<OperatorStatus> status,
     string version,
     TimeProvider time,
@@ -37,7 +37,7 @@ public sealed partial class CpctlObjectsController(
     private bool _hadProblem;
     private bool _lacksRoles;
     private bool _wasTurn;
-    private (ReleaseVersion? Server, CrdRbacVersion Version)? _own;
+    private (ReleaseVersion? Server, AppliedCrdRbacVersion Version)? _own;
 
     public static ControllerAccessDeclaration Declaration { get; } =
         new(
@@ -157,8 +157,7 @@ public sealed partial class CpctlObjectsController(
             LogSealed(logger);
     }
 
-    /// <exception cref="KubernetesApiException">The API server rejected a request. The next pass starts over, which is safe because
-    /// applying is idempotent.</exception>
+    /// <exception cref="KubernetesApiException">The API server rejected a request. The next pass safely starts over.</exception>
     /// <exception cref="CryptographicException">The cluster's CA has expired.</exception>
     internal async Task EnsureAsync(CancellationToken cancellationToken)
     {
@@ -170,12 +169,12 @@ public sealed partial class CpctlObjectsController(
         var release = ReleaseVersion.TryParse(server?["gitVersion"]?.ToString());
         var own = OwnVersion(release);
         var stored = await TryReadAsync(() =>
-            client.TryGetAsync(ResourceTypes.ConfigMaps, WellKnownNames.SystemNamespace, CrdRbacVersion.Name, cancellationToken)
+            client.TryGetAsync(ResourceTypes.ConfigMaps, WellKnownNames.SystemNamespace, AppliedCrdRbacVersion.Name, cancellationToken)
         )
             is { } map
-            ? CrdRbacVersion.Of(map)
+            ? AppliedCrdRbacVersion.Of(map)
             : null;
-        var isDue = CrdRbacVersion.IsDue(stored, own);
+        var isDue = AppliedCrdRbacVersion.IsDue(stored, own);
 
         // A newer cpctl wrote the CRDs and roles, so leave them alone.
         if (!isDue && stored != own)
@@ -196,12 +195,12 @@ public sealed partial class CpctlObjectsController(
     /// <summary>Applies the manifests and writes the version last, so that an interrupted upgrade is repeated in full.</summary>
     internal static async Task ApplyAsync(
         IKubernetesClient admin,
-        CrdRbacVersion own,
+        AppliedCrdRbacVersion own,
         IEnumerable<JsonObject> manifests,
         CancellationToken cancellationToken
     )
     {
-        foreach (var ns in new[] { WellKnownNames.SystemNamespace, ClusterInfo.Namespace })
+        foreach (var ns in new[] { WellKnownNames.SystemNamespace, ClusterInfoConfigMap.Namespace })
         {
             await admin.TryCreateAsync(
                 ResourceTypes.Namespaces,
@@ -216,7 +215,7 @@ public sealed partial class CpctlObjectsController(
     }
 
     /// <summary>The version and hash of this cpctl's CRDs and roles. It is cached, because building them allocates megabytes.</summary>
-    private CrdRbacVersion OwnVersion(ReleaseVersion? server)
+    private AppliedCrdRbacVersion OwnVersion(ReleaseVersion? server)
     {
         if (_own is not { } known || known.Server != server)
             _own = known = (server, CrdRbacManifests.VersionOf(version, CrdRbacManifests.For(server)));
@@ -237,7 +236,11 @@ public sealed partial class CpctlObjectsController(
         );
         var nodes = await ControlPlaneNodesAsync(cancellationToken);
         var missing = (
-            await CpctlObjectsDriftCheck.MissingAsync(client, cluster.Manifests(controlPlane, nodes).Select(Existence), cancellationToken)
+            await CpctlObjectsDriftCheck.MissingAsync(
+                client,
+                cluster.Manifests(controlPlane, nodes).Select(CpctlObjectsDriftCheck.Existence),
+                cancellationToken
+            )
         )
             .Select(NameOf)
             .ToHashSet(StringComparer.Ordinal);
@@ -247,7 +250,13 @@ public sealed partial class CpctlObjectsController(
         if (controlPlane is not null && await cluster.RepairedInfoAsync(client, controlPlane, cancellationToken) is { } patch)
         {
             await administrate(admin =>
-                admin.MergePatchAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, patch, cancellationToken)
+                admin.MergePatchAsync(
+                    ResourceTypes.ConfigMaps,
+                    ClusterInfoConfigMap.Namespace,
+                    ClusterInfoConfigMap.Name,
+                    patch,
+                    cancellationToken
+                )
             );
             LogRepaired(logger, string.Join(", ", patch["data"]!.AsObject().Select(field => field.Key)));
         }
@@ -272,8 +281,8 @@ public sealed partial class CpctlObjectsController(
         var lost = DeletedControlPlaneNodeFinder.Of(controlPlane?.Status, nodes);
         if (lost.Count == 0)
             return;
-        var age = await NodeCrdAge.AgeAsync(client, time, cancellationToken);
-        if (age < NodeCrdAge.AgentsFirst || age >= NodeCrdAge.Complete)
+        var age = await ControlPlaneNodeCrdAgeTracker.AgeAsync(client, time, cancellationToken);
+        if (age < ControlPlaneNodeCrdAgeTracker.AgentsFirst || age >= ControlPlaneNodeCrdAgeTracker.Complete)
             return;
         foreach (var node in lost)
         {
@@ -298,15 +307,6 @@ public sealed partial class CpctlObjectsController(
         });
         LogFlowControl(logger, string.Join(", ", missing.Select(NameOf)), (string)missing[0]["apiVersion"]!);
     }
-
-    /// <summary>Strips a manifest to its kind and metadata, so that the drift check ignores content that key rotations change.</summary>
-    private static JsonObject Existence(JsonObject manifest) =>
-        new()
-        {
-            ["apiVersion"] = manifest["apiVersion"]!.DeepClone(),
-            ["kind"] = manifest["kind"]!.DeepClone(),
-            ["metadata"] = manifest["metadata"]!.DeepClone(),
-        };
 
     public static string NameOf(JsonObject manifest) =>
         $"{manifest["kind"]} {(manifest["metadata"]!["namespace"] is { } ns ? $"{ns}/" : "")}{manifest["metadata"]!["name"]}";

@@ -28,6 +28,15 @@ public static class CpctlObjectsDriftCheck
         return missing;
     }
 
+    /// <summary>Strips a manifest to its kind and metadata, so that the drift check ignores content that key rotations change.</summary>
+    public static JsonObject Existence(JsonObject manifest) =>
+        new()
+        {
+            ["apiVersion"] = manifest["apiVersion"]!.DeepClone(),
+            ["kind"] = manifest["kind"]!.DeepClone(),
+            ["metadata"] = manifest["metadata"]!.DeepClone(),
+        };
+
     private static async Task<bool> IsThereAsync(IKubernetesClient client, JsonObject manifest, CancellationToken cancellationToken)
     {
         try

@@ -36,9 +36,9 @@ public static class CrdRbacManifests
     /// </summary>
     public static JsonObject BootstrapRecord(ReleaseVersion server) => VersionOf("0.0.0", For(server)).ToManifest();
 
-    internal static CrdRbacVersion VersionOf(string version, IEnumerable<JsonObject> manifests)
+    internal static AppliedCrdRbacVersion VersionOf(string version, IEnumerable<JsonObject> manifests)
     {
         var text = string.Join('\n', manifests.Select(manifest => manifest.ToJsonString()));
-        return new CrdRbacVersion(version, Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text))));
+        return new AppliedCrdRbacVersion(version, Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text))));
     }
 }

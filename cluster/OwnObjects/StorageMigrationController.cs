@@ -69,20 +69,23 @@ public sealed partial class StorageMigrationController(
             catch (KubernetesApiException e)
             {
                 // One rejected object must not block the migration of the other CRDs.
-                Attempt.Fail($"{migration.Definition}: {e.Message}");
+                TrackedWorkAttempt.Fail($"{migration.Definition}: {e.Message}");
             }
         }
     }
 
-    private async Task<IReadOnlyList<StorageMigration>> DueAsync(CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<PendingCrdStorageMigration>> DueAsync(CancellationToken cancellationToken)
     {
-        var due = new List<StorageMigration>();
+        var due = new List<PendingCrdStorageMigration>();
         foreach (var name in CrdCatalog.Names)
         {
             var metadata = (await client.TryGetAsync(ResourceTypes.Definitions, null, name, cancellationToken))?.Metadata;
             if (metadata?.ResourceVersion is not { } version || _settled.GetValueOrDefault(name) == version)
                 continue;
-            if (StorageMigration.Of(await client.TryGetAsync(CrdRbacManifests.Definition(name), cancellationToken)) is { } migration)
+            if (
+                PendingCrdStorageMigration.Of(await client.TryGetAsync(CrdRbacManifests.Definition(name), cancellationToken)) is
+                { } migration
+            )
                 due.Add(migration);
             else
                 _settled[name] = version;
@@ -91,7 +94,7 @@ public sealed partial class StorageMigrationController(
         return due;
     }
 
-    private async Task MigrateAsync(IKubernetesClient admin, StorageMigration migration, CancellationToken cancellationToken)
+    private async Task MigrateAsync(IKubernetesClient admin, PendingCrdStorageMigration migration, CancellationToken cancellationToken)
     {
         var type = ResourceTypes.Any(CpctlApiGroup.Group, migration.Version, migration.Plural, isNamespaced: false);
         var objects = await admin.ListAllAsync(type, null, null, cancellationToken);

@@ -21,7 +21,7 @@ internal static class RoleChangePlanner
     public static RoleChangeStep Next(RoleChangePlannerInputs state)
     {
         if (state.Nodes.FirstOrDefault(node => HasItsRole(node, state)) is { } done)
-            return new RoleChangeStep.Finish(done);
+            return new RoleChangeStep.CompleteRoleChange(done);
         if (!state.NeedsEtcd)
             return Misnamed(state) ?? (RoleChangeStep)new RoleChangeStep.Nothing();
         if (!state.View.IsLinearizable)

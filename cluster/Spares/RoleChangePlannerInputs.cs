@@ -21,12 +21,14 @@ internal sealed record RoleChangePlannerInputs
 
     public required DateTimeOffset Now { get; init; }
 
-    public ClusterView View { get; init; } = ClusterView.Unknown("etcd was not asked");
+    public EtcdClusterView View { get; init; } = EtcdClusterView.Unknown("etcd was not asked");
 
     /// <summary>The nodes that the operator abandoned in the last 24 hours, because they were lost or their promotion failed.</summary>
     public IReadOnlyList<ReplacedNode> Replaced { get; init; } = [];
 
-    /// <summary>For each node, how long both its agent and its etcd member have been silent, from <see cref="NodeLossTimers"/>.</summary>
+    /// <summary>
+    /// For each node, how long both its agent and its etcd member have been silent, from <see cref="UnreachableNodeTimers"/>.
+    /// </summary>
     public IReadOnlyDictionary<string, TimeSpan> LostFor { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
 
     public IReadOnlyDictionary<string, TimeSpan> PromotingFor { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);

@@ -47,7 +47,7 @@ public sealed class RoleChangeRequester(IKubernetesClient api, TimeProvider time
             $"{name} to become a {word}",
             Limit,
             token => MissingAsync(name, role, token),
-            NodeCommandChecks.ContinuesAlone,
+            NodeCommandValidator.ContinuesAlone,
             cancellationToken
         );
         return await ResultAsync(name, word, cancellationToken);
@@ -64,7 +64,7 @@ public sealed class RoleChangeRequester(IKubernetesClient api, TimeProvider time
             KubeNodeOf = _ => registered,
             Now = time.GetUtcNow(),
         };
-        return isPromotion ? RoleChangeRules.ToPromote(node, state) : RoleChangeRules.ToDemote(node, state);
+        return isPromotion ? RoleChangeValidator.ToPromote(node, state) : RoleChangeValidator.ToDemote(node, state);
     }
 
     private async Task RequestAsync(ControlPlaneNode node, string role, CancellationToken cancellationToken)
@@ -96,7 +96,7 @@ public sealed class RoleChangeRequester(IKubernetesClient api, TimeProvider time
         }
 
         var cluster = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
-        return node.Spec.DesiredRole is null ? null : RoleChangeRules.Progress(node, cluster?.Status, time.GetUtcNow());
+        return node.Spec.DesiredRole is null ? null : RoleChangeValidator.Progress(node, cluster?.Status, time.GetUtcNow());
     }
 
     private async Task<string> ResultAsync(string name, string word, CancellationToken cancellationToken) =>

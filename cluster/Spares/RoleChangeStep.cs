@@ -25,5 +25,5 @@ internal abstract record RoleChangeStep
     }
 
     /// <summary>The node works in its desired role, so the role change request is removed from its spec.</summary>
-    public sealed record Finish(ControlPlaneNode Node) : RoleChangeStep;
+    public sealed record CompleteRoleChange(ControlPlaneNode Node) : RoleChangeStep;
 }

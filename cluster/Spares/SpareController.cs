@@ -17,7 +17,7 @@ namespace Cpctl.Cluster.Spares;
 /// controllers do the rest, as for a join or a removal. It writes no Node and no pod, so webhooks for those can't delay a replacement. Runs
 /// in the leading operator.
 /// </summary>
-public sealed partial class SpareController : ControlPlaneController
+public sealed partial class SpareController : ControlPlaneControllerBase
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(100);
 
@@ -33,7 +33,7 @@ public sealed partial class SpareController : ControlPlaneController
     private readonly EventRecorder _events;
     private readonly NodeRemovalCaches _caches;
     private readonly ObserveEtcd _observe;
-    private NodeLossTimers _timers = new();
+    private UnreachableNodeTimers _timers = new();
 
     /// <summary>The last ControlPlaneNode that this controller patched. The controller waits until the cache shows that patch.</summary>
     private ControlPlaneNode? _written;
@@ -155,7 +155,7 @@ public sealed partial class SpareController : ControlPlaneController
                 var kind = demote.Fault is null ? EventReasons.NodeDemoting : EventReasons.NodeGivenUp;
                 await RecordAsync(node, kind, $"is demoted: {reason}", cancellationToken);
                 break;
-            case RoleChangeStep.Finish(var node):
+            case RoleChangeStep.CompleteRoleChange(var node):
                 await PatchAsync(node, new JsonObject { ["desiredRole"] = null }, cancellationToken);
                 await (
                     node.Spec.Role == NodeRoles.Worker
@@ -167,7 +167,7 @@ public sealed partial class SpareController : ControlPlaneController
     }
 
     private async Task PatchAsync(ControlPlaneNode node, JsonObject spec, CancellationToken cancellationToken) =>
-        _written = await NodePatch.SendAsync(_client, node, new JsonObject { ["spec"] = spec }, cancellationToken);
+        _written = await ControlPlaneNodeSpecPatch.SendAsync(_client, node, new JsonObject { ["spec"] = spec }, cancellationToken);
 
     private async Task RecordAsync(ControlPlaneNode node, string reason, string what, CancellationToken cancellationToken)
     {

@@ -17,7 +17,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Cluster.Status;
 
 /// <summary>Writes the ControlPlane's status when it changes, and renews it periodically. Runs in the leading operator.</summary>
-public sealed partial class ControlPlaneStatusController : ControlPlaneController
+public sealed partial class ControlPlaneStatusController : ControlPlaneControllerBase
 {
     /// <summary>Coalesces a burst of changes into one status write.</summary>
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
@@ -27,20 +27,20 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
 
     private readonly IKubernetesClient _client;
     private readonly SpecInputCaches _caches;
-    private readonly NodeClocks _clocks;
+    private readonly NodeClockOffsetTracker _clocks;
     private readonly SpecRevisionComparison _ofSpec;
     private readonly RolloutDecisionStore _progress;
     private readonly IReadOnlyList<IConditionRule> _rules;
-    private readonly OperatorState _operatorState;
+    private readonly OperatorProblemTracker _operatorState;
 
     public ControlPlaneStatusController(
         IKubernetesClient client,
         SpecInputCaches caches,
-        NodeClocks clocks,
+        NodeClockOffsetTracker clocks,
         SpecRevisionComparison ofSpec,
         RolloutDecisionStore progress,
         IReadOnlyList<IConditionRule> rules,
-        OperatorState operatorState,
+        OperatorProblemTracker operatorState,
         TimeProvider time,
         ILogger<ControlPlaneStatusController> logger
     )
@@ -129,29 +129,33 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         }
     }
 
-    private StatusInputs Inputs(ControlPlane controlPlane, SourcedFiles files)
+    private ControlPlaneStatusInputs Inputs(ControlPlane controlPlane, SecretAndConfigMapFiles files)
     {
         var now = Time.GetUtcNow();
         var all = _caches.Nodes.List();
-        IReadOnlyList<ConfigProblem> problems = [.. SpecRules.CheckInCluster(controlPlane.Spec, _caches), .. files.Problems];
-        var told = RevisionNumbers.HighestReferenced(controlPlane, all);
+        IReadOnlyList<ConfigProblem> problems =
+        [
+            .. ControlPlaneSpecValidator.CheckInCluster(controlPlane.Spec, _caches),
+            .. files.Problems,
+        ];
+        var told = UsedRevisionNumbers.HighestReferenced(controlPlane, all);
         var latest = _caches.Revisions.Latest();
-        return new StatusInputs
+        return new ControlPlaneStatusInputs
         {
             ControlPlane = controlPlane,
             Nodes = [.. all.Where(node => node.Spec.Role == NodeRoles.ControlPlane)],
             Workers = [.. all.Where(node => node.Spec.Role == NodeRoles.Worker)],
-            Rollout = RolloutNodeList.Read(all, controlPlane, now),
+            Rollout = RolloutNodeStateBuilder.Read(all, controlPlane, now),
             Step = _progress.Step,
             Waves = _progress.Waves.Lines,
             Problems = problems,
             RevisionMismatch = problems.Count > 0 ? null : _ofSpec.Difference(controlPlane, latest, told, files.Files),
             Latest = Math.Max(latest?.Number ?? 0, told) is > 0 and var number ? number : null,
-            CpctlImage = latest is null ? null : Images.OfAgent(latest),
+            CpctlImage = latest is null ? null : ComponentImages.OfAgent(latest),
             Endpoint = SpecRevisionComparison.EndpointOf(latest),
             Move = problems.Count > 0 ? null : _ofSpec.MoveOf(controlPlane, latest),
             ClockOffset = _clocks.OffsetOf,
-            VersionOf = revised => _caches.Revisions.Find(revised) is { } revision ? NodeSettings.Of(revision).Version : null,
+            VersionOf = revised => _caches.Revisions.Find(revised) is { } revision ? AgentAppliedSettings.Of(revision).Version : null,
             Rules = _rules,
             Now = now,
         };

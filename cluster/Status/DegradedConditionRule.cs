@@ -5,13 +5,13 @@ namespace Cpctl.Cluster.Status;
 /// <summary>Decides the Degraded condition, which lists every problem that will not resolve itself, with its remedy.</summary>
 internal static class DegradedConditionRule
 {
-    public static ConditionResult Decide(StatusInputs inputs)
+    public static ConditionResult Decide(ControlPlaneStatusInputs inputs)
     {
         (string Reason, string Message)[] problems =
         [
             .. NodeProblemRules.Problems(inputs),
             .. Clocks(inputs),
-            .. EtcdHealthRules.Problems(
+            .. EtcdProblemRules.Problems(
                 inputs.ControlPlane.Status?.Etcd,
                 inputs.Nodes.Select(node => node.Metadata.Name!).ToHashSet(StringComparer.Ordinal)
             ),
@@ -21,10 +21,14 @@ internal static class DegradedConditionRule
         ];
         return problems.Length == 0
             ? ConditionResult.False(ConditionTypes.Degraded, ConditionReasons.AsExpected, "no lasting problems")
-            : ConditionResult.True(ConditionTypes.Degraded, problems[0].Reason, string.Join("; ", problems.Select(Remedies.Complete)));
+            : ConditionResult.True(
+                ConditionTypes.Degraded,
+                problems[0].Reason,
+                string.Join("; ", problems.Select(ProblemRemediationHints.Complete))
+            );
     }
 
-    private static IEnumerable<(string, string)> Clocks(StatusInputs inputs) =>
+    private static IEnumerable<(string, string)> Clocks(ControlPlaneStatusInputs inputs) =>
         from node in inputs.Nodes
         let offset = inputs.ClockOffset(node.Metadata.Name!)
         where offset is not null

@@ -7,7 +7,7 @@ namespace Cpctl.Cluster.Status;
 
 /// <summary>Decides the ManifestsApplied condition, which is absent if there are no manifests.</summary>
 /// <param name="lastReport">Returns the result of the last reconciliation of manifests; null before this operator's first.</param>
-public sealed class ManifestsAppliedRule(Func<ManifestsReport?> lastReport) : IConditionRule
+public sealed class ManifestsAppliedRule(Func<ManifestReconcileResult?> lastReport) : IConditionRule
 {
     /// <summary>The maximum number of problems in the message; the operator's log has all of them.</summary>
     private const int MaxListed = 3;
@@ -19,7 +19,8 @@ public sealed class ManifestsAppliedRule(Func<ManifestsReport?> lastReport) : IC
         var keptSets = string.Concat(report.KeptSets.Select(set => $"; {set.What}: {set.Remedy}"));
         if (report.Problems.Count > 0)
         {
-            var waiting = report.Waiting.Count == 0 ? "" : $"; in no set any more, but kept until then: {NameList.Of(report.Waiting)}";
+            var waiting =
+                report.Waiting.Count == 0 ? "" : $"; in no set any more, but kept until then: {NameListFormatter.Of(report.Waiting)}";
             var more =
                 report.Problems.Count > MaxListed
                     ? $"; and {report.Problems.Count - MaxListed} more, which the log of the leading operator lists"

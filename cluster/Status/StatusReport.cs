@@ -6,9 +6,9 @@ namespace Cpctl.Cluster.Status;
 /// <summary>What <c>cpctl status</c> shows; also its JSON and YAML form, which scripts depend on.</summary>
 public sealed record StatusReport
 {
-    public required StatusSource Source { get; init; }
+    public required StatusReportSource Source { get; init; }
 
-    public required Health Health { get; init; }
+    public required ClusterHealthState Health { get; init; }
 
     /// <summary>Why the cluster is not healthy, one sentence each.</summary>
     public required IReadOnlyList<string> Problems { get; init; }
@@ -104,8 +104,8 @@ public sealed record NodeSummary
     public DateTimeOffset? ObservedAt { get; init; }
 }
 
-[JsonConverter(typeof(JsonStringEnumConverter<Health>))]
-public enum Health
+[JsonConverter(typeof(JsonStringEnumConverter<ClusterHealthState>))]
+public enum ClusterHealthState
 {
     /// <summary>The cluster has no problems, and <c>cpctl status</c> exits with 0.</summary>
     [JsonStringEnumMemberName("healthy")]
@@ -116,8 +116,8 @@ public enum Health
     Degraded,
 }
 
-[JsonConverter(typeof(JsonStringEnumConverter<StatusSource>))]
-public enum StatusSource
+[JsonConverter(typeof(JsonStringEnumConverter<StatusReportSource>))]
+public enum StatusReportSource
 {
     /// <summary>The report comes from the Kubernetes API and covers the whole cluster.</summary>
     [JsonStringEnumMemberName("api")]

@@ -16,13 +16,13 @@ public sealed class UpdateAvailableRule : IConditionRule
                 { Target: { FinishedAt: null } target } => ConditionResult.True(
                     Type,
                     ConditionReasons.ReleaseInstalling,
-                    $"release {ReleaseFormatter.Of(target)} is being "
+                    $"release {ReleaseVersionFormatter.Of(target)} is being "
                         + $"installed{(target.CompletedAt is null ? "" : ": the control plane runs it, and kubelets follow")}"
                 ),
                 { Available: { } release } => ConditionResult.True(
                     Type,
                     ConditionReasons.ReleaseAvailable,
-                    $"release {ReleaseFormatter.Of(release)} is available{Fixes(release)}"
+                    $"release {ReleaseVersionFormatter.Of(release)} is available{Fixes(release)}"
                 ),
                 { Blocked: { Reason: ConditionReasons.IndexUnusable } unusable } => Unknown(unusable.Reason, unusable.Message),
                 null or { Sequence: null } => Unknown(ConditionReasons.Starting, "the index of releases has not been read yet"),
@@ -30,7 +30,7 @@ public sealed class UpdateAvailableRule : IConditionRule
                     Type,
                     ConditionReasons.AsExpected,
                     $"channel {updates.Channel} has no later "
-                        + $"{(updates.Automatic == AutomaticUpdates.Minor ? "" : "patch ")}release than the versions that run"
+                        + $"{(updates.Automatic == AutomaticUpdateModes.Minor ? "" : "patch ")}release than the versions that run"
                 ),
             };
 

@@ -46,12 +46,12 @@ public sealed class UpgradeInputsReader(IKubernetesClient api)
         await foreach (var machine in UntypedLister.ItemsAsync(api, "/api/v1/nodes", cancellationToken))
             machines[machine["metadata"]!["name"]!.GetValue<string>()] = machine;
 
-        var kubeProxy = await RunningKubeProxy.ReadAsync(api, cancellationToken);
+        var kubeProxy = await ObservedKubeProxy.ReadAsync(api, cancellationToken);
         var target = controlPlane.Status?.Updates?.Target;
         var written = KubeProxyEnabledDefault.OfExistingCluster(controlPlane.Spec, kubeProxy.IsOwn);
         var wanted = EffectiveSpec.Of(change(written), next ?? target);
         ControlPlaneSpec[] running = [.. revisions.OrderByDescending(revision => revision.Key).Select(revision => revision.Value)];
-        var from = (UpgradeBaseline.Of(running, controlPlane.Spec) ?? controlPlane.Spec).Version;
+        var from = (OldestRunningVersionFinder.Of(running, controlPlane.Spec) ?? controlPlane.Spec).Version;
         var goingAway = RemovedApiTable.Between(ReleaseVersion.Parse(from).Minor, ReleaseVersion.Parse(wanted.Version).Minor);
         return new UpgradePlanInputs
         {
@@ -88,14 +88,14 @@ public sealed class UpgradeInputsReader(IKubernetesClient api)
                 { } secret
             )
             {
-                revisions[number] = NodeSettings.Of(RevisionSecret.Read(secret));
+                revisions[number] = AgentAppliedSettings.Of(RevisionSecret.Read(secret));
             }
         }
 
         return revisions;
     }
 
-    private static UpgradeNode NodeOf(
+    private static NodeStateBeforeUpgrade NodeOf(
         ControlPlaneNode node,
         Dictionary<long, ControlPlaneSpec> revisions,
         Dictionary<string, JsonObject> machines
@@ -107,7 +107,7 @@ public sealed class UpgradeInputsReader(IKubernetesClient api)
                 : null;
         var status = machines.GetValueOrDefault(node.Metadata.Name!)?["status"];
         var images = status?["images"]?.AsArray() ?? [];
-        return new UpgradeNode
+        return new NodeStateBeforeUpgrade
         {
             Name = node.Metadata.Name!,
             IsControlPlane = node.Spec.Role == NodeRoles.ControlPlane,

@@ -9,7 +9,7 @@ public sealed record UpgradeReport(
     IReadOnlyList<VersionChange> Components,
     IReadOnlyList<ImagePresence> Images,
     IReadOnlyList<RemovedApiReportEntry> RemovedApis,
-    IReadOnlyList<Finding> Findings
+    IReadOnlyList<CheckFinding> Findings
 )
 {
     public static UpgradeReport Of(UpgradePlan plan) =>

@@ -38,7 +38,7 @@ public sealed partial class EtcdMemberClient
         }
     }
 
-    private static EtcdChange ToChange(Event change) =>
+    private static EtcdKeyChange ToChange(Event change) =>
         new(change.Kv.ModRevision, change.Type == Event.Types.EventType.Delete, change.Kv.Key.Memory, change.Kv.ToByteArray());
 
     private async Task<WatchResponse> NextAsync(Task sent, IAsyncStreamReader<WatchResponse> answers, CancellationToken cancellationToken)
@@ -66,8 +66,8 @@ public sealed partial class EtcdMemberClient
 /// <summary>One response of an etcd watch, with a batch of key changes.</summary>
 /// <param name="IsPartial">Whether the next response may continue the last change's transaction.</param>
 /// <param name="MemberRevision">The member's revision when it responded. It is ahead of the changes while the watch lags.</param>
-public sealed record EtcdWatchBatch(IReadOnlyList<EtcdChange> Changes, bool IsPartial, long MemberRevision);
+public sealed record EtcdWatchBatch(IReadOnlyList<EtcdKeyChange> Changes, bool IsPartial, long MemberRevision);
 
 /// <summary>The write or the deletion of one key. The changes of a transaction have the same revision.</summary>
 /// <param name="Pair">The mvccpb.KeyValue, as etcd's database stores it.</param>
-public readonly record struct EtcdChange(long Revision, bool IsDeletion, ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Pair);
+public readonly record struct EtcdKeyChange(long Revision, bool IsDeletion, ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Pair);

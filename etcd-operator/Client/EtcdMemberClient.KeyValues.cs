@@ -7,11 +7,11 @@ namespace Cpctl.Etcd.Client;
 public sealed partial class EtcdMemberClient
 {
     /// <summary>Reads one key through a quorum; null when there is none.</summary>
-    public Task<EtcdValue?> GetAsync(string key, CancellationToken cancellationToken) =>
+    public Task<EtcdKeyValue?> GetAsync(string key, CancellationToken cancellationToken) =>
         GetAsync(key, fromThisMember: false, cancellationToken);
 
     /// <summary>Reads one key from the member's local store (serializable). Works on learners; the value may be stale.</summary>
-    public Task<EtcdValue?> GetFromThisMemberAsync(string key, CancellationToken cancellationToken) =>
+    public Task<EtcdKeyValue?> GetFromThisMemberAsync(string key, CancellationToken cancellationToken) =>
         GetAsync(key, fromThisMember: true, cancellationToken);
 
     /// <returns>The etcd revision that the write created.</returns>
@@ -61,7 +61,7 @@ public sealed partial class EtcdMemberClient
         return new EtcdWriteResult(answer.Succeeded, Required(answer.Header).Revision);
     }
 
-    private async Task<EtcdValue?> GetAsync(string key, bool fromThisMember, CancellationToken cancellationToken)
+    private async Task<EtcdKeyValue?> GetAsync(string key, bool fromThisMember, CancellationToken cancellationToken)
     {
         var request = new RangeRequest { Key = ByteString.CopyFromUtf8(key), Serializable = fromThisMember };
         var answer = await CallAsync(o => _keyValues.RangeAsync(request, o), _timeouts.Read, cancellationToken);
@@ -71,6 +71,6 @@ public sealed partial class EtcdMemberClient
     private static PutRequest ToPut(string key, ReadOnlyMemory<byte> value) =>
         new() { Key = ByteString.CopyFromUtf8(key), Value = ByteString.CopyFrom(value.Span) };
 
-    private static EtcdValue ToValue(KeyValue pair) =>
+    private static EtcdKeyValue ToValue(KeyValue pair) =>
         new(pair.Key.ToStringUtf8(), pair.Value.Memory, pair.CreateRevision, pair.ModRevision, pair.Version);
 }

@@ -10,7 +10,7 @@ public sealed partial class EtcdMemberClient
     /// <param name="after">The last key of the previous page; null for the first page.</param>
     /// <param name="limit">The maximum number of keys in a page.</param>
     /// <param name="revision">The revision of the first page, so that all pages are consistent; 0 for the newest.</param>
-    public async Task<EtcdPage> RangeAsync(string prefix, string? after, int limit, long revision, CancellationToken cancellationToken)
+    public async Task<EtcdRangePage> RangeAsync(string prefix, string? after, int limit, long revision, CancellationToken cancellationToken)
     {
         var request = new RangeRequest
         {
@@ -20,7 +20,7 @@ public sealed partial class EtcdMemberClient
             Revision = revision,
         };
         var answer = await CallAsync(o => _keyValues.RangeAsync(request, o), _timeouts.Change, cancellationToken);
-        return new EtcdPage([.. answer.Kvs.Select(ToValue)], revision == 0 ? Required(answer.Header).Revision : revision, answer.More);
+        return new EtcdRangePage([.. answer.Kvs.Select(ToValue)], revision == 0 ? Required(answer.Header).Revision : revision, answer.More);
     }
 
     /// <summary>Counts all keys with a linearizable read.</summary>

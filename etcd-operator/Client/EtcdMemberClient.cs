@@ -25,12 +25,12 @@ public sealed partial class EtcdMemberClient : IDisposable
     public EtcdMemberClient(Uri endpoint, EtcdCredentials credentials, EtcdTimeouts? timeouts = null)
         : this(
             endpoint,
-            forLongCall => EtcdChannel.Create(endpoint, credentials, timeouts ?? EtcdTimeouts.Default, forLongCall),
+            forLongCall => EtcdGrpcChannelFactory.Create(endpoint, credentials, timeouts ?? EtcdTimeouts.Default, forLongCall),
             timeouts ?? EtcdTimeouts.Default
-        ) => _http = new(() => EtcdChannel.CreateHttp(credentials));
+        ) => _http = new(() => EtcdGrpcChannelFactory.CreateHttp(credentials));
 
     /// <param name="channel">
-    /// Creates a channel to the endpoint, as <see cref="EtcdChannel.Create"/> does. This object disposes the channel.
+    /// Creates a channel to the endpoint, as <see cref="EtcdGrpcChannelFactory.Create"/> does. This object disposes the channel.
     /// </param>
     /// <param name="timeouts">The deadlines of calls.</param>
     internal EtcdMemberClient(Uri endpoint, Func<bool, ChannelBase> channel, EtcdTimeouts timeouts)
@@ -106,7 +106,7 @@ public sealed partial class EtcdMemberClient : IDisposable
         cancellationToken.ThrowIfCancellationRequested();
 
         // Use the network layer's clock for the deadline, because gRPC compares the deadline with that clock.
-        var deadline = Network.Current.Time.GetUtcNow().UtcDateTime + timeout;
+        var deadline = NetworkConnector.Current.Time.GetUtcNow().UtcDateTime + timeout;
         try
         {
             using var running = call(new CallOptions(deadline: deadline, cancellationToken: cancellationToken));

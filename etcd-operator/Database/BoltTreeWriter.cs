@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace Cpctl.Etcd.Database;
 
 /// <summary>Builds one bucket's B+ tree from entries in key order, writing leaves and branches as they fill.</summary>
-internal sealed class BoltTreeWriter(BoltPageSink sink)
+internal sealed class BoltTreeWriter(BoltPageWriter sink)
 {
     /// <summary>
     /// The minimum number of children that a branch page has room for. With room for four, spreading the children evenly gives every branch
@@ -23,7 +23,7 @@ internal sealed class BoltTreeWriter(BoltPageSink sink)
     private readonly ArrayBufferWriter<byte> _last = new();
 
     /// <summary>The levels of the tree, starting with the leaves.</summary>
-    private readonly List<Level> _levels = [];
+    private readonly List<BoltTreeLevel> _levels = [];
 
     /// <exception cref="InvalidDataException">The key is not greater than the previous key.</exception>
     /// <exception cref="IOException">A page can't be written.</exception>
@@ -34,7 +34,7 @@ internal sealed class BoltTreeWriter(BoltPageSink sink)
             if (key.SequenceCompareTo(_last.WrittenSpan) <= 0)
                 throw new InvalidDataException("the keys are not in order");
 
-            var size = BoltPageSink.SizeOf(_elements.Count, _content.WrittenCount);
+            var size = BoltPageWriter.SizeOf(_elements.Count, _content.WrittenCount);
             var unused = (sink.PageSize - (size % sink.PageSize)) % sink.PageSize;
             if (BoltPage.ElementSize + (long)key.Length + value.Length > unused && unused * UsedPerUnused <= size)
                 EndLeaf();
@@ -75,7 +75,7 @@ internal sealed class BoltTreeWriter(BoltPageSink sink)
     private void AddPage(int height, ReadOnlySpan<byte> firstKey, ulong page)
     {
         if (height == _levels.Count)
-            _levels.Add(new Level());
+            _levels.Add(new BoltTreeLevel());
 
         var level = _levels[height];
         level.Pages.Add(new BoltElement(firstKey.Length, 0, page));
@@ -102,11 +102,11 @@ internal sealed class BoltTreeWriter(BoltPageSink sink)
         level.Keys.RemoveRange(0, size);
     }
 
-    private int PlacesFor(Level level) =>
+    private int PlacesFor(BoltTreeLevel level) =>
         Math.Max(FewestPlaces, (sink.PageSize - BoltPage.Header) / (BoltPage.ElementSize + level.LongestKey));
 
     /// <summary>The pages of one tree level that have no parent branch yet.</summary>
-    private sealed class Level
+    private sealed class BoltTreeLevel
     {
         public List<BoltElement> Pages { get; } = [];
 

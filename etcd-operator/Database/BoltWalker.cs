@@ -11,13 +11,13 @@ internal sealed class BoltWalker
     private readonly IByteSource _file;
     private readonly BoltMeta _meta;
     private readonly IBoltVisitor _visitor;
-    private readonly DamageList _damage;
+    private readonly DatabaseDamageCollector _damage;
     private readonly BoltPageReader _pages;
-    private readonly PageSet _met;
-    private readonly byte[][] _buffers = new byte[BoltFile.DeepestTree * 2][];
+    private readonly PageIdBitSet _met;
+    private readonly byte[][] _buffers = new byte[BoltValueReader.DeepestTree * 2][];
     private readonly ulong _last;
 
-    public BoltWalker(IByteSource file, BoltMeta meta, IBoltVisitor visitor, DamageList damage)
+    public BoltWalker(IByteSource file, BoltMeta meta, IBoltVisitor visitor, DatabaseDamageCollector damage)
     {
         _file = file;
         _meta = meta;
@@ -25,7 +25,7 @@ internal sealed class BoltWalker
         _damage = damage;
         _pages = new BoltPageReader(file, meta);
         _last = Math.Min(meta.Pages, (ulong)(file.Length / meta.PageSize));
-        _met = new PageSet(_last);
+        _met = new PageIdBitSet(_last);
         Array.Fill(_buffers, []);
     }
 
@@ -57,7 +57,7 @@ internal sealed class BoltWalker
                 {
                     Root(page.Child(i), depth + 1, cancellationToken);
                 }
-                else if (!page.IsBucket(i) || page.LeafValue(i).Length < BoltFile.BucketHeader)
+                else if (!page.IsBucket(i) || page.LeafValue(i).Length < BoltValueReader.BucketHeader)
                 {
                     _damage.AddPage(id, $"entry {i} should be a bucket");
                 }
@@ -83,7 +83,7 @@ internal sealed class BoltWalker
             return;
         }
 
-        var inline = new BoltPage(value[BoltFile.BucketHeader..]);
+        var inline = new BoltPage(value[BoltValueReader.BucketHeader..]);
         if (inline.Kind != BoltPage.Leaf)
             throw new InvalidDataException("a bucket inside it is of an unknown kind");
 

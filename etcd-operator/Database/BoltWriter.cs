@@ -9,7 +9,7 @@ namespace Cpctl.Etcd.Database;
 internal sealed class BoltWriter
 {
     private readonly Stream _output;
-    private readonly BoltPageSink _pages;
+    private readonly BoltPageWriter _pages;
     private readonly List<(byte[] Name, ulong Root)> _buckets = [];
     private BoltTreeWriter? _tree;
     private byte[] _name = [];
@@ -18,8 +18,8 @@ internal sealed class BoltWriter
     public BoltWriter(Stream output, int pageSize)
     {
         _output = output;
-        _pages = new BoltPageSink(output, pageSize);
-        output.Write(new byte[BoltMetaPages.Count * pageSize]);
+        _pages = new BoltPageWriter(output, pageSize);
+        output.Write(new byte[BoltMetaPageBuilder.Count * pageSize]);
     }
 
     /// <summary>Starts a bucket, which receives all following entries. Buckets may come in any order.</summary>
@@ -40,7 +40,7 @@ internal sealed class BoltWriter
     {
         EndBucket();
         var root = new BoltTreeWriter(_pages);
-        Span<byte> header = stackalloc byte[BoltFile.BucketHeader];
+        Span<byte> header = stackalloc byte[BoltValueReader.BucketHeader];
         header.Clear();
         _buckets.Sort((one, other) => one.Name.AsSpan().SequenceCompareTo(other.Name));
         foreach (var (name, page) in _buckets)
@@ -52,7 +52,7 @@ internal sealed class BoltWriter
         var start = root.Finish();
         _pages.Flush();
         _output.Position = 0;
-        _output.Write(BoltMetaPages.Of(_pages.PageSize, start, _pages.Next));
+        _output.Write(BoltMetaPageBuilder.Of(_pages.PageSize, start, _pages.Next));
     }
 
     private void EndBucket()

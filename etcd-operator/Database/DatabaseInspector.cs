@@ -9,7 +9,7 @@ internal sealed class DatabaseInspector : IBoltVisitor
 {
     internal const string KeyBucket = "key";
 
-    private readonly KeyStatistics _keys = new();
+    private readonly LiveKeyStatisticsCollector _keys = new();
     private readonly List<BucketUsage> _buckets = [];
     private readonly List<EtcdMemberListEntry> _members = [];
     private readonly List<string> _modes = [];
@@ -38,7 +38,7 @@ internal sealed class DatabaseInspector : IBoltVisitor
     private static DatabaseReport Run(IByteSource file, bool followsKeys, CancellationToken cancellationToken)
     {
         var meta = BoltMeta.Read(file);
-        var damage = new DamageList(meta.PageSize);
+        var damage = new DatabaseDamageCollector(meta.PageSize);
         var inspection = new DatabaseInspector(followsKeys);
         var walk = new BoltWalker(file, meta, inspection, damage);
         walk.Run(cancellationToken);
@@ -93,7 +93,7 @@ internal sealed class DatabaseInspector : IBoltVisitor
         (_entries, _bytes) = (0, 0);
     }
 
-    private DatabaseReport Report(IByteSource file, BoltMeta meta, BoltWalker walk, DamageList damage)
+    private DatabaseReport Report(IByteSource file, BoltMeta meta, BoltWalker walk, DatabaseDamageCollector damage)
     {
         EndBucket();
         return new DatabaseReport
@@ -134,7 +134,7 @@ internal sealed class DatabaseInspector : IBoltVisitor
     {
         try
         {
-            return _keys.Largest(new BoltFile(file));
+            return _keys.Largest(new BoltValueReader(file));
         }
         catch (Exception e) when (e is InvalidDataException or IOException)
         {

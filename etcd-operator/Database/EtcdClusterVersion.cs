@@ -17,9 +17,9 @@ public static class EtcdClusterVersion
     {
         try
         {
-            using var file = new FileByteSource(new DataDirectory(dataDirectory).Database);
+            using var file = new FileByteSource(new DataDirectoryValidator(dataDirectory).Database);
             return ReleaseVersion.TryParse(
-                new BoltFile(file).TryRead("cluster", "clusterVersion"u8) is { } value ? Encoding.UTF8.GetString(value) : null
+                new BoltValueReader(file).TryRead("cluster", "clusterVersion"u8) is { } value ? Encoding.UTF8.GetString(value) : null
             );
         }
         catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException)

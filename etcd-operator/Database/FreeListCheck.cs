@@ -3,7 +3,7 @@ namespace Cpctl.Etcd.Database;
 /// <summary>Checks that each page of a bbolt file is either in use or in the stored freelist, but not both.</summary>
 /// <param name="met">Pages in use.</param>
 /// <param name="last">How many pages there are.</param>
-internal sealed class FreeListCheck(PageSet met, ulong last, DamageList damage)
+internal sealed class FreeListCheck(PageIdBitSet met, ulong last, DatabaseDamageCollector damage)
 {
     /// <exception cref="InvalidDataException">The page is not a freelist, or is truncated.</exception>
     public void Run(BoltPage page)
@@ -11,7 +11,7 @@ internal sealed class FreeListCheck(PageSet met, ulong last, DamageList damage)
         if (page.Kind != BoltPage.FreeList)
             throw new InvalidDataException("it is not a list of free pages");
 
-        var free = new PageSet(last);
+        var free = new PageIdBitSet(last);
         var (first, count) = page.FreeIds;
         for (var i = 0; i < count; i++)
         {

@@ -13,7 +13,7 @@ public static class EtcdLauncher
     /// <param name="log">Standard error; becomes the container's log.</param>
     /// <param name="time">The clock that limits the waits before etcd starts.</param>
     /// <returns>
-    /// Returns only when etcd was not exec'd: a <see cref="LaunchExitCode"/>, or the exit code of a <see cref="LearnerCatchUpRun"/>.
+    /// Returns only when etcd was not exec'd: a <see cref="LaunchExitCode"/>, or the exit code of a <see cref="LearnerCatchUpRunner"/>.
     /// </returns>
     public static async Task<int> RunAsync(IReadOnlyList<string> arguments, TextWriter log, TimeProvider time)
     {
@@ -27,7 +27,7 @@ public static class EtcdLauncher
             return Fail(log, LaunchExitCode.Usage, $"{e.Message}\nusage: {EtcdLaunchOptions.Usage}");
         }
 
-        var data = new DataDirectory(options.DataDirectory);
+        var data = new DataDirectoryValidator(options.DataDirectory);
         if (await new PreviousEtcdWaiter(time, log).WaitAsync(options.WaitPorts, data.Database, options.WaitTimeout) is { } held)
             return Fail(log, LaunchExitCode.Busy, $"after {options.WaitTimeout.TotalSeconds:0} s {held}");
 
@@ -62,7 +62,7 @@ public static class EtcdLauncher
             return null;
         }
 
-        var data = new DataDirectory(options.DataDirectory);
+        var data = new DataDirectoryValidator(options.DataDirectory);
         if (data.Check(identity) is { } refusal)
         {
             exitCode = Fail(log, refusal.Exit, refusal.Message);
@@ -90,8 +90,8 @@ public static class EtcdLauncher
         {
             if (joins)
             {
-                var data = new DataDirectory(options.DataDirectory);
-                if (await LearnerCatchUpRun.RunAsync(CommandFor(options, identity), data.ReceivedBytes, log, time) is { } exitCode)
+                var data = new DataDirectoryValidator(options.DataDirectory);
+                if (await LearnerCatchUpRunner.RunAsync(CommandFor(options, identity), data.ReceivedBytes, log, time) is { } exitCode)
                     return exitCode;
 
                 // Skip the initial corruption check, as etcd does for a new member: the data has just come from the peers.

@@ -10,5 +10,5 @@ namespace Cpctl.Etcd.Launch;
     RespectNullableAnnotations = true
 )]
 [JsonSerializable(typeof(MemberIdentity))]
-[JsonSerializable(typeof(DataDirectoryStamp))]
+[JsonSerializable(typeof(DataDirectoryOwner))]
 internal sealed partial class LaunchJsonContext : JsonSerializerContext;

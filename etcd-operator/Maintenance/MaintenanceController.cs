@@ -47,8 +47,8 @@ public sealed class MaintenanceController(
     {
         await controlPlanes.WaitForSyncAsync(cancellationToken);
         await nodes.WaitForSyncAsync(cancellationToken);
-        using var pool = new EtcdClientPool(credentials, MembershipRound.Timeouts);
-        var round = new MaintenanceRound(pool, EtcdUrls.Client(identity.Ip), reporter, _options, time);
+        using var pool = new EtcdClientPool(credentials, MembershipReconciler.Timeouts);
+        var round = new MaintenanceReconciler(pool, EtcdUrls.Client(identity.Ip), reporter, _options, time);
         await new PeriodicLoop(Name, time) { Limit = RoundLimit }.RunAsync(RoundAsync, cancellationToken);
 
         async Task<TimeSpan> RoundAsync(CancellationToken token)

@@ -93,7 +93,7 @@ public sealed partial class MaintenanceReporter(IKubernetesClient client, EventR
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
-            Attempt.Fail(e);
+            TrackedWorkAttempt.Fail(e);
         }
     }
 

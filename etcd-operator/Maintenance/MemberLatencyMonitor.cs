@@ -5,8 +5,8 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>Measures and publishes voter latency while this node's member is etcd's leader, and picks a successor if it is slow.</summary>
-/// <param name="read">Reads a member's series for <see cref="LatencyMeter"/>.</param>
-/// <param name="probe">Measures a member's stalls with <see cref="StallProbe"/>.</param>
+/// <param name="read">Reads a member's series for <see cref="MemberLatencyCalculator"/>.</param>
+/// <param name="probe">Measures a member's stalls with <see cref="MemberProcessStallProbe"/>.</param>
 /// <param name="publish">Writes status.etcd.latency.</param>
 internal sealed class MemberLatencyMonitor(
     Func<ObservedMember, CancellationToken, Task<IReadOnlyDictionary<string, double>>> read,
@@ -21,7 +21,7 @@ internal sealed class MemberLatencyMonitor(
     private static readonly TimeSpan ShortInterval = TimeSpan.FromSeconds(5);
 
     private readonly List<IReadOnlyList<EtcdMemberLatency>> _samples = [];
-    private LatencyMeter _meter = new();
+    private MemberLatencyCalculator _meter = new();
     private long? _measured;
     private DateTimeOffset? _movedAt;
 
@@ -30,20 +30,20 @@ internal sealed class MemberLatencyMonitor(
     /// <returns>The move of leadership that is due; null if there is none.</returns>
     /// <exception cref="EtcdException">A member that answers other requests does not serve its metrics.</exception>
     public async Task<MaintenanceStep.MoveLeader?> ObserveAsync(
-        ClusterView view,
+        EtcdClusterView view,
         ControlPlane controlPlane,
         bool mayMove,
         CancellationToken cancellationToken
     )
     {
         var age = _measured is { } at ? time.GetElapsedTime(at) : TimeSpan.MaxValue;
-        if (age < (SlowMemberRules.BeginsToStall(view, _samples) ? ShortInterval : Interval) || !view.IsLinearizable)
+        if (age < (SlowMemberDetector.BeginsToStall(view, _samples) ? ShortInterval : Interval) || !view.IsLinearizable)
             return null;
 
         // Discard old measurements after a gap, such as while another member was etcd's leader: they say nothing about the present.
-        if (age > Interval * SlowMemberRules.Sustained)
+        if (age > Interval * SlowMemberDetector.Sustained)
         {
-            _meter = new LatencyMeter();
+            _meter = new MemberLatencyCalculator();
             _samples.Clear();
         }
 
@@ -51,19 +51,19 @@ internal sealed class MemberLatencyMonitor(
             return null;
 
         _samples.Add(sample);
-        if (_samples.Count > SlowMemberRules.Sustained)
+        if (_samples.Count > SlowMemberDetector.Sustained)
             _samples.RemoveAt(0);
 
         var (now, published) = (time.GetUtcNow(), controlPlane.Status?.Etcd?.Latency);
         var movedAt = new[] { _movedAt, published?.LeaderMovedAt }.Max();
-        var members = SlowMemberRules.Judge(_samples, published);
+        var members = SlowMemberDetector.Judge(_samples, published);
         var successor = mayMove
-            ? SlowMemberRules.Successor(view.WithPublishedStatus(controlPlane.Status?.Etcd), _samples, movedAt, now)
+            ? SlowMemberDetector.Successor(view.WithPublishedStatus(controlPlane.Status?.Etcd), _samples, movedAt, now)
             : null;
 
         // Record the time before the leadership transfer, because afterwards the operator on the new etcd leader's node takes over.
         _movedAt = successor is null ? _movedAt : now;
-        if (successor is not null || SlowMemberRules.IsNews(members, published, now))
+        if (successor is not null || SlowMemberDetector.IsNews(members, published, now))
         {
             var status = new EtcdLatencyStatus
             {
@@ -82,14 +82,14 @@ internal sealed class MemberLatencyMonitor(
             };
     }
 
-    private async Task<IReadOnlyList<EtcdMemberLatency>> MeasureAsync(ClusterView view, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<EtcdMemberLatency>> MeasureAsync(EtcdClusterView view, CancellationToken cancellationToken)
     {
         var voters = view
             .Voters.Where(voter => voter.Status is not null)
             .OrderBy(voter => voter.Info.Name, StringComparer.Ordinal)
             .ToList();
         var series = await Task.WhenAll(voters.Select(voter => read(voter, cancellationToken)));
-        var stalls = SlowMemberRules.OwnStalls(await Task.WhenAll(voters.Select(voter => probe(voter, cancellationToken))));
+        var stalls = SlowMemberDetector.OwnStalls(await Task.WhenAll(voters.Select(voter => probe(voter, cancellationToken))));
         _measured = time.GetTimestamp();
         return
         [

@@ -25,8 +25,12 @@ public sealed class BootstrapMemberReplacement(
     /// <exception cref="TimeoutException">The replacement takes too long; the operator will finish it.</exception>
     public async Task RunAsync(Func<Task> leaveTemporary, CancellationToken cancellationToken)
     {
-        using var pool = new EtcdClientPool(credentials, MembershipRound.Timeouts);
-        var (observer, executor, history) = (new ClusterObserver(pool), new MembershipExecutor(pool, time), new MemberStateTracker(time));
+        using var pool = new EtcdClientPool(credentials, MembershipReconciler.Timeouts);
+        var (observer, executor, history) = (
+            new EtcdClusterObserver(pool),
+            new MembershipExecutor(pool, time),
+            new MemberStateTracker(time)
+        );
         var own = new JoinOrLeaveRequest(nodeName, peerUrl, WantsToJoin: false, WantsToLeave: false, MemberId: null);
         var requests = new MembershipRequests([own], BootstrapMayGo: false);
         var started = time.GetTimestamp();
@@ -35,17 +39,17 @@ public sealed class BootstrapMemberReplacement(
             var view = await observer.ObserveAsync(clientUrls, cancellationToken);
             // Make a test write, because etcd persists a membership change's commit only with the next write; until then a power loss could
             // bring the removed member back. Pass 0 as the leaving member's id, which no member has, so that the probe checks all members.
-            var isRemoved = view.IsLinearizable && !view.Members.Any(RemovalPlanner.IsBootstrap);
+            var isRemoved = view.IsLinearizable && !view.Members.Any(MemberRemovalPlanner.IsBootstrap);
             if (isRemoved && await TryAsync(() => new ReplicationProbe(pool, time).RunAsync(view, leaving: 0, cancellationToken)))
                 return;
 
-            if (!requests.BootstrapMayGo && view.Leader is { } leader && !RemovalPlanner.IsBootstrap(leader))
+            if (!requests.BootstrapMayGo && view.Leader is { } leader && !MemberRemovalPlanner.IsBootstrap(leader))
             {
                 await leaveTemporary();
                 requests = requests with { BootstrapMayGo = true };
             }
 
-            var step = MembershipPlan.Next(view, requests, history.Observe(view, requests));
+            var step = MembershipPlanner.Next(view, requests, history.Observe(view, requests));
             if (!IsPartOfIt(step, view) || !await TryAsync(() => executor.ExecuteAsync(view, step, cancellationToken)))
                 await Task.Delay(Polling.Interval, time, cancellationToken);
         }
@@ -70,7 +74,7 @@ public sealed class BootstrapMemberReplacement(
     /// <summary>
     /// Whether a step is part of replacing the bootstrap member. Other steps are left to the operator, which alone knows all nodes.
     /// </summary>
-    private static bool IsPartOfIt(MembershipStep step, ClusterView view) =>
+    private static bool IsPartOfIt(MembershipStep step, EtcdClusterView view) =>
         step is MembershipStep.Promote or MembershipStep.MoveLeader
-        || (step is MembershipStep.RemoveVoter remove && RemovalPlanner.IsBootstrap(view.Find(remove.MemberId)!));
+        || (step is MembershipStep.RemoveVoter remove && MemberRemovalPlanner.IsBootstrap(view.Find(remove.MemberId)!));
 }

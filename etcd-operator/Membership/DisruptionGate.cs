@@ -11,7 +11,7 @@ namespace Cpctl.Etcd.Membership;
 public static class DisruptionGate
 {
     /// <summary>The priority of a request to disrupt a node, lowest first. The most urgent waiting request goes next.</summary>
-    private enum Urgency
+    private enum DisruptionPriority
     {
         Overdue,
         Routine,
@@ -20,18 +20,18 @@ public static class DisruptionGate
     }
 
     /// <summary>Decides whether an operation may disrupt its control-plane node now.</summary>
-    public static GateDecision Decide(DisruptionInputs state, DisruptionRequest claim)
+    public static DisruptionCheckResult Decide(DisruptionInputs state, DisruptionRequest claim)
     {
         if (!NeedsGrant(state, claim))
-            return GateDecision.Allow($"{claim.Node} is already down");
+            return DisruptionCheckResult.Allow($"{claim.Node} is already down");
 
         var holder = state.Record.Holder?.Claim;
         var holds = claim.Continues(holder);
         if (holder is not null && !holds && !Supersedes(claim, holder))
-            return GateDecision.Refuse($"{holder.Node} holds the grant for {holder.Reason}", DisruptionBlocker.GrantHeld);
+            return DisruptionCheckResult.Refuse($"{holder.Node} holds the grant for {holder.Reason}", DisruptionDenialReason.GrantHeld);
 
         return (!holds || state.Record.IsOverdue(claim)) && Ahead(state, claim, UrgencyOf(state, claim)) is { } first
-            ? GateDecision.Refuse($"{first.Node} goes first, for {first.Reason}", DisruptionBlocker.GrantHeld)
+            ? DisruptionCheckResult.Refuse($"{first.Node} goes first, for {first.Reason}", DisruptionDenialReason.GrantHeld)
             : ByQuorum(state, claim);
     }
 
@@ -39,7 +39,7 @@ public static class DisruptionGate
     /// Decides whether an operation may disrupt its node. Also returns the state to store, which lists the operation as approved or
     /// waiting.
     /// </summary>
-    public static (GateDecision Decision, DisruptionGateRecord Record) Ask(DisruptionInputs state, DisruptionRequest claim)
+    public static (DisruptionCheckResult Decision, DisruptionGateState Record) Ask(DisruptionInputs state, DisruptionRequest claim)
     {
         var decision = Decide(state, claim);
         return (
@@ -54,13 +54,13 @@ public static class DisruptionGate
     /// Returns the state to store when the operation gets, or renews, the permission to disrupt its node. The caller must have checked that
     /// this is allowed.
     /// </summary>
-    public static DisruptionGateRecord Granted(DisruptionInputs state, DisruptionRequest claim) =>
+    public static DisruptionGateState Granted(DisruptionInputs state, DisruptionRequest claim) =>
         state.Record.Without(claim) with
         {
             Holder =
                 state.Record.Holder is { } held && claim.IsSameRequest(held.Claim)
                     ? held.Renewed(state.Now)
-                    : DisruptionTicket.Of(claim, state.Now),
+                    : DisruptionQueueEntry.Of(claim, state.Now),
         };
 
     /// <summary>
@@ -74,7 +74,7 @@ public static class DisruptionGate
         var isRefused = state.Record.Waiting.Any(ticket => holder.Continues(ticket.Claim));
         var canPause = isRefused || holder.Operation is DisruptionKinds.Rollout or DisruptionKinds.Restart;
         return BlocksOwnRevision(state, holder)
-            || Ahead(state, holder, urgency == Urgency.Routine && !canPause ? Urgency.Recovery : urgency) is not null;
+            || Ahead(state, holder, urgency == DisruptionPriority.Routine && !canPause ? DisruptionPriority.Recovery : urgency) is not null;
     }
 
     /// <summary>
@@ -102,34 +102,34 @@ public static class DisruptionGate
     private static bool Supersedes(DisruptionRequest claim, DisruptionRequest holder) =>
         claim.Operation is DisruptionKinds.Removal or DisruptionKinds.Repair && holder.IsForAgent && holder.Node == claim.Node;
 
-    private static DisruptionRequest? Ahead(DisruptionInputs state, DisruptionRequest claim, Urgency urgency) =>
+    private static DisruptionRequest? Ahead(DisruptionInputs state, DisruptionRequest claim, DisruptionPriority urgency) =>
         state
             .Record.Waiting.FirstOrDefault(ticket =>
                 ticket.IsQueued && !claim.Continues(ticket.Claim) && UrgencyOf(state, ticket.Claim) > urgency
             )
             ?.Claim;
 
-    private static Urgency UrgencyOf(DisruptionInputs state, DisruptionRequest claim) =>
-        state.Record.IsOverdue(claim) ? Urgency.Overdue
-        : claim.IsForAgent && claim.MemberIn(state.View) is { IsHealthy: false } ? Urgency.MemberIsDown
-        : claim.Operation is DisruptionKinds.Removal or DisruptionKinds.Repair or DisruptionKinds.Restore ? Urgency.Recovery
-        : Urgency.Routine;
+    private static DisruptionPriority UrgencyOf(DisruptionInputs state, DisruptionRequest claim) =>
+        state.Record.IsOverdue(claim) ? DisruptionPriority.Overdue
+        : claim.IsForAgent && claim.MemberIn(state.View) is { IsHealthy: false } ? DisruptionPriority.MemberIsDown
+        : claim.Operation is DisruptionKinds.Removal or DisruptionKinds.Repair or DisruptionKinds.Restore ? DisruptionPriority.Recovery
+        : DisruptionPriority.Routine;
 
-    private static GateDecision ByQuorum(DisruptionInputs state, DisruptionRequest claim)
+    private static DisruptionCheckResult ByQuorum(DisruptionInputs state, DisruptionRequest claim)
     {
         var view = state.View.WithPublishedStatus(state.Facts.Published);
         if (!claim.StopsEtcd)
-            return GateDecision.Allow("etcd does not restart");
+            return DisruptionCheckResult.Allow("etcd does not restart");
 
         if (claim.Operation == DisruptionKinds.Restore)
-            return GateDecision.Allow("a restore replaces every member");
+            return DisruptionCheckResult.Allow("a restore replaces every member");
 
         if (claim.Operation == DisruptionKinds.Defragmentation && view.Alarms.Any(alarm => alarm.Kind == EtcdAlarmKind.NoSpace))
-            return GateDecision.Allow("writes have stopped already, because the database is full");
+            return DisruptionCheckResult.Allow("writes have stopped already, because the database is full");
 
         var others = view.Voters.Where(voter => voter.IsHealthy && voter.Info.Name != claim.Node);
         if (others.FirstOrDefault(voter => state.Facts.ShuttingDown.Contains(voter.Info.Name, StringComparer.Ordinal)) is { } leaving)
-            return GateDecision.Refuse($"{leaving.Info.Name} is shutting down");
+            return DisruptionCheckResult.Refuse($"{leaving.Info.Name} is shutting down");
 
         // Use id 0 for a node without an etcd member. No member has that id, so the quorum rules see its restart as harmless.
         var member = claim.MemberIn(view)?.Id ?? 0;
@@ -146,15 +146,15 @@ public static class DisruptionGate
     /// Returns the state to store when an operation must wait before it disrupts its node. To keep writes rare, an existing queue entry is
     /// updated only when it is due for renewal or the kind of wait has changed.
     /// </summary>
-    private static DisruptionGateRecord Refused(DisruptionInputs state, DisruptionRequest claim, GateDecision decision)
+    private static DisruptionGateState Refused(DisruptionInputs state, DisruptionRequest claim, DisruptionCheckResult decision)
     {
         var record = state.Record;
-        var isQueued = decision.Rule == DisruptionBlocker.GrantHeld;
+        var isQueued = decision.Rule == DisruptionDenialReason.GrantHeld;
         var known = record.Waiting.FirstOrDefault(ticket => claim.Continues(ticket.Claim));
         if (known is { IsDueForRenewal: false } && known.IsQueued == isQueued)
             return record;
 
-        var next = (known?.Renewed(state.Now) ?? DisruptionTicket.Of(claim, state.Now)) with
+        var next = (known?.Renewed(state.Now) ?? DisruptionQueueEntry.Of(claim, state.Now)) with
         {
             Claim = claim,
             WaitsFor = decision.Reason,

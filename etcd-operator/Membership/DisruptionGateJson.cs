@@ -10,5 +10,5 @@ namespace Cpctl.Etcd.Membership;
     RespectRequiredConstructorParameters = true,
     GenerationMode = JsonSourceGenerationMode.Metadata
 )]
-[JsonSerializable(typeof(DisruptionGateRecord))]
+[JsonSerializable(typeof(DisruptionGateState))]
 internal sealed partial class DisruptionGateJson : JsonSerializerContext;

@@ -8,21 +8,21 @@ namespace Cpctl.Etcd.Membership;
 /// <param name="peerUrl">The peer URL that identifies that member in the member list.</param>
 public sealed class EtcdClusterShrinker(EtcdClientPool pool, string clientUrl, string peerUrl)
 {
-    private readonly ClusterObserver _observer = new(pool);
+    private readonly EtcdClusterObserver _observer = new(pool);
 
     /// <returns>The step taken towards a one-member etcd cluster, or why none could be taken.</returns>
     /// <exception cref="EtcdException">The step was rejected or its outcome is unknown; observe the cluster again.</exception>
-    public async Task<ShrinkToOneStep> TakeAsync(CancellationToken cancellationToken)
+    public async Task<ShrinkToSingleMemberStep> TakeAsync(CancellationToken cancellationToken)
     {
         var view = await _observer.ObserveAsync([clientUrl], cancellationToken);
         var own = view.FindByPeerUrl(peerUrl)?.Id ?? 0;
-        var step = ShrinkToOneStep.Next(view, own);
+        var step = ShrinkToSingleMemberStep.Next(view, own);
         switch (step)
         {
-            case ShrinkToOneStep.Lead lead:
+            case ShrinkToSingleMemberStep.TakeLeadership lead:
                 await pool.At(lead.From).MoveLeaderAsync(own, cancellationToken);
                 break;
-            case ShrinkToOneStep.Remove remove:
+            case ShrinkToSingleMemberStep.Remove remove:
                 await pool.At(clientUrl).RemoveAsync(remove.MemberId, cancellationToken);
                 break;
         }

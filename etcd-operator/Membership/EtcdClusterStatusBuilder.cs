@@ -13,12 +13,17 @@ public static class EtcdClusterStatusBuilder
     /// <param name="nodes">Supplies names for members that have not started; empty when the nodes are unknown.</param>
     /// <param name="knownEpoch">The highest epoch (count of restores and recoveries) that the caller knows.</param>
     /// <param name="pending">The reason why a membership change is waiting; null for none.</param>
-    public static EtcdClusterStatus Of(ClusterView view, IReadOnlyList<ControlPlaneNode> nodes, long? knownEpoch, string? pending = null) =>
+    public static EtcdClusterStatus Of(
+        EtcdClusterView view,
+        IReadOnlyList<ControlPlaneNode> nodes,
+        long? knownEpoch,
+        string? pending = null
+    ) =>
         new()
         {
             Pending = pending,
             SetByHand = view.SetByHand,
-            ClusterId = MemberId.ToText(view.ClusterId),
+            ClusterId = EtcdIdFormatter.ToText(view.ClusterId),
 
             // Take the highest epoch (count of restores and recoveries), because an agent that missed a restore reports a lower one.
             Epoch = nodes.Select(n => n.Status?.Etcd?.Epoch).Append(knownEpoch).Max(),
@@ -26,7 +31,7 @@ public static class EtcdClusterStatusBuilder
             [
                 .. view
                     .Alarms.OrderBy(a => a.MemberId)
-                    .Select(a => new EtcdAlarmStatus { Kind = a.Kind.ToString(), MemberId = MemberId.ToText(a.MemberId) }),
+                    .Select(a => new EtcdAlarmStatus { Kind = a.Kind.ToString(), MemberId = EtcdIdFormatter.ToText(a.MemberId) }),
             ],
             Members =
             [
@@ -48,11 +53,11 @@ public static class EtcdClusterStatusBuilder
         return new JsonObject { ["status"] = new JsonObject { ["etcd"] = etcd } };
     }
 
-    public static EtcdMemberStatus Of(ObservedMember member, ClusterView view) =>
+    public static EtcdMemberStatus Of(ObservedMember member, EtcdClusterView view) =>
         new()
         {
             Name = member.Info.Name,
-            Id = MemberId.ToText(member.Id),
+            Id = EtcdIdFormatter.ToText(member.Id),
             PeerURLs = member.Info.PeerUrls,
             ClientURLs = member.Info.ClientUrls,
             IsLearner = member.IsLearner,

@@ -8,12 +8,12 @@ public interface IDisruptionGateStore
 {
     /// <summary>Reads the disruption gate's stored state through a quorum; null if there is none.</summary>
     /// <exception cref="IOException">No member answers.</exception>
-    Task<EtcdValue?> ReadAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken);
+    Task<EtcdKeyValue?> ReadAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken);
 
     /// <summary>Replaces the gate's stored state if it was last changed at <paramref name="revision"/>; returns false otherwise.</summary>
     /// <exception cref="IOException">The write was refused, or its outcome is unknown.</exception>
     Task<bool> SwapAsync(byte[] record, long revision, CancellationToken cancellationToken);
 
-    /// <inheritdoc cref="ClusterObserver.ObserveAsync(IReadOnlyCollection{string}, CancellationToken)"/>
-    Task<ClusterView> ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken);
+    /// <inheritdoc cref="EtcdClusterObserver.ObserveAsync(IReadOnlyCollection{string}, CancellationToken)"/>
+    Task<EtcdClusterView> ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken);
 }

@@ -21,7 +21,7 @@ public static class KnownEtcdEndpoints
             .. known
                 .SelectMany(m => m.ClientURLs)
                 .Concat(addresses.Select(EtcdUrls.Client))
-                .Concat(Successor.Of(controlPlane) is { } successor ? [successor.EtcdEndpoint] : [])
+                .Concat(ReplacementClusterInfo.Of(controlPlane) is { } successor ? [successor.EtcdEndpoint] : [])
                 .Concat(bootstrapMayExist ? addresses.Select(EtcdUrls.BootstrapClient) : [])
                 .Distinct(StringComparer.OrdinalIgnoreCase),
         ];

@@ -88,8 +88,8 @@ public sealed class MembershipController : IController
     {
         await _controlPlanes.WaitForSyncAsync(cancellationToken);
         await _nodes.WaitForSyncAsync(cancellationToken);
-        using var pool = new EtcdClientPool(_credentials, MembershipRound.Timeouts);
-        var round = new MembershipRound(_client, _events, pool, _options.Limits, _time, _logger);
+        using var pool = new EtcdClientPool(_credentials, MembershipReconciler.Timeouts);
+        var round = new MembershipReconciler(_client, _events, pool, _options.Limits, _time, _logger);
         await new PeriodicLoop(Name, _time) { Limit = RoundLimit, Pause = PauseAsync }.RunAsync(RoundAsync, cancellationToken);
 
         async Task<TimeSpan> RoundAsync(CancellationToken token)
@@ -97,8 +97,8 @@ public sealed class MembershipController : IController
             var outcome = await round.RunAsync(_controlPlanes.Get(null, ControlPlane.OnlyName), _nodes.List(), _release(), token);
             return outcome switch
             {
-                MembershipRoundResult.Changed => TimeSpan.Zero,
-                MembershipRoundResult.Pending => _options.Busy,
+                MembershipReconcileResult.Changed => TimeSpan.Zero,
+                MembershipReconcileResult.Pending => _options.Busy,
                 _ => _options.Idle,
             };
         }

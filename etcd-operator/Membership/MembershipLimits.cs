@@ -1,6 +1,6 @@
 namespace Cpctl.Etcd.Membership;
 
-/// <summary>The lag limits and timeouts by which <see cref="MembershipPlan"/> promotes and removes etcd members.</summary>
+/// <summary>The lag limits and timeouts by which <see cref="MembershipPlanner"/> promotes and removes etcd members.</summary>
 public sealed record MembershipLimits
 {
     public static MembershipLimits Default { get; } = new();

@@ -21,7 +21,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
     private (string WithoutDetails, string Reason, long Since)? _pending;
 
     internal async Task StatusAsync(
-        ClusterView view,
+        EtcdClusterView view,
         MembershipStep next,
         ControlPlane controlPlane,
         IReadOnlyList<ControlPlaneNode> nodes,
@@ -33,7 +33,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
         // Skip the status update if etcd has no quorum: the write would fail, and the member list may be stale.
         if (!view.IsLinearizable)
         {
-            Attempt.Fail("status.etcd is outdated, because no member serves a linearizable read", "Run `cpctl etcd status`.");
+            TrackedWorkAttempt.Fail("status.etcd is outdated, because no member serves a linearizable read", "Run `cpctl etcd status`.");
             return;
         }
 
@@ -49,7 +49,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
-            Attempt.Fail(e);
+            TrackedWorkAttempt.Fail(e);
         }
     }
 
@@ -66,15 +66,15 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
         }
     }
 
-    internal void Starting(MembershipStep step) => LogStarting(logger, MemberStepText.Of(step));
+    internal void Starting(MembershipStep step) => LogStarting(logger, MembershipStepFormatter.Of(step));
 
     internal void Refused(MembershipStep step, EtcdException error)
     {
-        var text = $"{MemberStepText.Of(step)}: {error.Failure}: {error.Message}";
-        Attempt.Fail(text);
+        var text = $"{MembershipStepFormatter.Of(step)}: {error.Failure}: {error.Message}";
+        TrackedWorkAttempt.Fail(text);
         if (!string.Equals(_lastWait, text, StringComparison.Ordinal))
         {
-            LogRefused(logger, MemberStepText.Of(step), error.Failure, error.Message);
+            LogRefused(logger, MembershipStepFormatter.Of(step), error.Failure, error.Message);
             _lastWait = text;
         }
     }
@@ -82,7 +82,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
     internal Task DoneAsync(MembershipStep step, ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         _lastWait = null;
-        var text = MemberStepText.Of(step);
+        var text = MembershipStepFormatter.Of(step);
         LogDone(logger, text);
         var severity = step is MembershipStep.RemoveStaleLearner ? EventSeverity.Warning : EventSeverity.Normal;
         return events.RecordAsync(controlPlane, severity, $"Etcd{step.GetType().Name}", text, cancellationToken);

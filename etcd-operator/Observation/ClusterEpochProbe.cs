@@ -13,7 +13,7 @@ public sealed class ClusterEpochProbe(EtcdClientPool pool, TimeProvider time)
 {
     private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(3);
 
-    private (ClusterChoice Choice, ulong? Own, long Epoch, HashSet<string> Asked, long At)? _last;
+    private (AuthoritativeEtcdCluster Choice, ulong? Own, long Epoch, HashSet<string> Asked, long At)? _last;
     private bool _wasAlone;
 
     /// <summary>
@@ -21,8 +21,8 @@ public sealed class ClusterEpochProbe(EtcdClientPool pool, TimeProvider time)
     /// for other clusters while members of the caller's cluster answer at all endpoints, because no other can exist then. Parameters and
     /// exceptions are those of <see cref="ProbeAsync"/>.
     /// </summary>
-    public async Task<(ClusterChoice Choice, ClusterView View)> ObserveAsync(
-        ClusterObserver observer,
+    public async Task<(AuthoritativeEtcdCluster Choice, EtcdClusterView View)> ObserveAsync(
+        EtcdClusterObserver observer,
         IReadOnlyCollection<string> endpoints,
         ulong? own,
         long epoch,
@@ -30,7 +30,7 @@ public sealed class ClusterEpochProbe(EtcdClientPool pool, TimeProvider time)
     )
     {
         if (_wasAlone && await observer.ObserveAsync(endpoints, cancellationToken) is var seen && IsAlone(seen, endpoints, own))
-            return (new ClusterChoice(own, epoch, [.. endpoints]), seen);
+            return (new AuthoritativeEtcdCluster(own, epoch, [.. endpoints]), seen);
 
         var choice = await ProbeAsync(endpoints, own, epoch, cancellationToken);
         var view = choice.Of(await observer.ObserveAsync(choice.Endpoints, cancellationToken));
@@ -41,7 +41,7 @@ public sealed class ClusterEpochProbe(EtcdClientPool pool, TimeProvider time)
     /// <summary>
     /// Whether a member of the caller's cluster answered at every endpoint. The loopback URL is skipped: it duplicates this node's URL.
     /// </summary>
-    internal static bool IsAlone(ClusterView view, IEnumerable<string> endpoints, ulong? own) =>
+    internal static bool IsAlone(EtcdClusterView view, IEnumerable<string> endpoints, ulong? own) =>
         view.IsLinearizable
         && view.ClusterId == own
         && endpoints.All(endpoint =>
@@ -60,7 +60,7 @@ public sealed class ClusterEpochProbe(EtcdClientPool pool, TimeProvider time)
     /// <param name="epoch">The epoch of the caller's cluster, or the highest epoch that the caller knows.</param>
     /// <exception cref="IOException">The client certificate can't be read.</exception>
     /// <exception cref="InvalidDataException">The client certificate is invalid.</exception>
-    public async Task<ClusterChoice> ProbeAsync(
+    public async Task<AuthoritativeEtcdCluster> ProbeAsync(
         IReadOnlyCollection<string> endpoints,
         ulong? own,
         long epoch,
@@ -79,7 +79,7 @@ public sealed class ClusterEpochProbe(EtcdClientPool pool, TimeProvider time)
         }
         pool.Refresh();
         var answers = await Task.WhenAll(endpoints.Select(endpoint => QueryAsync(endpoint, own, cancellationToken)));
-        var choice = ClusterChoice.Of(answers, own, epoch);
+        var choice = AuthoritativeEtcdCluster.Of(answers, own, epoch);
         _last = (choice, own, epoch, [.. endpoints], time.GetTimestamp());
         return choice;
     }
@@ -103,7 +103,7 @@ public sealed class ClusterEpochProbe(EtcdClientPool pool, TimeProvider time)
         }
     }
 
-    internal static long? EpochIn(EtcdValue? stored)
+    internal static long? EpochIn(EtcdKeyValue? stored)
     {
         if (stored is null)
             return null;

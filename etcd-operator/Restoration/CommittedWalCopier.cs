@@ -20,7 +20,7 @@ public static class CommittedWalCopier
     {
         if (Path.Exists(copy))
             throw new IOException($"{copy} already exists");
-        if (new DataDirectory(dataDirectory).IsInUse)
+        if (new DataDirectoryValidator(dataDirectory).IsInUse)
             throw new IOException($"etcd is running on {dataDirectory}");
         var beside = copy + ".copying";
         if (Directory.Exists(beside))
@@ -29,7 +29,7 @@ public static class CommittedWalCopier
         foreach (var part in new[] { "wal", "snap" })
         {
             var target = Path.Combine(beside, "member", part);
-            NodeDirectory.Ensure(target, FileModes.SecretDirectory);
+            DirectoryCreator.Ensure(target, FileModes.SecretDirectory);
             foreach (var file in Directory.EnumerateFiles(Path.Combine(dataDirectory, "member", part)).Where(IsData))
             {
                 cancellationToken.ThrowIfCancellationRequested();

@@ -28,7 +28,7 @@ internal sealed class RestoredDbWriter : IBoltVisitor
     private readonly List<string> _leftOut = [];
     private string _bucket = "";
 
-    private RestoredDbWriter(BoltWriter writer, LiveKeyIndex present, RevisionBump rule, KeyEditor edit)
+    private RestoredDbWriter(BoltWriter writer, LiveKeyIndex present, RevisionBumpOptions rule, KeyEditor edit)
     {
         _writer = writer;
         _present = present;
@@ -51,7 +51,7 @@ internal sealed class RestoredDbWriter : IBoltVisitor
         IByteSource source,
         Stream output,
         RestoredMember member,
-        RevisionBump rule,
+        RevisionBumpOptions rule,
         KeyEditor edit,
         CancellationToken cancellationToken
     )
@@ -147,8 +147,8 @@ internal sealed class RestoredDbWriter : IBoltVisitor
 
         // Write compaction markers, which make etcd start at the new revision even if no write has that revision.
         var compacted = new RevisionKey(_revision, 0, IsDeletion: false).ToBytes();
-        _meta[Text(EtcdMetaBucketKeys.ConsistentIndex)] = BigEndian(RaftStartFiles.Index);
-        _meta[Text(EtcdMetaBucketKeys.Term)] = BigEndian(RaftStartFiles.Term);
+        _meta[Text(EtcdMetaBucketKeys.ConsistentIndex)] = BigEndian(InitialRaftFilesWriter.Index);
+        _meta[Text(EtcdMetaBucketKeys.Term)] = BigEndian(InitialRaftFilesWriter.Term);
         _meta[Text(EtcdMetaBucketKeys.FinishedCompaction)] = compacted;
         _meta[Text(EtcdMetaBucketKeys.ScheduledCompaction)] = compacted;
         _writer.Bucket(EtcdMetaBucketKeys.Bucket);

@@ -9,7 +9,7 @@ internal static class StrictBoltWalker
     /// <exception cref="InvalidDataException">The database is damaged.</exception>
     public static void Run(IByteSource source, BoltMeta meta, IBoltVisitor visitor, CancellationToken cancellationToken)
     {
-        var damage = new DamageList(meta.PageSize);
+        var damage = new DatabaseDamageCollector(meta.PageSize);
         var buckets = new BucketRecorder(visitor, () => (source as IndexedSnapshot)?.Later?.Replay(visitor, cancellationToken));
         new BoltWalker(source, meta, buckets, damage).Run(cancellationToken);
         buckets.EndBucket();

@@ -28,12 +28,12 @@ public sealed record EtcdUsage
     public long OldBytes => Resources.Sum(row => row.OldBytes);
 
     /// <summary>The database's recent growth; null if the history since the last compaction is too short to measure it.</summary>
-    public UsageGrowth? Growth { get; init; }
+    public UsageSinceCompaction? Growth { get; init; }
 
     /// <summary>The estimated time until the database is full; null if it does not grow, or if its quota or growth is unknown.</summary>
     public long? SecondsUntilQuota => IsFull ? 0 : (QuotaBytes is { } quota ? Growth?.SecondsToFill(quota - InUseBytes) : null);
 
-    public UsageSource? Top { get; init; }
+    public WriterResourceUsage? Top { get; init; }
 
     public IReadOnlyList<UsageRow> Resources { get; init; } = [];
 
@@ -41,25 +41,25 @@ public sealed record EtcdUsage
 
     public IReadOnlyList<UsageRow> Writers { get; init; } = [];
 
-    public IReadOnlyList<UsageObject> Largest { get; init; } = [];
+    public IReadOnlyList<ObjectUsage> Largest { get; init; } = [];
 
     /// <summary>The objects with the highest product of size and number of rewrites. A compaction does not reset these figures.</summary>
-    public IReadOnlyList<UsageObject> MostRewritten { get; init; } = [];
+    public IReadOnlyList<ObjectUsage> MostRewritten { get; init; } = [];
 }
 
 /// <param name="OldBytes">The bytes of replaced and deleted revisions, which the next compactions free.</param>
 /// <param name="Rewrites">How often the objects were written after their creation.</param>
 public sealed record UsageRow(string Name, long Objects, long Bytes, long OldBytes, long Rewrites);
 
-public sealed record UsageObject(string Key, string Writer, long Bytes, long Rewrites);
+public sealed record ObjectUsage(string Key, string Writer, long Bytes, long Rewrites);
 
 /// <summary>The space that one writer (field manager) uses in one resource type, including old revisions.</summary>
 /// <param name="Namespace">The namespace with the largest share of that space; "-" for none.</param>
-public sealed record UsageSource(string Writer, string Resource, string Namespace, long Bytes);
+public sealed record WriterResourceUsage(string Writer, string Resource, string Namespace, long Bytes);
 
 /// <summary>The volume of writes since the last compaction.</summary>
 /// <param name="AddedBytes">The net growth of the live objects, which compaction can't free.</param>
-public sealed record UsageGrowth(long Seconds, long WrittenBytes, long AddedBytes)
+public sealed record UsageSinceCompaction(long Seconds, long WrittenBytes, long AddedBytes)
 {
     /// <summary>
     /// Estimates the seconds until the free space is used up; null if it never is. Uses the rate of all writes if they would fill the space

@@ -20,7 +20,7 @@ public static class EtcdVersionTable
         (VersionRange.Of("3.5.11", Newest), new("/livez", "/readyz")),
     ];
 
-    private static readonly (VersionRange Range, EtcdVersionProblem Problem)[] Problems =
+    private static readonly (VersionRange Range, EtcdKnownIssue Problem)[] Problems =
     [
         (VersionRange.Of("0.0.0", "3.4.0"), new(true, $"etcd before 3.4 has no learners; cpctl runs {SupportedReleases.EtcdRange}")),
         (
@@ -77,7 +77,7 @@ public static class EtcdVersionTable
         Array.Find(Health, h => h.Range.Contains(version)).Paths ?? throw new NotSupportedException($"etcd {version} is older than 3.4");
 
     /// <summary>The known faults of a release, blocking ones first; empty when there are none.</summary>
-    public static IReadOnlyList<EtcdVersionProblem> KnownProblems(ReleaseVersion version) =>
+    public static IReadOnlyList<EtcdKnownIssue> KnownProblems(ReleaseVersion version) =>
         [.. Problems.Where(p => p.Range.Contains(version)).Select(p => p.Problem).OrderByDescending(p => p.MustRefuse)];
 
     /// <summary>
@@ -113,7 +113,7 @@ public static class EtcdVersionTable
 /// <summary>A known fault of a range of etcd releases.</summary>
 /// <param name="MustRefuse">The fault is severe, so cpctl refuses the release. Otherwise cpctl only warns.</param>
 /// <param name="Text">Describes the fault and the release to use instead, for users.</param>
-public sealed record EtcdVersionProblem(bool MustRefuse, string Text);
+public sealed record EtcdKnownIssue(bool MustRefuse, string Text);
 
 /// <summary>The liveness and readiness probe paths on etcd's plain-HTTP metrics listener.</summary>
 /// <param name="Liveness">Fails only when a restart could help: a lost quorum or a full database must not restart etcd.</param>

@@ -43,7 +43,7 @@ public sealed record ClusterConnectionConfig
     internal ICredentialSource? CredentialSource { get; init; }
 
     /// <summary>The user to impersonate; null for none.</summary>
-    internal Impersonation? ActsAs { get; init; }
+    internal ImpersonationConfig? ActsAs { get; init; }
 
     /// <summary>The files that the CAs and credentials came from; the client reloads them when one changes.</summary>
     internal IReadOnlyList<string> SourceFiles { get; init; } = [];

@@ -100,7 +100,7 @@ internal sealed class KubeconfigReader
             Proxy = cluster.Text("proxy-url") is { } proxy ? ProxyServer.ParseUrl(proxy) : null,
             SkipTlsVerification = cluster.Flag("insecure-skip-tls-verify"),
             DisableCompression = cluster.Flag("disable-compression"),
-            ActsAs = user is null ? null : Impersonation.FromKubeconfig(user.Fields),
+            ActsAs = user is null ? null : ImpersonationConfig.FromKubeconfig(user.Fields),
             SourceFiles = _files,
             Reload = () => Read(_paths, wanted),
         };
@@ -186,7 +186,7 @@ internal sealed class KubeconfigReader
     /// <summary>Reads a certificate or key from its inline -data field, or else from the file that the field names.</summary>
     private string? Material(KubeconfigEntry owner, string field) =>
         owner.Decoded($"{field}-data")
-        ?? (owner.Text(field) is { } file ? ReadFile(Network.Current.CredentialFile(owner.FullPath(file))) : null);
+        ?? (owner.Text(field) is { } file ? ReadFile(NetworkConnector.Current.CredentialFile(owner.FullPath(file))) : null);
 
     private string ReadFile(string path)
     {

@@ -27,7 +27,7 @@ public sealed record KubernetesClientOptions
     /// The rules that choose a proxy, unless the kubeconfig has a proxy-url. The default ignores the proxy environment variables, because a
     /// node must reach its local servers directly.
     /// </summary>
-    public ProxyRules Proxies { get; init; } = ProxyRules.None;
+    public ProxySelector Proxies { get; init; } = ProxySelector.None;
 
     /// <summary>How long after failing over to another API server the client tries the preferred one again.</summary>
     public TimeSpan ReturnAfter { get; init; } = TimeSpan.FromMinutes(1);

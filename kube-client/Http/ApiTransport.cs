@@ -63,7 +63,12 @@ internal sealed class ApiTransport : IDisposable
 
         try
         {
-            return new ApiTransport(effective, stamps, end, options.Handler ?? Network.Current.Handler(HandlerFor(effective, options)));
+            return new ApiTransport(
+                effective,
+                stamps,
+                end,
+                options.Handler ?? NetworkConnector.Current.Handler(HandlerFor(effective, options))
+            );
         }
         catch (Exception ex) when (ex is CryptographicException or ArgumentException)
         {
@@ -129,7 +134,7 @@ internal sealed class ApiTransport : IDisposable
     public void Dispose() => _http.Dispose();
 
     private static HttpMessageHandler HandlerFor(ClusterConnectionConfig access, KubernetesClientOptions options) =>
-        (access.Proxy is { } proxy ? ProxyRules.Always(proxy) : options.Proxies).Apply(SocketsFor(access, options));
+        (access.Proxy is { } proxy ? ProxySelector.Always(proxy) : options.Proxies).Apply(SocketsFor(access, options));
 
     private static SocketsHttpHandler SocketsFor(ClusterConnectionConfig access, KubernetesClientOptions options) =>
         new()
@@ -142,7 +147,7 @@ internal sealed class ApiTransport : IDisposable
             AutomaticDecompression = access.DisableCompression ? DecompressionMethods.None : DecompressionMethods.GZip,
             RequestHeaderEncodingSelector = access.ActsAs is null ? null : (_, _) => Encoding.UTF8,
             EnableMultipleHttp2Connections = true,
-            InitialHttp2StreamWindowSize = Http2Window.Bytes,
+            InitialHttp2StreamWindowSize = Http2FlowControlWindow.Bytes,
             PooledConnectionIdleTimeout = TimeSpan.FromMinutes(1),
 
             // Send pings, or a watch would keep waiting for a server that has lost power and so sends not even a TCP reset.

@@ -55,7 +55,7 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
     )
         where T : class, IKubeObject
     {
-        var path = type.Path(ns) + Query.For(options);
+        var path = type.Path(ns) + QueryStringBuilder.For(options);
         var list = await _calls.GetAsync<ResourceList<T>>(path, type.Serializers, cancellationToken);
         return list is { Metadata: not null, Items: not null } && list.Items.All(item => item is { Metadata: not null })
             ? list
@@ -71,7 +71,7 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
         where T : class, IKubeObject
     {
         using var overall = new TimeoutToken(options.Timeout + WatchGrace, _time, cancellationToken);
-        using var response = await _calls.OpenAsync(type.Path(ns) + Query.For(options), cancellationToken);
+        using var response = await _calls.OpenAsync(type.Path(ns) + QueryStringBuilder.For(options), cancellationToken);
         await using var body = await response.Content.ReadAsStreamAsync(cancellationToken);
         var stream = new WatchStream<T>(type, _options.WatchIdleTimeout, _time);
         await foreach (var change in stream.ReadAsync(body, overall, cancellationToken))
@@ -128,7 +128,7 @@ public sealed class KubernetesClient : IKubernetesClient, IDynamicClient, IDispo
         _calls.SendAsync<JsonObject>(
             method,
             $"{path}{(path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}fieldManager={Uri.EscapeDataString(fieldManager)}",
-            GoJson.ToUtf8(body),
+            GoCompatibleJsonWriter.ToUtf8(body),
             method == HttpMethod.Patch ? MergePatch : ApiRequestSender.Json,
             ApiJson.Default,
             cancellationToken

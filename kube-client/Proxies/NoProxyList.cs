@@ -10,7 +10,7 @@ public sealed class NoProxyList(IReadOnlyList<string> entries)
     public IReadOnlyList<string> Entries => entries;
 
     public static NoProxyList FromEnvironment(Func<string, string?> variable) =>
-        new(ProxyRules.Read(variable, "NO_PROXY").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
+        new(ProxySelector.Read(variable, "NO_PROXY").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
 
     /// <summary>Whether connections to the host bypass the proxy. Loopback always does. Names are not resolved.</summary>
     /// <param name="host">A name, or an address without brackets.</param>

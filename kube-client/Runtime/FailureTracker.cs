@@ -29,7 +29,7 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
 
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Entry> _entries = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, Work> _running = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, RunningActivity> _running = new(StringComparer.Ordinal);
 
     /// <summary>The failure tracker of the controller that runs the calling code; null outside a controller, as in a CLI command.</summary>
     public static FailureTracker? Current
@@ -134,7 +134,7 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     internal void Begin(string activity, string? step, TimeSpan limit)
     {
         lock (_gate)
-            _running[activity] = new Work(time.GetTimestamp(), time.GetUtcNow(), step, limit);
+            _running[activity] = new RunningActivity(time.GetTimestamp(), time.GetUtcNow(), step, limit);
     }
 
     /// <param name="failure">The attempt's error; null if the attempt succeeded.</param>
@@ -154,10 +154,10 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     private static string Shorten(string text)
     {
         var line = UrlPasswordRedactor.Hide(text).ReplaceLineEndings(" ").Trim();
-        return EscapedText.OfLine(line.Length <= MaxTextLength ? line : $"{line[..MaxTextLength]}...");
+        return UntrustedTextEscaper.OfLine(line.Length <= MaxTextLength ? line : $"{line[..MaxTextLength]}...");
     }
 
-    private static Entry Overdue(string activity, Work work) =>
+    private static Entry Overdue(string activity, RunningActivity work) =>
         new(
             work.Began,
             work.Began,
@@ -231,5 +231,5 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
         TimeSpan? Lifetime = null
     );
 
-    private sealed record Work(long Began, DateTimeOffset At, string? Step, TimeSpan Limit);
+    private sealed record RunningActivity(long Began, DateTimeOffset At, string? Step, TimeSpan Limit);
 }

@@ -22,8 +22,8 @@ public abstract class KeyedController<TKey>(string name, TimeProvider time, ILog
     /// <summary>The keys that wait for a reconcile.</summary>
     protected WorkQueue<TKey> Pending { get; } = new(time);
 
-    /// <summary>The time limit of a reconcile; see <see cref="Attempt"/>.</summary>
-    protected virtual TimeSpan Limit => Attempt.DefaultLimit;
+    /// <summary>The time limit of a reconcile; see <see cref="TrackedWorkAttempt"/>.</summary>
+    protected virtual TimeSpan Limit => TrackedWorkAttempt.DefaultLimit;
 
     /// <summary>The keys to reconcile whenever the controller starts, so that a newly elected operator misses none.</summary>
     protected virtual IEnumerable<TKey> InitialKeys => [];

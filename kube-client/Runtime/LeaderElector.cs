@@ -77,7 +77,7 @@ public sealed partial class LeaderElector
             {
                 var result = await _lease.TryHoldAsync(attempt.Token);
                 Problem = null;
-                if (result == LeaseState.Held)
+                if (result == LeaseAcquireResult.Held)
                     return started;
             }
             catch (Exception ex)
@@ -145,10 +145,10 @@ public sealed partial class LeaderElector
                 var started = _time.GetTimestamp();
                 switch (await TryRenewAsync(left, cancellationToken))
                 {
-                    case LeaseState.Held:
+                    case LeaseAcquireResult.Held:
                         renewed = started;
                         break;
-                    case LeaseState.HeldByOther:
+                    case LeaseAcquireResult.HeldByOther:
                         LogTakenOver(_logger, _options.Namespace, _options.Name, _lease.ObservedHolder ?? "");
                         return;
                 }
@@ -160,7 +160,7 @@ public sealed partial class LeaderElector
         }
     }
 
-    private async Task<LeaseState> TryRenewAsync(TimeSpan left, CancellationToken cancellationToken)
+    private async Task<LeaseAcquireResult> TryRenewAsync(TimeSpan left, CancellationToken cancellationToken)
     {
         using var attempt = new TimeoutToken(left, _time, cancellationToken);
         try
@@ -174,7 +174,7 @@ public sealed partial class LeaderElector
             cancellationToken.ThrowIfCancellationRequested();
             Problem = ApiRejectionClassifier.Explain(ex);
             LogRenewFailed(_logger, _options.Namespace, _options.Name, left.TotalSeconds, ex.Message);
-            return LeaseState.Unknown;
+            return LeaseAcquireResult.Unknown;
         }
     }
 

@@ -17,28 +17,28 @@ internal sealed class LeaseLock(IKubernetesClient client, LeaderElectorOptions o
 
     public string? ObservedHolder { get; private set; }
 
-    public async Task<LeaseState> TryHoldAsync(CancellationToken cancellationToken)
+    public async Task<LeaseAcquireResult> TryHoldAsync(CancellationToken cancellationToken)
     {
         if (await TryRenewWrittenAsync(cancellationToken))
-            return LeaseState.Held;
+            return LeaseAcquireResult.Held;
 
         var current = await client.TryGetAsync(ResourceTypes.Leases, options.Namespace, options.Name, cancellationToken);
         if (current is not null)
         {
             Observe(current);
             if (HeldByOther(current))
-                return LeaseState.HeldByOther;
+                return LeaseAcquireResult.HeldByOther;
         }
 
         try
         {
             Observe(_written = await WriteAsync(current, cancellationToken));
-            return LeaseState.Held;
+            return LeaseAcquireResult.Held;
         }
         catch (KubernetesApiException ex) when (ex.IsConflict || ex.IsAlreadyExists || ex.IsNotFound)
         {
             // Another candidate updated the Lease first; the next attempt reads the new holder.
-            return LeaseState.Unknown;
+            return LeaseAcquireResult.Unknown;
         }
     }
 

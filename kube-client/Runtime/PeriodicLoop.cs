@@ -2,7 +2,7 @@ namespace Cpctl.KubeClient.Runtime;
 
 /// <summary>
 /// Repeats a round of work with pauses in between. Every controller that has no work queue uses this loop. Each round is an
-/// <see cref="Attempt"/>, and one that fails is retried with back-off.
+/// <see cref="TrackedWorkAttempt"/>, and one that fails is retried with back-off.
 /// </summary>
 public sealed class PeriodicLoop(string name, TimeProvider time)
 {
@@ -14,7 +14,7 @@ public sealed class PeriodicLoop(string name, TimeProvider time)
     private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LastRetry = TimeSpan.FromSeconds(10);
 
-    public TimeSpan Limit { get; init; } = Attempt.DefaultLimit;
+    public TimeSpan Limit { get; init; } = TrackedWorkAttempt.DefaultLimit;
 
     public TimeSpan FirstPause { get; init; }
 
@@ -66,7 +66,7 @@ public sealed class PeriodicLoop(string name, TimeProvider time)
                     await Pause(pause, cancellationToken);
                 cancellationToken.ThrowIfCancellationRequested();
 
-                var attempt = new Attempt(activity, Limit, time);
+                var attempt = new TrackedWorkAttempt(activity, Limit, time);
                 var retry = Backoff.Delay(failures, FirstRetry, LastRetry);
                 try
                 {

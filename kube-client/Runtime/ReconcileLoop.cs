@@ -28,8 +28,8 @@ internal sealed partial class ReconcileLoop<TKey>
 
     public string Name { get; }
 
-    /// <summary>The time limit of a reconcile; see <see cref="Attempt"/>.</summary>
-    public TimeSpan Limit { get; init; } = Attempt.DefaultLimit;
+    /// <summary>The time limit of a reconcile; see <see cref="TrackedWorkAttempt"/>.</summary>
+    public TimeSpan Limit { get; init; } = TrackedWorkAttempt.DefaultLimit;
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -39,7 +39,7 @@ internal sealed partial class ReconcileLoop<TKey>
             var started = _queue.Time.GetTimestamp();
             try
             {
-                var attempt = new Attempt($"controller {Name} for {key}", Limit, _queue.Time);
+                var attempt = new TrackedWorkAttempt($"controller {Name} for {key}", Limit, _queue.Time);
                 var result = await attempt.RunAsync(token => _reconcile(key, token), cancellationToken);
                 if (attempt.HasFailed)
                     _queue.AddRateLimited(key);

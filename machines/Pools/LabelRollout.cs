@@ -33,7 +33,7 @@ internal sealed record LabelRollout(BatchRolloutStep Step, IReadOnlySet<string> 
         DateTimeOffset now
     )
     {
-        var marks = PoolLabelsAndTaints.Of(pool);
+        var marks = PoolLabelTaintPatchBuilder.Of(pool);
         var id = LabelCanary.IdOf(marks);
         var observed = (
             from node in nodes
@@ -76,9 +76,9 @@ internal sealed record LabelRollout(BatchRolloutStep Step, IReadOnlySet<string> 
             ],
         };
         var stop = memory.Stop;
-        var step = BatchRolloutPlan.Next(Marked, pool.MaxUnavailable, stop ?? BatchRolloutHold.OfSpec(cluster), paced);
+        var step = BatchRolloutPlanner.Next(Marked, pool.MaxUnavailable, stop ?? BatchRolloutPauseRule.OfSpec(cluster), paced);
         var waiting = members.Where(node => node.Given is null).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
-        waiting.ExceptWith((step as BatchRolloutStep.Give)?.Nodes ?? []);
+        waiting.ExceptWith((step as BatchRolloutStep.AssignSettingsToNodes)?.Nodes ?? []);
         var trials = new Dictionary<string, LabelCanary>(StringComparer.Ordinal);
         foreach (var (node, spec, trial, member) in observed)
         {
@@ -91,7 +91,7 @@ internal sealed record LabelRollout(BatchRolloutStep Step, IReadOnlySet<string> 
         waiting.UnionWith(members.Where(node => node.Failure is not null).Select(node => node.Name));
 
         // While a failed canary stops the rollout, withhold the labels and taints from new Nodes too, even from the canary's replacement.
-        var isHeld = stop is not null && (step is BatchRolloutStep.Stopped || members.Length == 0);
+        var isHeld = stop is not null && (step is BatchRolloutStep.RolloutFailed || members.Length == 0);
         if (isHeld)
             waiting.UnionWith(nodes.Select(node => node.Metadata.Name!).Except(judged, StringComparer.Ordinal));
         return new(isHeld ? stop! : step, waiting, trials) { Trial = memory };

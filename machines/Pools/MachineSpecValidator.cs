@@ -32,10 +32,10 @@ internal static partial class MachineSpecValidator
         (Paths.KubeletPkiDirectory, "Choose another path."),
         (Paths.RegistryCredentialsFile, "Use the Secret registry-credentials."),
         (Paths.RegistryHostsDirectory, "Use spec.registries."),
-        (ContainerdConfig.Path, $"Use {Field}.containerd."),
-        (DesiredFiles.UnitsDirectory, $"Use {Field}.units."),
-        (DesiredFiles.SysctlFile, $"Use {Field}.sysctls."),
-        (DesiredFiles.ModulesFile, $"Use {Field}.kernelModules."),
+        (ContainerdConfigMerger.Path, $"Use {Field}.containerd."),
+        (DesiredFileListBuilder.UnitsDirectory, $"Use {Field}.units."),
+        (DesiredFileListBuilder.SysctlFile, $"Use {Field}.sysctls."),
+        (DesiredFileListBuilder.ModulesFile, $"Use {Field}.kernelModules."),
         ("/proc", $"Use {Field}.sysctls."),
         ("/sys", "Write it from a unit."),
         ("/dev", "Choose another path."),
@@ -83,7 +83,7 @@ internal static partial class MachineSpecValidator
         if (file.Restart.FirstOrDefault(IsOwnUnit) is { } unit)
             return new($"{field}.restart", $"names {unit}", "cpctl's units apply and undo the configuration", "Remove it.");
 
-        if (file.Secret is not { } source || MachineSecrets.Content(source, secrets) is not null)
+        if (file.Secret is not { } source || MachineSecretCache.Content(source, secrets) is not null)
             return null;
 
         var lack = secrets.ContainsKey(source.Name) ? $"has no key {source.Key}" : "does not exist";
@@ -100,7 +100,7 @@ internal static partial class MachineSpecValidator
     private static ConfigProblem? Unit(string field, SystemdUnitSpec unit) =>
         IsOwnUnit(unit.Name)
             ? new($"{field}.name", "begins with cpctl-", "these units undo a configuration that fails", "Choose another name.")
-        : unit is { Name: Systemd.Kubelet or Systemd.Containerd } and ({ State: not null } or { Content: not null })
+        : unit is { Name: SystemctlClient.Kubelet or SystemctlClient.Containerd } and ({ State: not null } or { Content: not null })
             ? new(field, $"sets the state or content of {unit.Name}", "the node does not work without this unit", "Use only dropIns.")
         : unit.DropIns.Keys.FirstOrDefault(name => !DropInName().IsMatch(name) || name.Contains("cpctl", StringComparison.Ordinal))
             is { } name
@@ -113,12 +113,12 @@ internal static partial class MachineSpecValidator
         : null;
 
     private static ConfigProblem? Containerd(ContainerdSpec? containerd) =>
-        containerd?.Config is { } text && ContainerdConfig.Problem(text) is { } problem
+        containerd?.Config is { } text && ContainerdConfigMerger.Problem(text) is { } problem
             ? new($"{Field}.containerd.config", "is not TOML", problem, "Correct it.")
             : null;
 
     private static ConfigProblem? Size(MachineSpec machine, IReadOnlyDictionary<string, Secret> secrets) =>
-        new MachineConfiguration { Spec = machine, Secrets = MachineSecrets.Files(machine, secrets) }
+        new MachineConfiguration { Spec = machine, Secrets = MachineSecretCache.Files(machine, secrets) }
             .Write()
             .Length > MostBytes
             ? new(Field, "is larger than 256 KiB with its Secrets", "every node's object holds a copy", "Let a unit download large files.")

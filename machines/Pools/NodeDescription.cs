@@ -14,7 +14,7 @@ namespace Cpctl.Machines.Pools;
 public sealed record NodeDescription(
     ControlPlaneNode Node,
     IReadOnlyList<SettingOrigin> Kubelet,
-    IReadOnlyList<RegistryOrigin> Registries,
+    IReadOnlyList<RegistrySettingOrigin> Registries,
     IReadOnlyList<SettingOrigin> Machine,
     IReadOnlyList<string> Notes
 )
@@ -29,9 +29,9 @@ public sealed record NodeDescription(
         return new(
             node,
             KubeletSettingOrigins.Of(controlPlane?.Spec.Kubelet, node.Spec),
-            RegistryOrigins.Of(controlPlane?.Spec.Registries ?? [], node.Spec),
-            MachineDescription.Settings(node.Spec),
-            [.. MachineDescription.Notes(node)]
+            RegistrySettingOrigins.Of(controlPlane?.Spec.Registries ?? [], node.Spec),
+            MachineConfigDescriber.Settings(node.Spec),
+            [.. MachineConfigDescriber.Notes(node)]
         );
     }
 }

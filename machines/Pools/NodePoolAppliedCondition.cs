@@ -13,24 +13,24 @@ internal static class NodePoolAppliedCondition
 
     /// <param name="pool">The pool and its nodes.</param>
     /// <param name="refusal">Why the API server rejects a node's labels or taints; null when it accepts them.</param>
-    public static (string Reason, string Message) Of(PoolRollouts pool, string? refusal)
+    public static (string Reason, string Message) Of(NodePoolRolloutState pool, string? refusal)
     {
         if (pool.Problems.Count > 0)
             return (PoolConditionReasons.Invalid, $"{string.Join(" ", pool.Problems)} Until then, its nodes keep what they have.");
-        if (pool.MachineStep is BatchRolloutStep.Stopped machine)
+        if (pool.MachineStep is BatchRolloutStep.RolloutFailed machine)
             return (PoolConditionReasons.MachineFailed, Explain(machine, SettingsRemedy));
-        if (pool.Step is BatchRolloutStep.Stopped kubelet)
+        if (pool.Step is BatchRolloutStep.RolloutFailed kubelet)
             return (PoolConditionReasons.KubeletFailed, Explain(kubelet, SettingsRemedy));
         if (refusal is not null)
             return (PoolConditionReasons.MarksRefused, refusal);
-        if (pool.Marks?.Step is BatchRolloutStep.Stopped marks)
+        if (pool.Marks?.Step is BatchRolloutStep.RolloutFailed marks)
         {
             return (
                 PoolConditionReasons.MarksFailed,
                 Explain(marks, " (correct the pool, or run `cpctl rollout retry` when the cause is gone)")
             );
         }
-        if (pool.Updates.Step is BatchRolloutStep.Stopped update)
+        if (pool.Updates.Step is BatchRolloutStep.RolloutFailed update)
         {
             return (
                 PoolConditionReasons.UpdateFailed,
@@ -50,7 +50,8 @@ internal static class NodePoolAppliedCondition
         return (PoolConditionReasons.AsExpected, Some(["every node has the pool's settings", pool.Updates.Waiting])!);
     }
 
-    private static string Explain(BatchRolloutStep.Stopped stop, string remedy) => stop.HasNodeLeft ? stop.Reason : stop.Reason + remedy;
+    private static string Explain(BatchRolloutStep.RolloutFailed stop, string remedy) =>
+        stop.HasNodeLeft ? stop.Reason : stop.Reason + remedy;
 
     private static string? On(ControlPlaneNode node, string? problem) => problem is null ? null : $"on {node.Metadata.Name}, {problem}";
 

@@ -13,10 +13,10 @@ namespace Cpctl.Machines.Pools;
 
 /// <summary>
 /// Assigns the settings of NodePools and of the ControlPlane to nodes, as <see cref="NodeChangePlanner"/>, <see cref="LabelRollout"/> and
-/// <see cref="RegistryRollout"/> decide. Agents never read NodePools, so a node keeps its settings when its pool is invalid or deleted.
-/// Runs in the leading operator.
+/// <see cref="RegistrySettingsRollout"/> decide. Agents never read NodePools, so a node keeps its settings when its pool is invalid or
+/// deleted. Runs in the leading operator.
 /// </summary>
-public sealed partial class NodePoolController : ControlPlaneController
+public sealed partial class NodePoolController : ControlPlaneControllerBase
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
@@ -33,7 +33,7 @@ public sealed partial class NodePoolController : ControlPlaneController
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly Informer<KubeNode> _kubeNodes;
     private readonly Informer<Secret> _otherSecrets;
-    private readonly MachineSecrets _secrets;
+    private readonly MachineSecretCache _secrets;
     private readonly BatchRolloutTracker _board;
     private readonly Guid _clusterId;
 
@@ -53,11 +53,11 @@ public sealed partial class NodePoolController : ControlPlaneController
         _nodes = caches.Nodes;
         _kubeNodes = caches.KubeNodes;
         _otherSecrets = caches.OtherSecrets;
-        _secrets = new MachineSecrets(client, caches.OtherSecrets);
+        _secrets = new MachineSecretCache(client, caches.OtherSecrets);
         _board = board;
         _clusterId = clusterId;
         Follow(caches.ControlPlanes, change =>
-            !Equals(BatchRolloutHold.Inputs(change.Previous), BatchRolloutHold.Inputs(change.Object))
+            !Equals(BatchRolloutPauseRule.Inputs(change.Previous), BatchRolloutPauseRule.Inputs(change.Object))
             || change.Object.Spec.Updates is not null
         );
         Follow(caches.Pools);
@@ -66,8 +66,8 @@ public sealed partial class NodePoolController : ControlPlaneController
         );
         Follow(caches.KubeNodes);
         Follow(caches.OtherSecrets, change =>
-            change.Object.Metadata.Name == RegistryRollout.CredentialsSecret
-            || _pools.List().SelectMany(MachineSecrets.NamedBy).Contains(change.Object.Metadata.Name, StringComparer.Ordinal)
+            change.Object.Metadata.Name == RegistrySettingsRollout.CredentialsSecret
+            || _pools.List().SelectMany(MachineSecretCache.NamedBy).Contains(change.Object.Metadata.Name, StringComparer.Ordinal)
         );
     }
 
@@ -107,13 +107,17 @@ public sealed partial class NodePoolController : ControlPlaneController
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         // Wait for the spec's validation: deciding now would end running drains, only to restart them if the spec is valid.
-        if (BatchRolloutHold.IsBeingValidated(controlPlane))
+        if (BatchRolloutPauseRule.IsBeingValidated(controlPlane))
             return ReconcileResult.After(ResyncInterval);
 
         var nodes = _nodes.List();
         var secrets = await _secrets.ReadAsync(_pools.List(), cancellationToken);
         var (views, workers, changes) = Decide(controlPlane, nodes, secrets);
-        if (changes.Count > 0 || nodes.Any(HasLeftovers) || views.Exists(view => view.Marks?.Step is BatchRolloutStep.Give))
+        if (
+            changes.Count > 0
+            || nodes.Any(HasLeftovers)
+            || views.Exists(view => view.Marks?.Step is BatchRolloutStep.AssignSettingsToNodes)
+        )
         {
             // The cache may lag behind this controller's own writes, so decide again from current objects before acting.
             nodes = await _nodes.TryCatchUpAsync(cancellationToken)
@@ -122,8 +126,10 @@ public sealed partial class NodePoolController : ControlPlaneController
             (views, workers, changes) = Decide(controlPlane, nodes, secrets);
         }
 
-        var credentials = _otherSecrets.Get(WellKnownNames.SystemNamespace, RegistryRollout.CredentialsSecret)?.Metadata.ResourceVersion;
-        var registryTrials = RegistryRollout.Trials(controlPlane, _pools.List(), nodes, Time.GetUtcNow(), credentials);
+        var credentials = _otherSecrets
+            .Get(WellKnownNames.SystemNamespace, RegistrySettingsRollout.CredentialsSecret)
+            ?.Metadata.ResourceVersion;
+        var registryTrials = RegistrySettingsRollout.Trials(controlPlane, _pools.List(), nodes, Time.GetUtcNow(), credentials);
         var canaries = NodeChangePlanner.Canaries(views, workers, registryTrials, changes);
         await CanaryTracker.StoreAsync(_client, "settingsCanaries", controlPlane.Status?.SettingsCanaries, canaries, cancellationToken);
         foreach (var change in changes)
@@ -141,14 +147,14 @@ public sealed partial class NodePoolController : ControlPlaneController
         foreach (var node in nodes.Where(HasLeftovers))
         {
             var given = await StoreAsync(await GiveRegistriesAsync(node, null, cancellationToken), null, cancellationToken);
-            await MarkAsync(given, PoolLabelsAndTaints.None, cancellationToken);
+            await MarkAsync(given, PoolLabelTaintPatchBuilder.None, cancellationToken);
         }
 
         List<BatchRolloutSummary> lines = workers.Members.Count == 0 ? [] : [workers.Line(controlPlane)];
         var isOnTrial = false;
         foreach (var view in views.OrderBy(view => view.Pool.Metadata.Name, StringComparer.Ordinal))
         {
-            var isPool = view.Pool != PoolRollouts.Unpooled;
+            var isPool = view.Pool != NodePoolRolloutState.Unpooled;
             var refusal = isPool && view.Problems.Count == 0 ? await MarkAsync(view, cancellationToken) : null;
             isOnTrial |= refusal is null && view is { Problems.Count: 0, Marks.IsOnTrial: true };
             var status = view.Status(_kubeNodes.List(), refusal, Time.GetUtcNow());
@@ -158,9 +164,9 @@ public sealed partial class NodePoolController : ControlPlaneController
         }
 
         var stop = registryTrials.Select(trial => trial.Stop).FirstOrDefault(step => step is not null);
-        if (RegistryRollout.Line(controlPlane, _nodes.List(), Time.GetUtcNow(), credentials, stop) is { } registries)
+        if (RegistrySettingsRollout.Line(controlPlane, _nodes.List(), Time.GetUtcNow(), credentials, stop) is { } registries)
             lines.Add(registries);
-        _board.Publish(BatchRolloutSource.Nodes, lines);
+        _board.Publish(BatchRolloutControllerKind.Nodes, lines);
         return ReconcileResult.After(
             isOnTrial ? TrialInterval
             : canaries.Any(canary => !canary.HasLeft) ? CanaryInterval
@@ -168,15 +174,17 @@ public sealed partial class NodePoolController : ControlPlaneController
         );
     }
 
-    private (List<PoolRollouts> Views, WorkerSettingsRollout Workers, IReadOnlyList<NodeChange> Changes) Decide(
+    private (List<NodePoolRolloutState> Views, WorkerSettingsRollout Workers, IReadOnlyList<NodeChange> Changes) Decide(
         ControlPlane controlPlane,
         IReadOnlyList<ControlPlaneNode> nodes,
         IReadOnlyDictionary<string, Secret> secrets
     )
     {
         var (kubeNodes, now) = (_kubeNodes.List(), Time.GetUtcNow());
-        var pools = PoolRollouts.IsUnpooledManaged(controlPlane, nodes) ? _pools.List().Append(PoolRollouts.Unpooled) : _pools.List();
-        var views = pools.Select(pool => PoolRollouts.Of(pool, controlPlane, nodes, kubeNodes, secrets, now)).ToList();
+        var pools = NodePoolRolloutState.IsUnpooledManaged(controlPlane, nodes)
+            ? _pools.List().Append(NodePoolRolloutState.Unpooled)
+            : _pools.List();
+        var views = pools.Select(pool => NodePoolRolloutState.Of(pool, controlPlane, nodes, kubeNodes, secrets, now)).ToList();
         var workers = WorkerSettingsRollout.Of(controlPlane, _pools.List(), nodes, kubeNodes, now);
         return (views, workers, NodeChangePlanner.Next(controlPlane, views, workers, nodes, kubeNodes, now));
     }
@@ -200,7 +208,7 @@ public sealed partial class NodePoolController : ControlPlaneController
 
     /// <summary>
     /// Writes the pool's registry settings into the node's spec. The agent applies them only when their rollout
-    /// (<see cref="RegistryRollout"/>) reaches the node.
+    /// (<see cref="RegistrySettingsRollout"/>) reaches the node.
     /// </summary>
     private async Task<ControlPlaneNode> GiveRegistriesAsync(
         ControlPlaneNode node,
@@ -209,16 +217,16 @@ public sealed partial class NodePoolController : ControlPlaneController
     ) =>
         node.Spec.PoolRegistries == registries
             ? node
-            : await PatchAsync(node, NodePatch.Of("poolRegistries", registries, ApiJson.Default.String), cancellationToken);
+            : await PatchAsync(node, ControlPlaneNodeSpecPatch.Of("poolRegistries", registries, ApiJson.Default.String), cancellationToken);
 
     private async Task<ControlPlaneNode> StoreAsync(ControlPlaneNode node, LabelCanary? trial, CancellationToken cancellationToken) =>
         LabelCanary.Patch(node, trial) is { } patch ? await PatchAsync(node, patch, cancellationToken) : node;
 
     private Task<ControlPlaneNode> PatchAsync(ControlPlaneNode node, JsonObject patch, CancellationToken cancellationToken) =>
-        NodePatch.SendAsync(_client, node, patch, cancellationToken);
+        ControlPlaneNodeSpecPatch.SendAsync(_client, node, patch, cancellationToken);
 
     /// <summary>Applies the pool's labels and taints. Returns why the API server rejects them; null if it accepts them.</summary>
-    private async Task<string?> MarkAsync(PoolRollouts view, CancellationToken cancellationToken)
+    private async Task<string?> MarkAsync(NodePoolRolloutState view, CancellationToken cancellationToken)
     {
         try
         {
@@ -230,7 +238,7 @@ public sealed partial class NodePoolController : ControlPlaneController
                 if (trial is { FailedAttempt: not null })
                     await MarkAsync(given, trial.Previous, cancellationToken);
                 else if (!view.Marks.Waiting.Contains(node.Metadata.Name!))
-                    await MarkAsync(given, PoolLabelsAndTaints.Of(view.Pool.Spec), cancellationToken);
+                    await MarkAsync(given, PoolLabelTaintPatchBuilder.Of(view.Pool.Spec), cancellationToken);
             }
 
             return null;
@@ -241,7 +249,7 @@ public sealed partial class NodePoolController : ControlPlaneController
         }
     }
 
-    private async Task MarkAsync(ControlPlaneNode node, PoolLabelsAndTaints marks, CancellationToken cancellationToken)
+    private async Task MarkAsync(ControlPlaneNode node, PoolLabelTaintPatchBuilder marks, CancellationToken cancellationToken)
     {
         if (_kubeNodes.Get(null, node.Metadata.Name!) is not { } kubeNode)
             return;

@@ -22,18 +22,19 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
     public CanaryTracker? Trial { get; private init; }
 
     /// <param name="pool">The pool, with the next steps of its other rollouts.</param>
-    /// <param name="members">The rollout state of each of the pool's nodes, in the order of <see cref="PoolRollouts.Nodes"/>.</param>
+    /// <param name="members">The rollout state of each of the pool's nodes, in the order of
+    /// <see cref="NodePoolRolloutState.Nodes"/>.</param>
     /// <param name="trial">The canary tracker that remembers the pool's failed OS updates. This method fills in the tracker's
     /// nodes.</param>
     public static OsUpdateRollout Of(
-        PoolRollouts pool,
+        NodePoolRolloutState pool,
         ControlPlane cluster,
         IReadOnlyList<BatchRolloutNode> members,
         CanaryTracker trial,
         DateTimeOffset now
     )
     {
-        var all = pool.Nodes.Zip(members, (node, member) => new Machine(node, member, pool.Machine.Configuration.Id)).ToList();
+        var all = pool.Nodes.Zip(members, (node, member) => new NodeOsUpdateState(node, member, pool.Machine.Configuration.Id)).ToList();
         return Next(pool, cluster, all, trial.Stop, now) with
         {
             Trial = trial with { Members = [.. all.Select(machine => machine.AsCanary)], IsWatched = _ => true },
@@ -41,31 +42,31 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
     }
 
     private static OsUpdateRollout Next(
-        PoolRollouts pool,
+        NodePoolRolloutState pool,
         ControlPlane cluster,
-        List<Machine> all,
+        List<NodeOsUpdateState> all,
         BatchRolloutStep? stop,
         DateTimeOffset now
     )
     {
         var running = all.FindAll(machine => machine.IsUpdating);
         if (pool.Pool.Spec.Machine?.Updates is not { } policy || !policy.Installs())
-            return new(new BatchRolloutStep.Settled(), Names(running));
+            return new(new BatchRolloutStep.RolloutComplete(), Names(running));
 
         var failed = all.FindAll(machine => !machine.IsUpdating && machine.Failure is not null);
         var drained = Names(running.Concat(failed));
-        var hold = pool.Problems.Count > 0 ? "the pool is invalid" : BatchRolloutHold.OfPause(cluster)?.Reason;
+        var hold = pool.Problems.Count > 0 ? "the pool is invalid" : BatchRolloutPauseRule.OfPause(cluster)?.Reason;
         if (failed is [var first, ..])
         {
             // Retry a failed update once it is no longer in the node's spec. Any change of the pool's machine configuration removes it.
             return
                 hold is null && running.Count == 0 && failed.Find(machine => machine is { Given: null, Pending: not null }) is { } retried
-                ? new(new BatchRolloutStep.Give([retried.Name]), drained)
-                : new(new BatchRolloutStep.Stopped($"the update of {first.Name} failed: {first.Failure}"), drained);
+                ? new(new BatchRolloutStep.AssignSettingsToNodes([retried.Name]), drained)
+                : new(new BatchRolloutStep.RolloutFailed($"the update of {first.Name} failed: {first.Failure}"), drained);
         }
 
         if (running.Find(machine => machine.IsLost(cluster, now)) is { } lost)
-            return new(new BatchRolloutStep.Stopped($"{lost.Name} has not come back from its update"), drained);
+            return new(new BatchRolloutStep.RolloutFailed($"{lost.Name} has not come back from its update"), drained);
 
         if (stop is not null)
             return new(stop, drained);
@@ -80,20 +81,21 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
             .ThenBy(machine => machine.Name, StringComparer.Ordinal)
             .ToList();
         var step = next is [{ Pending: { } packages }, ..]
-            ? Plan(packages, PoolRollouts.MaxUnavailable(pool.Pool, cluster), all, next)
+            ? Plan(packages, NodePoolRolloutState.MaxUnavailable(pool.Pool, cluster), all, next)
             : null;
-        return step is BatchRolloutStep.Give ? new(step, drained)
-            : running.Count > 0 ? new(new BatchRolloutStep.Wait($"{NameList.Of(Names(running))} installs updates"), drained)
+        return step is BatchRolloutStep.AssignSettingsToNodes ? new(step, drained)
+            : running.Count > 0
+                ? new(new BatchRolloutStep.RolloutWaiting($"{NameListFormatter.Of(Names(running))} installs updates"), drained)
             : new(
-                new BatchRolloutStep.Settled(),
+                new BatchRolloutStep.RolloutComplete(),
                 drained,
-                due.Count == 0 ? null : $"updates are pending on {NameList.Of(Names(due))}: {hold ?? step?.Reason}"
+                due.Count == 0 ? null : $"updates are pending on {NameListFormatter.Of(Names(due))}: {hold ?? step?.Reason}"
             );
     }
 
     /// <summary>Plans the rollout of one set of packages, among the nodes that have got it and those that need it.</summary>
-    private static BatchRolloutStep Plan(string packages, int maxUnavailable, List<Machine> all, List<Machine> next) =>
-        BatchRolloutPlan.Next(
+    private static BatchRolloutStep Plan(string packages, int maxUnavailable, List<NodeOsUpdateState> all, List<NodeOsUpdateState> next) =>
+        BatchRolloutPlanner.Next(
             packages,
             maxUnavailable,
             hold: null,
@@ -105,24 +107,26 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
 
     /// <summary>Why no further node may begin its OS update, as a clause; null if one may.</summary>
     private static string? Hold(
-        PoolRollouts pool,
+        NodePoolRolloutState pool,
         ControlPlane cluster,
         MachineUpdatesSpec policy,
-        List<Machine> all,
+        List<NodeOsUpdateState> all,
         DateTimeOffset now
     ) =>
-        policy.Windows.Count > 0 && UpdateWindows.OpenUntil(policy.Windows, now) is null ? UpdateWindows.Next(policy.Windows, now)
+        policy.Windows.Count > 0 && MaintenanceWindowEvaluator.OpenUntil(policy.Windows, now) is null
+            ? MaintenanceWindowEvaluator.Next(policy.Windows, now)
         : AutoUpdateThrottle.UnderWay(cluster) is not null ? "the cluster is being updated"
-        : pool.MachineStep is BatchRolloutStep.Give or BatchRolloutStep.Stopped || pool.Step is BatchRolloutStep.Give
+        : pool.MachineStep is BatchRolloutStep.AssignSettingsToNodes or BatchRolloutStep.RolloutFailed
+        || pool.Step is BatchRolloutStep.AssignSettingsToNodes
             ? "the pool's settings go first"
         : all.Find(machine => machine.IsBusy) is { } busy ? $"{busy.Name} changes, or is not Ready"
         : null;
 
-    private static string[] Names(IEnumerable<Machine> machines) => [.. machines.Select(machine => machine.Name)];
+    private static string[] Names(IEnumerable<NodeOsUpdateState> machines) => [.. machines.Select(machine => machine.Name)];
 
     /// <summary>One node's state in the rollout of OS updates.</summary>
     /// <param name="Configuration">The id of the pool's machine configuration.</param>
-    private sealed record Machine(ControlPlaneNode Node, BatchRolloutNode Member, string Configuration)
+    private sealed record NodeOsUpdateState(ControlPlaneNode Node, BatchRolloutNode Member, string Configuration)
     {
         public string Name => Member.Name;
 
@@ -142,7 +146,7 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
 
         public bool IsUpdating => Given is not null && MachineConfigProgress.IsUnderWay(Node);
 
-        public bool IsDraining => Node.Spec.Drain?.Reason == NodeDrain.ForUpdates;
+        public bool IsDraining => Node.Spec.Drain?.Reason == NodeDrainProgress.ForUpdates;
 
         /// <summary>Whether the node needs an update and is healthy, so that any damage from the update would be noticed.</summary>
         public bool IsDue => Member is { IsReady: true, Answers: true } && Report?.Pending > 0 && Pending is { } id && id != Given;
@@ -157,7 +161,7 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
                 Member.IsOccupied
                 || Node.Spec.Reboot is not null
                 || MachineConfigProgress.IsUnderWay(Node)
-                || (PoolKubelet.IsPending(Node) && Member.Failure is null)
+                || (NodePoolKubeletOverrides.IsPending(Node) && Member.Failure is null)
                 || (Given is not null && !Member.IsReady)
             );
 
@@ -183,7 +187,7 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
             GoDuration.TryParse(cluster.Spec.Rollout.VerifyTimeout, out var limit)
             && now - Node.Status?.LastHeartbeat > AgentLiveness.Limit + limit;
 
-        /// <summary>Returns the node as input to <see cref="BatchRolloutPlan"/>. Workers go before control-plane nodes.</summary>
+        /// <summary>Returns the node as input to <see cref="BatchRolloutPlanner"/>. Workers go before control-plane nodes.</summary>
         public BatchRolloutNode As(string? given) =>
             new(Name, IsControlPlane: false, given, IsUpdating ? null : given, Member.IsReady, Member.Answers, Failure: null)
             {

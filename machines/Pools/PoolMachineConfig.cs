@@ -21,19 +21,19 @@ public sealed record PoolMachineConfig(MachineConfiguration Configuration, Dicti
         string? staged = null
     )
     {
-        var retry = (pool == PoolRollouts.Unpooled ? cluster.Metadata : pool.Metadata).Annotations?.GetValueOrDefault(Retry);
-        var versions = MachineSecrets.NamedBy(pool).Select(name => secrets.GetValueOrDefault(name)?.Metadata.ResourceVersion);
-        var package = KubeletSources.Package(pool.Spec.Kubelet, cluster.Spec)?.ToString();
+        var retry = (pool == NodePoolRolloutState.Unpooled ? cluster.Metadata : pool.Metadata).Annotations?.GetValueOrDefault(Retry);
+        var versions = MachineSecretCache.NamedBy(pool).Select(name => secrets.GetValueOrDefault(name)?.Metadata.ResourceVersion);
+        var package = KubeletSourceSelector.Package(pool.Spec.Kubelet, cluster.Spec)?.ToString();
         return new(
             MachineConfiguration.Of(pool.Spec, package, versions.Append(retry), staged),
-            MachineSecrets.Files(pool.Spec.Machine ?? new(), secrets)
+            MachineSecretCache.Files(pool.Spec.Machine ?? new(), secrets)
         );
     }
 
     /// <summary>
-    /// Describes a node to <see cref="BatchRolloutPlan"/> for the rollout of a machine configuration. Control-plane nodes are batched like
-    /// workers, because the rollout of control-plane revisions does not cover machine configuration. A control-plane node still waits for
-    /// permission to disrupt its etcd member, as for an etcd restart, before it applies the change.
+    /// Describes a node to <see cref="BatchRolloutPlanner"/> for the rollout of a machine configuration. Control-plane nodes are batched
+    /// like workers, because the rollout of control-plane revisions does not cover machine configuration. A control-plane node still waits
+    /// for permission to disrupt its etcd member, as for an etcd restart, before it applies the change.
     /// </summary>
     /// <param name="node">The node's object.</param>
     /// <param name="kubelet">The same node's state in the rollout of kubelet settings.</param>

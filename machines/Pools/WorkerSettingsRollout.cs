@@ -59,7 +59,7 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
         ).ToArray();
         BatchRolloutNode[] members = [.. workers.Select(worker => worker.Member)];
         if (wanted is null)
-            return new(null, members, new BatchRolloutStep.Wait("the image of cpctl is not known yet"));
+            return new(null, members, new BatchRolloutStep.RolloutWaiting("the image of cpctl is not known yet"));
 
         var isProved = members.Any(node => node.Has(wanted));
         var trial = CanaryTracker.OfSettings(
@@ -76,20 +76,22 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
             // A joining worker, which reports no settings yet, is not a canary: it gets the settings without waiting for its turn.
             IsWatched = node => !isProved && node.Status?.WorkerSettingsId is not null,
         };
-        var step = BatchRolloutPlan.Next(wanted, members.Length, trial.Stop ?? Hold(cluster, nodes, now), members);
-        if (step is not BatchRolloutStep.Give || !members.Any(node => node.Has(wanted) && node.IsReady))
+        var step = BatchRolloutPlanner.Next(wanted, members.Length, trial.Stop ?? Hold(cluster, nodes, now), members);
+        if (step is not BatchRolloutStep.AssignSettingsToNodes || !members.Any(node => node.Has(wanted) && node.IsReady))
             return new(settings, members, step) { Trial = trial };
 
         var steps = workers
             .GroupBy(worker => worker.Pool, worker => worker.Member, StringComparer.Ordinal)
             .OrderBy(pool => pool.Key, StringComparer.Ordinal)
-            .Select(pool => BatchRolloutPlan.Next(wanted, Limit(pool.Key, pool.Count()), null, [.. pool]))
+            .Select(pool => BatchRolloutPlanner.Next(wanted, Limit(pool.Key, pool.Count()), null, [.. pool]))
             .ToArray();
-        string[] next = [.. steps.OfType<BatchRolloutStep.Give>().SelectMany(give => give.Nodes)];
+        string[] next = [.. steps.OfType<BatchRolloutStep.AssignSettingsToNodes>().SelectMany(give => give.Nodes)];
         return new(
             settings,
             members,
-            next.Length > 0 ? new BatchRolloutStep.Give(next) : steps.First(one => one is not BatchRolloutStep.Settled)
+            next.Length > 0
+                ? new BatchRolloutStep.AssignSettingsToNodes(next)
+                : steps.First(one => one is not BatchRolloutStep.RolloutComplete)
         )
         {
             Trial = trial,
@@ -97,18 +99,18 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
 
         int Limit(string? name, int count) =>
             pools.FirstOrDefault(pool => pool.Metadata.Name == name)?.Spec.MaxUnavailable
-            ?? BatchRolloutPlan.BatchOf(cluster.Spec.Rollout, count);
+            ?? BatchRolloutPlanner.BatchOf(cluster.Spec.Rollout, count);
     }
 
     /// <summary>Whether the worker is applying settings from the ControlPlane.</summary>
     internal static bool IsChanging(ControlPlaneNode node) =>
-        Given(node) != node.Status?.WorkerSettingsId && PoolRollouts.FailureOf(node) is null;
+        Given(node) != node.Status?.WorkerSettingsId && NodePoolRolloutState.FailureOf(node) is null;
 
     /// <summary>
     /// Lets the rollout skip a failed, offline worker once the user has asked for a retry (<see cref="RolloutRetry.SkipIfOff"/>).
     /// </summary>
     internal static BatchRolloutNode AfterRetry(BatchRolloutNode member, ControlPlaneNode node, ControlPlane cluster) =>
-        node.Spec.Role == NodeRoles.Worker && PoolRollouts.FailureOf(node) is not null
+        node.Spec.Role == NodeRoles.Worker && NodePoolRolloutState.FailureOf(node) is not null
             ? RolloutRetry.SkipIfOff(member, node, cluster)
             : member;
 
@@ -134,7 +136,7 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
         var given = isUnpaced && answers ? wanted : Given(node);
 
         // Until the agent has received corrected settings, the failure that it reports belongs to the old settings.
-        var failure = isUnpaced || node.Status?.PendingWorkerSettingsId == given ? PoolRollouts.FailureOf(node) : null;
+        var failure = isUnpaced || node.Status?.PendingWorkerSettingsId == given ? NodePoolRolloutState.FailureOf(node) : null;
         return new(node.Metadata.Name!, IsControlPlane: false, given, node.Status?.WorkerSettingsId, isReady && answers, answers, failure)
         {
             IsOccupied =
@@ -142,16 +144,16 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
                 && (
                     node.Spec.Reboot is not null
                     || MachinePhases.IsChanging(MachineConfigProgress.Phase(node))
-                    || (PoolKubelet.IsPending(node) && PoolRollouts.FailureOf(node) is null)
+                    || (NodePoolKubeletOverrides.IsPending(node) && NodePoolRolloutState.FailureOf(node) is null)
                 ),
         };
     }
 
     private static BatchRolloutStep? Hold(ControlPlane cluster, IReadOnlyList<ControlPlaneNode> nodes, DateTimeOffset now) =>
-        BatchRolloutHold.OfSpec(cluster)
+        BatchRolloutPauseRule.OfSpec(cluster)
         ?? (
-            !HasControlPlaneFinished(cluster, nodes, now) ? new BatchRolloutStep.Wait("workers change after the control plane")
-            : AutoUpdateThrottle.ForWorkers(cluster, now) is { } update ? new BatchRolloutStep.Wait(update)
+            !HasControlPlaneFinished(cluster, nodes, now) ? new BatchRolloutStep.RolloutWaiting("workers change after the control plane")
+            : AutoUpdateThrottle.ForWorkers(cluster, now) is { } update ? new BatchRolloutStep.RolloutWaiting(update)
             : null
         );
 
@@ -163,7 +165,7 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
         cluster.Status is { } status
         && status.ProvenGeneration == cluster.Metadata.Generation
         && status.Version == cluster.Spec.Version
-        && RolloutNodeList
+        && RolloutNodeStateBuilder
             .Read(nodes, cluster, now)
             .All(node => node.IsNew || !node.Reachable || node.IsHeldUp || node.IsLeaving || node.LastGood == status.LatestRevision);
 }

@@ -41,9 +41,10 @@ public sealed record PoolChangePreview(string? Name, NodePoolSpec Present, NodeP
     }
 
     private static string Names(IEnumerable<KubeNode> nodes) =>
-        NameList.Of(nodes.Select(node => node.Metadata.Name).Order(StringComparer.Ordinal));
+        NameListFormatter.Of(nodes.Select(node => node.Metadata.Name).Order(StringComparer.Ordinal));
 
-    private static IEnumerable<string> Taints(NodePoolSpec pool) => PoolLabelsAndTaints.Of(pool).Taints.Select(PoolLabelsAndTaints.IdOf);
+    private static IEnumerable<string> Taints(NodePoolSpec pool) =>
+        PoolLabelTaintPatchBuilder.Of(pool).Taints.Select(PoolLabelTaintPatchBuilder.IdOf);
 
     private IEnumerable<string> Removed() => Marks(Present).Except(Marks(Wanted), StringComparer.Ordinal);
 
@@ -62,22 +63,22 @@ public sealed record PoolChangePreview(string? Name, NodePoolSpec Present, NodeP
 
     private IEnumerable<string> Kubelets(ControlPlaneSpec present, ControlPlaneSpec wanted)
     {
-        var settings = PoolKubelet.Write(KubeletSources.Resolve(Wanted.Kubelet, wanted));
-        var program = PoolKubelet.Read(settings)?.Program;
-        var package = KubeletSources.Package(Wanted.Kubelet, wanted);
-        var isOtherKubelet = settings != PoolKubelet.Write(KubeletSources.Resolve(Present.Kubelet, present));
-        var isOtherPackage = package != KubeletSources.Package(Present.Kubelet, present);
+        var settings = NodePoolKubeletOverrides.Write(KubeletSourceSelector.Resolve(Wanted.Kubelet, wanted));
+        var program = NodePoolKubeletOverrides.Read(settings)?.Program;
+        var package = KubeletSourceSelector.Package(Wanted.Kubelet, wanted);
+        var isOtherKubelet = settings != NodePoolKubeletOverrides.Write(KubeletSourceSelector.Resolve(Present.Kubelet, present));
+        var isOtherPackage = package != KubeletSourceSelector.Package(Present.Kubelet, present);
         if (isOtherKubelet)
             yield return $"the kubelet restarts, from {program?.Image ?? "the machine's own program"}";
         if (isOtherPackage)
             yield return package is null ? "cpctl releases the kubelet package" : $"cpctl installs and holds the kubelet package {package}";
-        var returnsToOwn = program is null && package is null && KubeletSources.Of(Present.Kubelet, present) is { IsImage: true };
+        var returnsToOwn = program is null && package is null && KubeletSourceSelector.Of(Present.Kubelet, present) is { IsImage: true };
         var drained = Nodes
             .Where(node =>
                 (
                     returnsToOwn
-                        ? DrainPlan.ForOwnKubelet(Wanted.Drain)
-                        : DrainPlan.ForKubelet(Wanted.Drain, node, program?.Version ?? package)
+                        ? NodeDrainPlanner.ForOwnKubelet(Wanted.Drain)
+                        : NodeDrainPlanner.ForKubelet(Wanted.Drain, node, program?.Version ?? package)
                 )
                     is not null
             )

@@ -8,7 +8,7 @@ namespace Cpctl.Machines.Service;
 /// Writes the files of a machine configuration without losing data. It saves the machine's original of each file, and restores it when the
 /// configuration no longer lists the file. It also saves the content that its latest write replaced.
 /// </summary>
-internal sealed class FileReconciler(NodePaths paths, MachineChangeLedger ledger, HostCommandRunner programs)
+internal sealed class FileReconciler(NodePaths paths, MachineChangeLog ledger, HostCommandRunner programs)
 {
     private string? _root;
 
@@ -16,7 +16,7 @@ internal sealed class FileReconciler(NodePaths paths, MachineChangeLedger ledger
 
     public async Task<IReadOnlyList<MachineConfigDifference>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {
-        var files = DesiredFiles.Of(wanted, Own);
+        var files = DesiredFileListBuilder.Of(wanted, Own);
         var changes = ledger
             .Entries.Files.Keys.Except(files.Select(file => file.Path), StringComparer.Ordinal)
             .Select(path => new MachineConfigDifference($"{path} is no longer configured", () => ReleaseAsync(path, cancellationToken)))
@@ -48,7 +48,7 @@ internal sealed class FileReconciler(NodePaths paths, MachineChangeLedger ledger
 
     private string Original(string path) => Path.Join(paths.MachineDirectory, "original", path);
 
-    private string BootPart(string path) => DesiredFiles.BootPart(path, Read(paths.At(path)));
+    private string BootPart(string path) => DesiredFileListBuilder.BootPart(path, Read(paths.At(path)));
 
     private string? Own(string path) => OwnContent(path) is { } content ? Encoding.UTF8.GetString(content) : null;
 
@@ -86,7 +86,7 @@ internal sealed class FileReconciler(NodePaths paths, MachineChangeLedger ledger
     private async Task AdoptAsync(DesiredFile file, CancellationToken cancellationToken)
     {
         if (Directory.Exists(paths.At(file.Path)))
-            throw new MachineException($"{file.Path} is a directory");
+            throw new MachineConfigException($"{file.Path} is a directory");
 
         if (!ledger.Entries.Files.ContainsKey(file.Path))
             await CopyAsync(paths.At(file.Path), Original(file.Path), cancellationToken);
@@ -143,7 +143,7 @@ internal sealed class FileReconciler(NodePaths paths, MachineChangeLedger ledger
 
         var directory = Path.GetDirectoryName(target)!;
         var temporary = Path.Combine(directory, $".{Path.GetFileName(target)}.cpctl");
-        NodeDirectory.Ensure(directory);
+        DirectoryCreator.Ensure(directory);
         await programs.RunAsync(["cp", "--archive", "--remove-destination", "--no-target-directory", source, temporary], cancellationToken);
         if (new FileInfo(temporary).LinkTarget is null)
             await programs.RunAsync(["sync", temporary], cancellationToken);

@@ -21,7 +21,7 @@ public static class MachineConfigReverter
         CancellationToken cancellationToken
     )
     {
-        var ledger = new MachineChangeLedger(paths);
+        var ledger = new MachineChangeLog(paths);
         var settings = new MachineReconciler(paths, ledger, programs, report);
         try
         {

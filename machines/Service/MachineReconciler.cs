@@ -6,25 +6,25 @@ namespace Cpctl.Machines.Service;
 /// <summary>Compares the machine with a configuration and fixes the differences. Problems are returned as human-readable clauses.</summary>
 internal sealed class MachineReconciler
 {
-    private readonly MachineChangeLedger _ledger;
+    private readonly MachineChangeLog _ledger;
     private readonly Action<string> _log;
     private readonly FileReconciler _files;
-    private readonly UnitReconciler _units;
-    private readonly KernelParameters _kernel;
-    private readonly KubeletPackage _package;
+    private readonly SystemdUnitReconciler _units;
+    private readonly KernelParameterReconciler _kernel;
+    private readonly KubeletPackageReconciler _package;
     private readonly StagedKubeletInstaller _staged;
     private readonly ContainerdSettingsCheck _containerd;
     private readonly Comparison[] _inOrder;
 
-    public MachineReconciler(NodePaths paths, MachineChangeLedger ledger, HostCommandRunner programs, Action<string> log)
+    public MachineReconciler(NodePaths paths, MachineChangeLog ledger, HostCommandRunner programs, Action<string> log)
     {
         (_ledger, _log) = (ledger, log);
         _files = new FileReconciler(paths, ledger, programs);
-        _units = new UnitReconciler(ledger, new Systemd(programs));
-        _package = new KubeletPackage(paths, ledger, programs);
+        _units = new SystemdUnitReconciler(ledger, new SystemctlClient(programs));
+        _package = new KubeletPackageReconciler(paths, ledger, programs);
         _staged = new StagedKubeletInstaller(paths, ledger);
         _containerd = new ContainerdSettingsCheck(paths, programs);
-        _kernel = new KernelParameters(paths, ledger, programs);
+        _kernel = new KernelParameterReconciler(paths, ledger, programs);
         // Keep this order: units stop before their files go, files configure packages and modules, and some sysctls need a loaded module.
         _inOrder =
         [
@@ -118,7 +118,7 @@ internal sealed class MachineReconciler
     )
     {
         IReadOnlyList<MachineConfigDifference> changes = [];
-        var problem = await MachineException.ProblemOfAsync(async () => changes = await part(wanted, cancellationToken));
+        var problem = await MachineConfigException.ProblemOfAsync(async () => changes = await part(wanted, cancellationToken));
         return (changes, problem);
     }
 
@@ -141,7 +141,7 @@ internal sealed class MachineReconciler
                     return first;
 
                 _log($"changing the machine: {change.Difference}");
-                problem = await MachineException.ProblemOfAsync(change.ApplyAsync);
+                problem = await MachineConfigException.ProblemOfAsync(change.ApplyAsync);
                 first ??= problem;
             }
         }

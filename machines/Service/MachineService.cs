@@ -7,8 +7,8 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Machines.Service;
 
 /// <summary>
-/// <c>cpctl machine serve</c>: configures and reboots the machine for the node's agent, as <see cref="MachinePlan"/> decides. systemd runs
-/// it on the host, so it can undo a configuration under which no container runs and no API answers.
+/// <c>cpctl machine serve</c>: configures and reboots the machine for the node's agent, as <see cref="MachineStepPlanner"/> decides.
+/// systemd runs it on the host, so it can undo a configuration under which no container runs and no API answers.
 /// </summary>
 public sealed class MachineService
 {
@@ -30,12 +30,12 @@ public sealed class MachineService
     private readonly NodePaths _paths;
     private readonly TimeProvider _time;
     private readonly Action<string> _log;
-    private readonly MachineChangeLedger _ledger;
-    private readonly Systemd _systemd;
+    private readonly MachineChangeLog _ledger;
+    private readonly SystemctlClient _systemd;
     private readonly MachineReconciler _settings;
     private readonly OsUpdateInstaller _updates;
     private readonly string _boot;
-    private MachineState _state;
+    private MachineServiceState _state;
     private TimeSpan _nextCheck;
     private TimeSpan _nextUpdatesCheck;
     private MachineUpdatesStatus _found = new();
@@ -47,11 +47,11 @@ public sealed class MachineService
     internal MachineService(NodePaths paths, HostCommandRunner programs, Action<string> log, TimeProvider time)
     {
         (_paths, _time, _log) = (paths, time, log);
-        _ledger = new MachineChangeLedger(paths);
-        _systemd = new Systemd(programs);
+        _ledger = new MachineChangeLog(paths);
+        _systemd = new SystemctlClient(programs);
         _settings = new MachineReconciler(paths, _ledger, programs, log);
         _updates = new OsUpdateInstaller(paths, programs, log);
-        _state = MachineStateFiles.State(paths, new FileRepair(paths, time, log));
+        _state = MachineServiceStateStore.State(paths, new NodeFileRepairer(paths, time, log));
         _boot = BootId.OfMachineService(paths);
         // Delay the first drift check: after a boot, units may not have started yet.
         _nextCheck = _nextUpdatesCheck = Uptime + DriftInterval;
@@ -80,12 +80,12 @@ public sealed class MachineService
     public static async Task RunAsync(
         NodePaths paths,
         TextWriter output,
-        MachineServiceActivity progress,
+        MachineServiceActivityTracker progress,
         TimeProvider time,
         CancellationToken cancellationToken
     )
     {
-        using var journal = new Journal(paths.MachineJournal, time, limit: 1 << 20);
+        using var journal = new PhaseJournal(paths.MachineJournal, time, limit: 1 << 20);
         var service = new MachineService(paths, new HostCommandRunner(ProgramRunResult.RunAsync, progress), Log, time);
         var program = Path.Combine(paths.BinDirectory, "cpctl");
         var release = File.GetLastWriteTimeUtc(program);
@@ -114,16 +114,16 @@ public sealed class MachineService
     /// <summary>Runs one step of the machine service, and returns whether the next step can start at once.</summary>
     internal async Task<bool> StepAsync(MachineServiceRequest request, CancellationToken cancellationToken)
     {
-        var step = MachinePlan.Next(_state, request, _boot, Uptime, _time.GetUtcNow());
+        var step = MachineStepPlanner.Next(_state, request, _boot, Uptime, _time.GetUtcNow());
         _rebootProblem = request.Reboot is { } asked && asked == _state.Doubted ? DoubtedReboot : null;
         var next = step switch
         {
-            MachineStep.NoteBoot(var booted) => NoteBoot(booted),
-            MachineStep.Begin(var configuration) => await BeginAsync(configuration, cancellationToken),
+            MachineStep.RecordNewBoot(var booted) => NoteBoot(booted),
+            MachineStep.BeginConfigChange(var configuration) => await BeginAsync(configuration, cancellationToken),
             MachineStep.Apply => await ApplyAsync(cancellationToken),
             MachineStep.Commit => await CommitAsync(cancellationToken),
-            MachineStep.GiveUp(var reason) => _state.GivenUp(reason),
-            MachineStep.FallBack => await FallBackAsync(cancellationToken),
+            MachineStep.MarkConfigFailed(var reason) => _state.GivenUp(reason),
+            MachineStep.RollBackConfig => await FallBackAsync(cancellationToken),
             MachineStep.Reboot(var id) => await RebootAsync(_state with { Rebooting = id }, cancellationToken),
             _ => _state,
         };
@@ -138,13 +138,13 @@ public sealed class MachineService
         return Save(next);
     }
 
-    private MachineState NoteBoot(MachineState booted)
+    private MachineServiceState NoteBoot(MachineServiceState booted)
     {
         _ledger.Update(entries => entries.AtBoot.Clear());
         return booted;
     }
 
-    private async Task<MachineState> BeginAsync(MachineConfiguration configuration, CancellationToken cancellationToken)
+    private async Task<MachineServiceState> BeginAsync(MachineConfiguration configuration, CancellationToken cancellationToken)
     {
         (_drift, _found, _nextUpdatesCheck) = ([], new() { Kernel = _found.Kernel }, TimeSpan.Zero);
         var begun = _state with { Target = configuration, Phase = MachinePhases.Applying, Failure = null };
@@ -161,11 +161,11 @@ public sealed class MachineService
             : begun;
     }
 
-    private async Task<MachineState> ApplyAsync(CancellationToken cancellationToken)
+    private async Task<MachineServiceState> ApplyAsync(CancellationToken cancellationToken)
     {
         var updatesNeedReboot = false;
         var problem = _state.Target.UpdatesToInstall() is { } policy
-            ? await MachineException.ProblemOfAsync(async () =>
+            ? await MachineConfigException.ProblemOfAsync(async () =>
             {
                 await _updates.InstallAsync(policy, cancellationToken);
                 updatesNeedReboot = await _updates.NeedsRebootAsync(policy, cancellationToken);
@@ -176,10 +176,10 @@ public sealed class MachineService
             : _state.Verifying(Uptime);
     }
 
-    private async Task<MachineState> CommitAsync(CancellationToken cancellationToken) =>
+    private async Task<MachineServiceState> CommitAsync(CancellationToken cancellationToken) =>
         await _settings.UnitProblemAsync(_state.Target, cancellationToken) is { } problem ? _state.GivenUp(problem) : _state.Committed();
 
-    private async Task<MachineState> FallBackAsync(CancellationToken cancellationToken)
+    private async Task<MachineServiceState> FallBackAsync(CancellationToken cancellationToken)
     {
         var problem = await _settings.RevertAsync(_state.Good, cancellationToken);
         if (_state.BootedWithTarget && _settings.NeedsReboot)
@@ -189,19 +189,19 @@ public sealed class MachineService
         return _state with { Phase = MachinePhases.Failed, Failure = failure, BootedWithTarget = false, RebootsBack = false };
     }
 
-    private async Task<MachineState> RebootAsync(MachineState rebooting, CancellationToken cancellationToken)
+    private async Task<MachineServiceState> RebootAsync(MachineServiceState rebooting, CancellationToken cancellationToken)
     {
         Save(rebooting);
         _log("rebooting");
-        _rebootProblem = await MachineException.ProblemOfAsync(() => _systemd.RunAsync(["reboot"], cancellationToken));
+        _rebootProblem = await MachineConfigException.ProblemOfAsync(() => _systemd.RunAsync(["reboot"], cancellationToken));
         return rebooting;
     }
 
     private async Task CheckDriftAsync(CancellationToken cancellationToken)
     {
         _nextCheck = Uptime + DriftInterval;
-        MachineStateFiles.Rewrite(_paths, new FileRepair(_paths, _time, _log), _state);
-        _spareProblem = MachineStateFiles.UpdateSpares(_paths);
+        MachineServiceStateStore.Rewrite(_paths, new NodeFileRepairer(_paths, _time, _log), _state);
+        _spareProblem = MachineServiceStateStore.UpdateSpares(_paths);
         _drift = await _settings.CompareAsync(_state.Good, cancellationToken);
         if (_drift.Count == 0 || !_state.Good.CorrectsDrift)
             return;
@@ -212,12 +212,12 @@ public sealed class MachineService
             (_drift, _corrected) = ([], $"{Rfc3339.Seconds(_time.GetUtcNow())}: {string.Join("; ", _drift)}");
     }
 
-    private bool Save(MachineState state)
+    private bool Save(MachineServiceState state)
     {
         if (state == _state)
             return false;
 
-        MachineStateFiles.Save(_paths, state);
+        MachineServiceStateStore.Save(_paths, state);
         if ((state.Target.Id, state.Phase) != (_state.Target.Id, _state.Phase))
             _log($"configuration {state.Target.Id} is {state.Phase}{(state.Failure is null ? "" : ": ")}{state.Failure}");
         _state = state;

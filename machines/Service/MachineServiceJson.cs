@@ -10,6 +10,6 @@ namespace Cpctl.Machines.Service;
     RespectNullableAnnotations = true,
     GenerationMode = JsonSourceGenerationMode.Metadata
 )]
-[JsonSerializable(typeof(MachineState))]
-[JsonSerializable(typeof(MachineLedgerEntries))]
+[JsonSerializable(typeof(MachineServiceState))]
+[JsonSerializable(typeof(MachineChangeLogEntries))]
 internal sealed partial class MachineServiceJson : JsonSerializerContext;

@@ -5,7 +5,7 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Machines.Service;
 
 /// <summary>Installs a <see cref="StagedKubelet"/> if its binary is on the machine, and keeps the old kubelet for a rollback.</summary>
-internal sealed class StagedKubeletInstaller(NodePaths paths, MachineChangeLedger ledger)
+internal sealed class StagedKubeletInstaller(NodePaths paths, MachineChangeLog ledger)
 {
     /// <summary>The replaced kubelet is kept at the staged binary's path plus this suffix.</summary>
     private const string Before = ".before";
@@ -41,7 +41,7 @@ internal sealed class StagedKubeletInstaller(NodePaths paths, MachineChangeLedge
 
     private Task ReplaceAsync(string kubelet, string? keepAs)
     {
-        ledger.Update(entries => entries.Restarts.Add(Systemd.Kubelet));
+        ledger.Update(entries => entries.Restarts.Add(SystemctlClient.Kubelet));
         File.Replace(kubelet, Installed, keepAs);
         return Task.CompletedTask;
     }

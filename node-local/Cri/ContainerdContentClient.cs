@@ -8,7 +8,7 @@ namespace Cpctl.NodeLocal.Cri;
 /// Reads image manifests and layers through containerd's native gRPC API, which shares the CRI socket and is the same in containerd 1.6 to
 /// 2. cpctl needs it only to extract a new kubelet from an image, so each call opens its own connection.
 /// </summary>
-public sealed class ContainerdContentClient(string socket, TimeProvider time) : IImageContent
+public sealed class ContainerdContentClient(string socket, TimeProvider time) : IImageContentReader
 {
     /// <summary>The timeout of one call to containerd; long enough to read a layer with a kubelet from a busy disk.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);

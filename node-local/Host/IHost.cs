@@ -59,7 +59,7 @@ public interface IHost
     string? Variable(string name);
 
     /// <summary>Whether a TCP connection to the port can be made. Takes three seconds at most.</summary>
-    Task<Reachability> ReachAsync(string host, int port, CancellationToken cancellationToken);
+    Task<TcpConnectResult> ReachAsync(string host, int port, CancellationToken cancellationToken);
 
     /// <summary>First line a program writes to stdout when run with these arguments; null when it could not be run or failed.</summary>
     Task<string?> FirstLineAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken);
@@ -95,7 +95,7 @@ public sealed record RunningProcess(int Id, IReadOnlyList<string> Arguments, str
 }
 
 /// <summary>The result of a TCP connection attempt.</summary>
-public enum Reachability
+public enum TcpConnectResult
 {
     /// <summary>The host accepts connections on the port.</summary>
     Answers,

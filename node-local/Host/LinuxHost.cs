@@ -22,7 +22,7 @@ public sealed class LinuxHost : IHost
 
     public bool HasSwap => File.Exists("/proc/swaps") && File.ReadLines("/proc/swaps").Skip(1).Any(line => line.Length > 0);
 
-    public IReadOnlySet<string> CgroupControllers => Cgroups.Read("/sys/fs/cgroup", "/proc/mounts");
+    public IReadOnlySet<string> CgroupControllers => CgroupControllerReader.Read("/sys/fs/cgroup", "/proc/mounts");
 
     public IPAddress? PrimaryAddress => HostAddresses.Primary;
 
@@ -30,9 +30,9 @@ public sealed class LinuxHost : IHost
 
     public IReadOnlyList<NetworkLink> Links => NetworkLink.All;
 
-    public IPAddress? DualStackAddress(IPAddress first) => NodeLocal.DualStackAddress.Of(first);
+    public IPAddress? DualStackAddress(IPAddress first) => NodeLocal.DualStackAddressFinder.Of(first);
 
-    public IReadOnlyList<ListeningPort> ListeningPorts() => ListeningSockets.Read("/proc");
+    public IReadOnlyList<ListeningPort> ListeningPorts() => ListeningPortScanner.Read("/proc");
 
     public string? FindProgram(string name) => ExternalPrograms.FindSystemTool(name);
 
@@ -47,7 +47,9 @@ public sealed class LinuxHost : IHost
             {
                 var arguments = File.ReadAllText(Path.Combine(process, "cmdline")).Split('\0', StringSplitOptions.RemoveEmptyEntries);
                 if (arguments.Length > 0 && Path.GetFileName(arguments[0]) == name)
-                    found.Add(new RunningProcess(id, arguments, Cgroups.ServiceOf(File.ReadLines(Path.Combine(process, "cgroup")))));
+                    found.Add(
+                        new RunningProcess(id, arguments, CgroupControllerReader.ServiceOf(File.ReadLines(Path.Combine(process, "cgroup"))))
+                    );
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
@@ -94,7 +96,7 @@ public sealed class LinuxHost : IHost
 
     public string? Variable(string name) => Environment.GetEnvironmentVariable(name);
 
-    public async Task<Reachability> ReachAsync(string host, int port, CancellationToken cancellationToken)
+    public async Task<TcpConnectResult> ReachAsync(string host, int port, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(ConnectLimit);
@@ -102,19 +104,19 @@ public sealed class LinuxHost : IHost
         {
             using var client = new TcpClient();
             await client.ConnectAsync(host, port, limit.Token);
-            return Reachability.Answers;
+            return TcpConnectResult.Answers;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return Reachability.Silent;
+            return TcpConnectResult.Silent;
         }
         catch (SocketException e)
         {
             return e.SocketErrorCode switch
             {
-                SocketError.HostNotFound or SocketError.NoData or SocketError.TryAgain => Reachability.UnknownName,
-                SocketError.ConnectionRefused or SocketError.ConnectionReset => Reachability.Refuses,
-                _ => Reachability.Silent,
+                SocketError.HostNotFound or SocketError.NoData or SocketError.TryAgain => TcpConnectResult.UnknownName,
+                SocketError.ConnectionRefused or SocketError.ConnectionReset => TcpConnectResult.Refuses,
+                _ => TcpConnectResult.Silent,
             };
         }
     }

@@ -7,7 +7,7 @@ namespace Cpctl.NodeLocal.Images;
 
 /// <summary>Extracts single files from an image. Every manifest and layer is verified against its digest before it is parsed.</summary>
 /// <param name="architecture">This machine's architecture, as images name it.</param>
-public sealed class ImageExtractor(IImageContent content, string architecture)
+public sealed class ImageExtractor(IImageContentReader content, string architecture)
 {
     /// <summary>The size limit of a manifest, which needs only a few hundred bytes per layer.</summary>
     private const long LargestManifest = 4 << 20;
@@ -28,12 +28,12 @@ public sealed class ImageExtractor(IImageContent content, string architecture)
     public async Task TakeAsync(string image, IReadOnlyList<string> candidates, string target, CancellationToken cancellationToken)
     {
         var layers = await LayersAsync(await content.TargetAsync(image, cancellationToken), cancellationToken);
-        NodeDirectory.Ensure(Path.GetDirectoryName(target)!);
+        DirectoryCreator.Ensure(Path.GetDirectoryName(target)!);
         var (layer, found) = ($"{target}.layer", $"{target}.found");
         try
         {
             // Search the layers from the top, because upper layers hide files of lower ones.
-            var search = new LayerSearch(candidates, found);
+            var search = new ImageLayerFileFinder(candidates, found);
             foreach (var digest in layers.Reverse())
             {
                 await using (var file = File.Create(layer))
@@ -92,7 +92,7 @@ public sealed class ImageExtractor(IImageContent content, string architecture)
     private async Task ReadAsync(string digest, Stream target, long limit, CancellationToken cancellationToken)
     {
         using var hash = SHA256.Create();
-        await using var limited = ObservedStream.Limited(target, limit, () =>
+        await using var limited = ByteCallbackStream.Limited(target, limit, () =>
             new ImageContentException($"a part of it is larger than {limit >> 20} MB. Choose another image.")
         );
         await using (var hashed = new CryptoStream(limited, hash, CryptoStreamMode.Write, leaveOpen: true))

@@ -40,7 +40,7 @@ public sealed class RemoteJobPaths
     /// <summary>The file with the keys that decrypt the command's backup. It is in /run, so that they never reach a disk.</summary>
     internal string Keys => $"{Socket}.keys";
 
-    internal void CreateWork() => NodeDirectory.Ensure(Work, FileModes.SecretDirectory);
+    internal void CreateWork() => DirectoryCreator.Ensure(Work, FileModes.SecretDirectory);
 
     internal void RemoveInputs()
     {

@@ -10,7 +10,7 @@ namespace Cpctl.NodeLocal.Jobs;
 /// The process that runs one command on a node for a workstation. It listens on a socket, receives the command and its files, and sends
 /// the output and the result to every workstation that attaches. It removes its files when it ends.
 /// </summary>
-public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, JobCommand command)
+public sealed class RemoteJobServer(NodeCommandDependencies services, RemoteJobPaths run, JobCommand command)
 {
     private static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
 
@@ -18,10 +18,10 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
     private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(10);
 
     private readonly Lock _gate = new();
-    private readonly JobConsole _console = new();
+    private readonly RemoteJobConsole _console = new();
     private readonly TaskCompletionSource _interrupted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _done = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private JobUploadReceiver? _setup;
+    private RemoteJobUploadReceiver? _setup;
     private Task? _work;
     private DateTimeOffset? _startedAt;
     private bool _continues;
@@ -33,7 +33,7 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
         _aloneSince = services.Time.GetTimestamp();
 
         // Remove the socket and files that a crashed job with the same id may have left behind.
-        NodeDirectory.Ensure(Path.GetDirectoryName(run.Socket)!, FileModes.SecretDirectory);
+        DirectoryCreator.Ensure(Path.GetDirectoryName(run.Socket)!, FileModes.SecretDirectory);
         File.Delete(run.Socket);
         run.RemoveInputs();
         run.RemoveResults();
@@ -62,7 +62,7 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
         lock (_gate)
         {
             var continues = _continues && !_interrupted.Task.IsCompleted;
-            return _clients == 0 && JobDisconnectPolicy.IsOver(_console.Phase, continues, services.Time.GetElapsedTime(_aloneSince));
+            return _clients == 0 && RemoteJobDisconnectPolicy.IsOver(_console.Phase, continues, services.Time.GetElapsedTime(_aloneSince));
         }
     }
 
@@ -76,11 +76,11 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
     {
         await using var stream = new NetworkStream(socket, ownsSocket: true);
         using var connection = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var (client, token) = (new FrameChannel(stream, stream), connection.Token);
+        var (client, token) = (new RemoteJobFrameChannel(stream, stream), connection.Token);
         try
         {
             var first = await client.ReadAsync(token);
-            if (first.Kind == FrameKind.Forward)
+            if (first.Kind == RemoteJobFrameKind.Forward)
                 await PortForward.ServeAsync(stream, first.Number, token);
             else
                 await AttachAsync(client, first.Number, token);
@@ -95,14 +95,17 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
         }
     }
 
-    private async Task AttachAsync(FrameChannel client, int offset, CancellationToken token)
+    private async Task AttachAsync(RemoteJobFrameChannel client, int offset, CancellationToken token)
     {
         CountClient(1);
         try
         {
-            var setup = new JobUploadReceiver(services, run, command);
+            var setup = new RemoteJobUploadReceiver(services, run, command);
             var greeting = Admit(setup);
-            await client.WriteAsync(RemoteJobFrame.Of(FrameKind.Greeting, greeting, RemoteJobJson.Default.JobGreeting), token);
+            await client.WriteAsync(
+                RemoteJobFrame.Of(RemoteJobFrameKind.Greeting, greeting, RemoteJobJson.Default.RemoteJobHandshake),
+                token
+            );
             if (greeting.StartedAt is null)
             {
                 if (await setup.ReceiveAsync(client, token) is { } request)
@@ -120,13 +123,13 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
     }
 
     /// <summary>Lets only the most recent connection upload the command's files, because all would write to the same paths.</summary>
-    private JobGreeting Admit(JobUploadReceiver setup)
+    private RemoteJobHandshake Admit(RemoteJobUploadReceiver setup)
     {
         lock (_gate)
         {
             _setup?.Supersede();
             _setup = setup;
-            return new JobGreeting(run.Work, _startedAt);
+            return new RemoteJobHandshake(run.Work, _startedAt);
         }
     }
 
@@ -136,29 +139,29 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
             (_clients, _aloneSince) = (_clients + change, services.Time.GetTimestamp());
     }
 
-    private async Task ReceiveAsync(FrameChannel client, CancellationToken cancellationToken)
+    private async Task ReceiveAsync(RemoteJobFrameChannel client, CancellationToken cancellationToken)
     {
         while (true)
         {
             // Time out a silent workstation here, because sshd keeps a connection open for two hours after its client has lost the network.
-            using var silence = new TimeoutToken(JobDisconnectPolicy.Grace, services.Time, cancellationToken);
+            using var silence = new TimeoutToken(RemoteJobDisconnectPolicy.Grace, services.Time, cancellationToken);
             var frame = await client.ReadAsync(silence.Token);
             switch (frame.Kind)
             {
-                case FrameKind.Answer:
+                case RemoteJobFrameKind.Answer:
                     _console.Answer(frame.Text);
                     break;
-                case FrameKind.Interrupt:
+                case RemoteJobFrameKind.Interrupt:
                     _interrupted.TrySetResult();
                     break;
-                case FrameKind.Done:
+                case RemoteJobFrameKind.Done:
                     _done.TrySetResult();
                     break;
             }
         }
     }
 
-    private async Task SendAsync(FrameChannel client, int offset, CancellationToken cancellationToken)
+    private async Task SendAsync(RemoteJobFrameChannel client, int offset, CancellationToken cancellationToken)
     {
         int? asked = null;
         while (true)
@@ -167,13 +170,13 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
             offset += output.Length;
             await client.WriteAllAsync(output, cancellationToken);
             if (question is { } number && number != asked)
-                await client.WriteAsync(RemoteJobFrame.Of(FrameKind.Question, number), cancellationToken);
+                await client.WriteAsync(RemoteJobFrame.Of(RemoteJobFrameKind.Question, number), cancellationToken);
             asked = question;
             if (exitCode is { } code)
             {
                 if (Directory.Exists(run.Results) && Directory.GetFiles(run.Results) is [var result])
                     await client.SendFileAsync(Path.GetFileName(result), result, cancellationToken);
-                await client.WriteAsync(RemoteJobFrame.Of(FrameKind.Exit, code), cancellationToken);
+                await client.WriteAsync(RemoteJobFrame.Of(RemoteJobFrameKind.Exit, code), cancellationToken);
                 await Task.Delay(Timeout.InfiniteTimeSpan, services.Time, cancellationToken);
             }
 
@@ -181,7 +184,7 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
         }
     }
 
-    private void Start(RemoteJobRequest request, JobUploadReceiver setup)
+    private void Start(RemoteJobRequest request, RemoteJobUploadReceiver setup)
     {
         lock (_gate)
         {
@@ -191,7 +194,7 @@ public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, J
         }
     }
 
-    private async Task WorkAsync(RemoteJobRequest request, JobUploadReceiver setup)
+    private async Task WorkAsync(RemoteJobRequest request, RemoteJobUploadReceiver setup)
     {
         using var interruption = new CancellationTokenSource();
         var (streams, exitCode) = (_console.Open(request.IsTerminal, interruption.Token), (int)ExitCode.Failed);

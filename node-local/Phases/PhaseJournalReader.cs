@@ -10,7 +10,7 @@ public static class PhaseJournalReader
     {
         try
         {
-            return Journal.Read(journal);
+            return PhaseJournal.Read(journal);
         }
         catch (UnauthorizedAccessException)
         {

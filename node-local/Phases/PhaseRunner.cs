@@ -4,7 +4,7 @@ namespace Cpctl.NodeLocal.Phases;
 /// Runs a command's phases in order and records each in the journal. A resumed run begins at the first phase again: finished phases pass
 /// quickly, and repair what has changed since, such as a file that was lost.
 /// </summary>
-public sealed class PhaseRunner(Journal journal, IPhaseProgress progress)
+public sealed class PhaseRunner(PhaseJournal journal, IPhaseProgress progress)
 {
     /// <summary>Runs one phase without a journal, and reports its start and its end or failure.</summary>
     public static async Task ShowAsync(string name, IPhaseProgress progress, Func<Task> work)
@@ -35,7 +35,7 @@ public sealed class PhaseRunner(Journal journal, IPhaseProgress progress)
 
     private async Task RunAndRecordAsync(IPhase phase, CancellationToken cancellationToken)
     {
-        var watched = new LastReport(progress);
+        var watched = new LastProgressRecorder(progress);
         try
         {
             await phase.RunAsync(watched, cancellationToken);
@@ -43,7 +43,7 @@ public sealed class PhaseRunner(Journal journal, IPhaseProgress progress)
         catch (Exception e)
         {
             var work = $"the phase {phase.Name}{(watched.Message is { } last ? $" ({last})" : "")}";
-            var timeout = cancellationToken.IsCancellationRequested ? null : TimeoutErrors.Explain(e, work);
+            var timeout = cancellationToken.IsCancellationRequested ? null : TimeoutErrorTranslator.Explain(e, work);
             var detail = timeout?.Message ?? (e is OperationCanceledException ? "interrupted" : e.Message);
             journal.Append(phase.Name, null, PhaseJournalState.Failed, detail);
             if (timeout is not null)
@@ -55,7 +55,7 @@ public sealed class PhaseRunner(Journal journal, IPhaseProgress progress)
     }
 
     /// <summary>Remembers what a phase last reported, so that a timeout can name what the phase waited for.</summary>
-    private sealed class LastReport(IPhaseProgress progress) : IPhaseProgress
+    private sealed class LastProgressRecorder(IPhaseProgress progress) : IPhaseProgress
     {
         public string? Message { get; private set; }
 

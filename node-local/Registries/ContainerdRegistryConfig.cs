@@ -68,7 +68,7 @@ public sealed class ContainerdRegistryConfig(NodePaths paths, TimeProvider time)
     }
 
     private void Archive(string file) =>
-        new Archive(paths, time).Move(file, $"{Path.GetFileName(Path.GetDirectoryName(file))}-{Path.GetFileName(file)}");
+        new NodeFileArchiver(paths, time).Move(file, $"{Path.GetFileName(Path.GetDirectoryName(file))}-{Path.GetFileName(file)}");
 
     /// <summary>
     /// Determines who manages a registry's folder. A folder without hosts.toml can be in use too, because containerd, like Docker, reads

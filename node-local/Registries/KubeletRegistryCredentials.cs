@@ -16,7 +16,7 @@ public sealed class KubeletRegistryCredentials(NodePaths paths, TimeProvider tim
         var file = paths.RegistryCredentialsFile;
         var before = Read();
         if (before is null)
-            new Archive(paths, time).Move(file, "registry-credentials.json");
+            new NodeFileArchiver(paths, time).Move(file, "registry-credentials.json");
         if (Merge(before, given) is not { } after)
             return false;
         AtomicFile.Write(file, after.ToJsonString(), FileModes.Secret);

@@ -13,7 +13,7 @@ public sealed record ClusterOverview
 
     public required RolloutReport Rollout { get; init; }
 
-    public IReadOnlyList<Activity> History { get; init; } = [];
+    public IReadOnlyList<OperationHistoryEntry> History { get; init; } = [];
 
     public IReadOnlyList<RevisionView> Revisions { get; init; } = [];
 
@@ -66,12 +66,12 @@ public sealed record BackupsView(
     DateTimeOffset? NextAt,
     DateTimeOffset? StoredAt,
     bool IsEncrypted,
-    IReadOnlyList<BundleView> Bundles,
+    IReadOnlyList<BackupBundleView> Bundles,
     IReadOnlyList<RestorableRangeView> Spans
 );
 
 /// <param name="Source">The argument for <c>cpctl restore</c>; null if the backup has not succeeded.</param>
-public sealed record BundleView(
+public sealed record BackupBundleView(
     string Name,
     DateTimeOffset At,
     string Phase,

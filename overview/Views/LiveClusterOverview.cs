@@ -20,7 +20,7 @@ public sealed class LiveClusterOverview(IKubernetesClient api, TimeProvider time
     private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan ListLimit = TimeSpan.FromSeconds(30);
 
-    private volatile CachedSnapshot _shown = new(Connecting);
+    private volatile PublishedOverviewSnapshot _shown = new(Connecting);
     private volatile bool _hasChanged;
 
     /// <summary>The placeholder snapshot until the first request has finished.</summary>
@@ -62,7 +62,7 @@ public sealed class LiveClusterOverview(IKubernetesClient api, TimeProvider time
                 when (!cancellationToken.IsCancellationRequested
                     && (
                         e is TimeoutException
-                        || TransientApiFailure.Is(e)
+                        || TransientApiErrorClassifier.Is(e)
                         || (OverviewSnapshot.Picture is not null && e is KubernetesApiException or CpctlException)
                     )
                 )
@@ -141,11 +141,11 @@ public sealed class LiveClusterOverview(IKubernetesClient api, TimeProvider time
     private void Show(OverviewSnapshot snapshot)
     {
         var before = _shown;
-        _shown = new CachedSnapshot(snapshot);
+        _shown = new PublishedOverviewSnapshot(snapshot);
         before.Replaced.SetResult();
     }
 
-    private sealed record CachedSnapshot(OverviewSnapshot OverviewSnapshot)
+    private sealed record PublishedOverviewSnapshot(OverviewSnapshot OverviewSnapshot)
     {
         public TaskCompletionSource Replaced { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }

@@ -15,17 +15,17 @@ public static class BreakGlassKubeconfig
     /// <param name="server">An https:// URL.</param>
     /// <param name="life">The certificate's lifetime.</param>
     /// <exception cref="System.Security.Cryptography.CryptographicException">The CA has expired.</exception>
-    public static string Issue(SignerSet signers, string user, string server, TimeSpan life, TimeProvider time)
+    public static string Issue(ClusterKeySet signers, string user, string server, TimeSpan life, TimeProvider time)
     {
         var (certificate, key) = ShortLivedClientCert.Sign(
             signers.Cluster.Active,
-            AuthorityKind.Cluster,
+            CaKind.Cluster,
             user,
             LeafCatalog.MastersGroup,
             life,
             time
         );
-        return new Kubeconfig
+        return new KubeconfigRenderer
         {
             ClusterName = "kubernetes",
             Server = server,

@@ -38,12 +38,12 @@ internal sealed class ComponentCredentialDir(string directory, int user)
             var path = Path.Combine(directory, version, name);
             EnsureBelow(Path.GetDirectoryName(path)!);
             AtomicFile.Write(path, content, ModeOf(name));
-            FileOwner.Give(path, user);
+            FileOwnerSetter.Give(path, user);
         }
 
-        AtomicLink.Point(Path.Combine(directory, Current), version);
+        AtomicSymlink.Point(Path.Combine(directory, Current), version);
         foreach (var entry in wanted.Keys.Select(name => name.Split('/')[0]).Distinct(StringComparer.Ordinal))
-            AtomicLink.Point(Path.Combine(directory, entry), $"{Current}/{entry}");
+            AtomicSymlink.Point(Path.Combine(directory, entry), $"{Current}/{entry}");
 
         RemoveOthers(version);
         return true;
@@ -70,11 +70,11 @@ internal sealed class ComponentCredentialDir(string directory, int user)
     /// <summary>Recursively corrects file owners and directory modes, so that the component can read its credentials.</summary>
     private void KeepAccess(string path)
     {
-        FileOwner.Keep(path, user);
+        FileOwnerSetter.Keep(path, user);
         if (!Directory.Exists(path))
             return;
 
-        NodeDirectory.Ensure(path, FileModes.SecretDirectory);
+        DirectoryCreator.Ensure(path, FileModes.SecretDirectory);
         var withoutLinks = new EnumerationOptions { AttributesToSkip = FileAttributes.ReparsePoint };
         foreach (var entry in Directory.EnumerateFileSystemEntries(path, "*", withoutLinks))
             KeepAccess(entry);
@@ -91,8 +91,8 @@ internal sealed class ComponentCredentialDir(string directory, int user)
 
     private void Ensure(string path)
     {
-        NodeDirectory.Ensure(path, FileModes.SecretDirectory);
-        FileOwner.Give(path, user);
+        DirectoryCreator.Ensure(path, FileModes.SecretDirectory);
+        FileOwnerSetter.Give(path, user);
     }
 
     private void RemoveOthers(string version)

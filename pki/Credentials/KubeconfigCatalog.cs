@@ -17,14 +17,14 @@ internal static class KubeconfigCatalog
     /// </summary>
     private static string LocalEndpoint { get; } = $"https://127.0.0.1:{ComponentPorts.LocalEndpoint}";
 
-    internal static IEnumerable<(string Path, Kubeconfig Content)> For(PkiSettings settings, NodeIdentity node, NodePaths paths)
+    internal static IEnumerable<(string Path, KubeconfigRenderer Content)> For(PkiSettings settings, NodeIdentity node, NodePaths paths)
     {
         var endpoint = $"https://{settings.Endpoint}";
 
-        (string, Kubeconfig) Of(string path, string user, string server, string directory, string name) =>
+        (string, KubeconfigRenderer) Of(string path, string user, string server, string directory, string name) =>
             (
                 path,
-                new Kubeconfig
+                new KubeconfigRenderer
                 {
                     ClusterName = settings.ClusterName,
                     Server = server,

@@ -5,7 +5,7 @@ namespace Cpctl.Pki.Import;
 
 /// <summary>
 /// Reads the keys of a cluster that cpctl did not create, from its PKI directory in kubeadm's layout: all three CAs that
-/// <see cref="AuthorityFolderReader"/> reads, and the service-account key pair <c>sa.key</c> and <c>sa.pub</c>.
+/// <see cref="CaDirectoryReader"/> reads, and the service-account key pair <c>sa.key</c> and <c>sa.pub</c>.
 /// </summary>
 public static class KubeadmPkiReader
 {
@@ -20,7 +20,7 @@ public static class KubeadmPkiReader
     {
         var (keys, settings) = (Read(directory, null, time.GetUtcNow()), new PkiSettings { Endpoint = "" });
         var authorities = keys.Authorities.Authorities.ToDictionary();
-        authorities[AuthorityKind.Etcd] = Authority.Create(AuthorityKind.Etcd, settings.KeyAlgorithm, settings.AuthorityValidity, time);
+        authorities[CaKind.Etcd] = CaKeyPair.Create(CaKind.Etcd, settings.KeyAlgorithm, settings.AuthorityValidity, time);
         return keys with { Authorities = keys.Authorities with { Authorities = authorities } };
     }
 
@@ -28,11 +28,11 @@ public static class KubeadmPkiReader
     public static ImportedClusterKeys Read(string directory, (string Certificate, string Key)? etcd, DateTimeOffset now)
     {
         if (!Directory.Exists(directory))
-            return new ImportedClusterKeys(ImportedAuthorities.None, null, [$"{directory}: does not exist, or is not a directory"]);
+            return new ImportedClusterKeys(CaImportResult.None, null, [$"{directory}: does not exist, or is not a directory"]);
 
         var pairs = new[] { Pair("ca"), etcd, Pair("front-proxy-ca") }.OfType<(string Certificate, string Key)>().ToList();
         var missing = pairs.FindAll(pair => !File.Exists(pair.Certificate) && !File.Exists(pair.Key));
-        var authorities = missing.Count == pairs.Count ? ImportedAuthorities.None : AuthorityFolderReader.ReadInUse(directory, etcd, now);
+        var authorities = missing.Count == pairs.Count ? CaImportResult.None : CaDirectoryReader.ReadInUse(directory, etcd, now);
         var problems = missing
             .Select(pair => $"{pair.Certificate} and {Path.GetRelativePath(directory, pair.Key)}: do not exist")
             .Concat(authorities.Problems)
@@ -55,7 +55,7 @@ public static class KubeadmPkiReader
         try
         {
             var (pem, before) = (File.ReadAllText(key), problems.Count);
-            problems.AddRange(AuthorityFolderReader.KeyProblems(key, pem));
+            problems.AddRange(CaDirectoryReader.KeyProblems(key, pem));
             if (problems.Count > before)
                 return null;
             var active = PrivateKey.FromPem(pem);
@@ -101,16 +101,12 @@ public static class KubeadmPkiReader
 /// <summary>The CAs and service-account keys that <see cref="KubeadmPkiReader"/> read from a PKI directory, and their problems.</summary>
 /// <param name="ServiceAccounts">The service-account signing keys; null when they are unusable.</param>
 /// <param name="Problems">One sentence per problem, with the file's name. The import must not proceed unless this is empty.</param>
-public sealed record ImportedClusterKeys(
-    ImportedAuthorities Authorities,
-    ServiceAccountKeys? ServiceAccounts,
-    IReadOnlyList<string> Problems
-)
+public sealed record ImportedClusterKeys(CaImportResult Authorities, ServiceAccountKeys? ServiceAccounts, IReadOnlyList<string> Problems)
 {
     /// <summary>Builds cpctl's set of CAs and keys from the imported ones, with a new cluster id.</summary>
     /// <param name="read">The existing encryption keys. They are kept for decryption; a new key encrypts.</param>
     /// <param name="settings">The settings for the new encryption key.</param>
-    public SignerSet ToSigners(IReadOnlyList<EncryptionKey> read, PkiSettings settings, TimeProvider time) =>
+    public ClusterKeySet ToSigners(IReadOnlyList<EncryptionKey> read, PkiSettings settings, TimeProvider time) =>
         // The new key encrypts only Secrets. A restore decrypts other resources; the operator re-encrypts those that the spec lists.
         ToSigners(
             Guid.NewGuid(),
@@ -118,15 +114,15 @@ public sealed record ImportedClusterKeys(
         );
 
     /// <summary>Builds the cluster's CAs and keys from the import without generating any, so that all nodes get the same result.</summary>
-    public SignerSet ToSigners(Guid clusterId, EncryptionKeys encryption)
+    public ClusterKeySet ToSigners(Guid clusterId, EncryptionKeys encryption)
     {
-        AuthorityKeyRing Ring(AuthorityKind kind) => new() { Active = Authorities.Authorities[kind] };
-        return new SignerSet
+        CaKeyRing Ring(CaKind kind) => new() { Active = Authorities.Authorities[kind] };
+        return new ClusterKeySet
         {
             ClusterId = clusterId,
-            Cluster = Ring(AuthorityKind.Cluster),
-            Etcd = Ring(AuthorityKind.Etcd),
-            FrontProxy = Ring(AuthorityKind.FrontProxy),
+            Cluster = Ring(CaKind.Cluster),
+            Etcd = Ring(CaKind.Etcd),
+            FrontProxy = Ring(CaKind.FrontProxy),
             ServiceAccounts = ServiceAccounts ?? throw new InvalidOperationException("there are problems, and nothing may be done"),
             Encryption = encryption,
             IsAuthenticated = true,

@@ -27,8 +27,8 @@ public sealed record InspectedCertificate
         {
             Place = place,
             Certificate = CertificateSummary.Of(certificate, renewBefore: null),
-            IsAuthority = AuthorityBundle.IsAuthority(certificate),
-            Key = CertificateDefects.KeyText(certificate),
+            IsAuthority = CaBundleParser.IsAuthority(certificate),
+            Key = CertificateDefectFinder.KeyText(certificate),
             Uses = LeafKeyUsageConverter.Of(certificate),
             HasItsKey = hasItsKey,
         };

@@ -52,7 +52,7 @@ internal static class KeyPairInspector
     )
     {
         var (ownsKey, keyDefect) = Key(chain[0], keyPem, place);
-        var isBundle = chain.Count > 1 && chain.All(AuthorityBundle.IsAuthority);
+        var isBundle = chain.Count > 1 && chain.All(CaBundleParser.IsAuthority);
         InspectedCertificate[] found =
         [
             .. chain.Select(
@@ -62,7 +62,7 @@ internal static class KeyPairInspector
         string[] defects =
         [
             .. keyDefect,
-            .. chain.SelectMany((certificate, index) => CertificateDefects.Of(certificate, PlaceOf(place, index, isBundle), now)),
+            .. chain.SelectMany((certificate, index) => CertificateDefectFinder.Of(certificate, PlaceOf(place, index, isBundle), now)),
             .. isBundle ? [] : ChainDefects(chain, place),
             .. isBundle || authorities is null ? [] : TrustDefects(chain, authorities, place),
         ];
@@ -95,7 +95,7 @@ internal static class KeyPairInspector
     {
         for (var index = 1; index < chain.Count; index++)
         {
-            if (!CertificateDefects.IsSignedBy(chain[index - 1], chain[index]))
+            if (!CertificateDefectFinder.IsSignedBy(chain[index - 1], chain[index]))
             {
                 yield return $"{PlaceOf(place, index - 1, isBundle: false)}: not signed by the certificate that follows it: "
                     + "the chain is out of order or lacks an intermediate";
@@ -107,10 +107,10 @@ internal static class KeyPairInspector
     {
         // Check the chain against the given CAs. One of them may be an intermediate in the middle of the chain.
         var last = chain[^1];
-        var given = authorities.Select(AuthorityBundle.Fingerprint).ToHashSet(StringComparer.Ordinal);
+        var given = authorities.Select(CaBundleParser.Fingerprint).ToHashSet(StringComparer.Ordinal);
         if (
-            !authorities.Any(authority => CertificateDefects.IsSignedBy(last, authority))
-            && !chain.Skip(1).Any(one => given.Contains(AuthorityBundle.Fingerprint(one)))
+            !authorities.Any(authority => CertificateDefectFinder.IsSignedBy(last, authority))
+            && !chain.Skip(1).Any(one => given.Contains(CaBundleParser.Fingerprint(one)))
         )
         {
             yield return $"{PlaceOf(place, chain.Count - 1, isBundle: false)}: not signed by any of the given CAs";

@@ -82,7 +82,7 @@ internal sealed class KubeconfigInspector
         {
             return owner[$"{field}-data"]?.ToString() is { Length: > 0 } data ? Encoding.UTF8.GetString(Convert.FromBase64String(data))
                 : owner[field]?.ToString() is { Length: > 0 } file
-                    ? FileInspector.Read(Path.GetFullPath(file, Path.GetDirectoryName(Path.GetFullPath(_path))!))
+                    ? PkiFileInspector.Read(Path.GetFullPath(file, Path.GetDirectoryName(Path.GetFullPath(_path))!))
                 : null;
         }
         catch (Exception e) when (e is FormatException or IOException or UnauthorizedAccessException)

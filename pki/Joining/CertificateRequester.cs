@@ -50,7 +50,7 @@ internal sealed class CertificateRequester(IKubernetesClient client, TimeProvide
                 }
 
                 lastAnswer = time.GetTimestamp();
-                if (CsrResponder.Certificate(stored, "the cluster does not admit this node", Remedy) is { } chain)
+                if (CsrApproverAndSigner.Certificate(stored, "the cluster does not admit this node", Remedy) is { } chain)
                     return chain;
             }
             catch (Exception e) when (IsPassing(e) && time.GetElapsedTime(lastAnswer) < Limit)
@@ -82,7 +82,7 @@ internal sealed class CertificateRequester(IKubernetesClient client, TimeProvide
     }
 
     private static bool IsPassing(Exception exception) =>
-        TransientApiFailure.Is(exception)
+        TransientApiErrorClassifier.Is(exception)
         || exception is KubernetesApiException { Status: HttpStatusCode.Forbidden or HttpStatusCode.Conflict };
 
     private static CpctlException NotAccepted(KubernetesApiException error) =>

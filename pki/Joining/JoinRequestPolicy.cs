@@ -20,7 +20,7 @@ internal static class JoinRequestPolicy
 
     public static JoinDecision Decide(JoinPolicyInputs facts)
     {
-        var (terms, problem) = JoinRequestReader.Read(facts.Request.Spec.Request);
+        var (terms, problem) = JoinRequestParser.Read(facts.Request.Spec.Request);
         if (terms is null)
             return JoinDecision.Deny("Malformed", problem);
 
@@ -33,7 +33,7 @@ internal static class JoinRequestPolicy
             return JoinDecision.Deny("Malformed", "the identity of a node is for client authentication only");
         }
 
-        if (PromotionRule.Applies(facts.Request, terms))
+        if (WorkerPromotionPolicy.Applies(facts.Request, terms))
             return ChangeSinceApproval(facts, terms) ?? JoinDecision.Approve($"worker {terms.Node} is promoted");
 
         return TokenId(facts.Request) is null
@@ -54,8 +54,8 @@ internal static class JoinRequestPolicy
     internal static JoinDecision? ChangeSinceApproval(JoinPolicyInputs facts, ParsedJoinRequest terms) =>
         EvictedProblem(facts, terms)
         ?? (
-            PromotionRule.Applies(facts.Request, terms) ? PromotionRule.Problem(facts, terms)
-            : KubeletRequestPolicy.NodeOf(facts.Request) == terms.Node ? WorkerIdentityRule.Problem(facts, terms.Node)
+            WorkerPromotionPolicy.Applies(facts.Request, terms) ? WorkerPromotionPolicy.Problem(facts, terms)
+            : KubeletCsrApprovalPolicy.NodeOf(facts.Request) == terms.Node ? WorkerIdentityValidator.Problem(facts, terms.Node)
             : null
         )
         ?? (TokenId(facts.Request) is null || facts.ControlPlaneNode is null ? null : NameProblem(facts, terms));
@@ -69,7 +69,7 @@ internal static class JoinRequestPolicy
     /// <summary>Whether the request is a retry by a worker that was already counted against its bootstrap token's node limit.</summary>
     internal static bool IsCounted(JoinPolicyInputs facts, ParsedJoinRequest terms) =>
         facts.Token?.Metadata.Annotations?.GetValueOrDefault(WellKnownNames.LastAdmittedAnnotation) == terms.NameAndKey
-        || (facts.ControlPlaneNode is { } node && WorkerIdentityRule.JoinedKey(node) == terms.KeyFingerprint);
+        || (facts.ControlPlaneNode is { } node && WorkerIdentityValidator.JoinedKey(node) == terms.KeyFingerprint);
 
     private static JoinDecision Renewal(JoinPolicyInputs facts, ParsedJoinRequest terms)
     {
@@ -78,7 +78,7 @@ internal static class JoinRequestPolicy
             terms.Role == NodeRole.Worker
             && spec.Username == $"cpctl:agent:{terms.Node}"
             && spec.Groups?.Contains(Leaves.LeafCatalog.WorkersGroup, StringComparer.Ordinal) == true
-            ? WorkerIdentityRule.Problem(facts, terms.Node)
+            ? WorkerIdentityValidator.Problem(facts, terms.Node)
                 ?? MovedProblem(facts, terms)
                 ?? AddressProblem(facts, terms.Node, terms.Ip, terms.Role)
                 ?? JoinDecision.Approve($"worker {terms.Node} renews its identity")
@@ -100,7 +100,7 @@ internal static class JoinRequestPolicy
     /// takes a new join token.
     /// </summary>
     private static JoinDecision? MovedProblem(JoinPolicyInputs facts, ParsedJoinRequest terms) =>
-        WorkerIdentityRule.IsSameAddress(terms.Ip, facts.ControlPlaneNode!.Spec.Ip)
+        WorkerIdentityValidator.IsSameAddress(terms.Ip, facts.ControlPlaneNode!.Spec.Ip)
             ? null
             : JoinDecision.Deny(
                 "AddressOfAnother",
@@ -133,7 +133,7 @@ internal static class JoinRequestPolicy
 
     private static JoinDecision? NameProblem(JoinPolicyInputs facts, ParsedJoinRequest terms)
     {
-        if (!NodeName.IsValid(terms.Node))
+        if (!NodeNameRules.IsValid(terms.Node))
             return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: many programs read it as an IPv4 address");
 
         string[] matches = [terms.Node, $"*.{terms.Node.Split('.', 2).ElementAtOrDefault(1)}"];
@@ -141,7 +141,10 @@ internal static class JoinRequestPolicy
             return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: the API server uses it");
 
         // Deny names under .svc: the kubelet's serving certificate contains the node's name, so the node could pose as a Service.
-        if (HostNames.IsWithin(terms.Node, "svc") || HostNames.IsWithin(terms.Node, $"svc.{facts.Spec?.Networking.DnsDomain}"))
+        if (
+            HostNameValidator.IsWithin(terms.Node, "svc")
+            || HostNameValidator.IsWithin(terms.Node, $"svc.{facts.Spec?.Networking.DnsDomain}")
+        )
             return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: Services have such names");
 
         if (facts.ControlPlaneNode is { Spec.Role: NodeRoles.ControlPlane })
@@ -162,7 +165,9 @@ internal static class JoinRequestPolicy
         if (facts.ControlPlaneNode is { } worker)
         {
             // Admit only the machine that first joined under this name. An impostor would get the cluster's keys if the worker is promoted.
-            return WorkerIdentityRule.JoinedKey(worker) == terms.KeyFingerprint || (isRetry && WorkerIdentityRule.JoinedKey(worker) is null)
+            return
+                WorkerIdentityValidator.JoinedKey(worker) == terms.KeyFingerprint
+                || (isRetry && WorkerIdentityValidator.JoinedKey(worker) is null)
                 ? null
                 : JoinDecision.Deny(
                     "NameTaken",

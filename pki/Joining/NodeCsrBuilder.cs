@@ -35,7 +35,7 @@ internal static class NodeCsrBuilder
         Sign(
             key,
             DistinguishedName.Of(leaf.CommonName, leaf.Organization),
-            leaf.Names.Count == 0 ? null : LeafNames.ToExtension(leaf.Names)
+            leaf.Names.Count == 0 ? null : SubjectAltNameNormalizer.ToExtension(leaf.Names)
         );
 
     /// <summary>Wraps a PEM request in a CertificateSigningRequest for the operator.</summary>

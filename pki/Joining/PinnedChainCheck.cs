@@ -10,10 +10,10 @@ namespace Cpctl.Pki.Joining;
 internal static class PinnedChainCheck
 {
     /// <param name="presented">The chain that the server presented, starting with its own certificate.</param>
-    internal static X509Certificate2 Verify(string host, int port, X509Certificate2Collection presented, AuthorityPin pin)
+    internal static X509Certificate2 Verify(string host, int port, X509Certificate2Collection presented, CaPublicKeyPin pin)
     {
         var authority = presented.FirstOrDefault(certificate =>
-            AuthorityBundle.IsAuthority(certificate) && AuthorityPin.Of(certificate) == pin
+            CaBundleParser.IsAuthority(certificate) && CaPublicKeyPin.Of(certificate) == pin
         );
         if (authority is null)
             throw PinMismatch(host, port, presented, pin);
@@ -34,7 +34,7 @@ internal static class PinnedChainCheck
             throw Refused(
                 host,
                 port,
-                $"its certificate is not for {host}, only for {string.Join(", ", LeafNames.Of(leaf))}",
+                $"its certificate is not for {host}, only for {string.Join(", ", SubjectAltNameNormalizer.Of(leaf))}",
                 "Use one of these names as the endpoint, or add the name to spec.certSANs."
             );
         }
@@ -42,11 +42,11 @@ internal static class PinnedChainCheck
         return authority;
     }
 
-    private static CpctlException PinMismatch(string host, int port, X509Certificate2Collection presented, AuthorityPin pin)
+    private static CpctlException PinMismatch(string host, int port, X509Certificate2Collection presented, CaPublicKeyPin pin)
     {
         var found = presented
-            .Where(AuthorityBundle.IsAuthority)
-            .Select(certificate => AuthorityPin.Of(certificate).Value)
+            .Where(CaBundleParser.IsAuthority)
+            .Select(certificate => CaPublicKeyPin.Of(certificate).Value)
             .Distinct(StringComparer.Ordinal)
             .ToList();
         return Refused(

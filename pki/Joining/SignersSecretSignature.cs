@@ -29,7 +29,7 @@ internal sealed record SignersSecretSignature
 
     /// <param name="signers">The CAs and keys that the encrypted copies contain.</param>
     /// <param name="boxes">Every node's encrypted copy.</param>
-    internal static SignersSecretSignature Sign(SignerSet signers, IReadOnlyDictionary<string, byte[]> boxes)
+    internal static SignersSecretSignature Sign(ClusterKeySet signers, IReadOnlyDictionary<string, byte[]> boxes)
     {
         var hashes = boxes.ToDictionary(box => box.Key, box => Hash(box.Value), StringComparer.Ordinal);
         var content = Content(signers.ClusterId, signers.Generation, hashes);
@@ -37,7 +37,7 @@ internal sealed record SignersSecretSignature
         {
             Generation = signers.Generation,
             Boxes = hashes,
-            Signatures = AuthoritySignatures.Sign(signers, content),
+            Signatures = ClusterCaSignatures.Sign(signers, content),
         };
     }
 
@@ -52,7 +52,7 @@ internal sealed record SignersSecretSignature
 
     /// <summary>Whether one of the given CAs signed this list for the given cluster id.</summary>
     internal bool IsSignedBy(IEnumerable<X509Certificate2> authorities, Guid clusterId) =>
-        AuthoritySignatures.IsSignedBy(Signatures, authorities, Content(clusterId, Generation, Boxes));
+        ClusterCaSignatures.IsSignedBy(Signatures, authorities, Content(clusterId, Generation, Boxes));
 
     /// <summary>Returns the nodes' encrypted copies in the Secret whose hashes are in this signed list, and ignores all others.</summary>
     internal IReadOnlyDictionary<string, byte[]> Genuine(Secret secret) =>

@@ -20,7 +20,7 @@ public sealed record CertificateSummary
 
     public required DateTimeOffset NotAfter { get; init; }
 
-    /// <summary>When the certificate is due for renewal, according to <see cref="RenewalRule"/>.</summary>
+    /// <summary>When the certificate is due for renewal, according to <see cref="CertificateRenewalPolicy"/>.</summary>
     public required DateTimeOffset RenewAt { get; init; }
 
     /// <summary>SHA-256 of the certificate, 64 hexadecimal digits.</summary>
@@ -28,15 +28,15 @@ public sealed record CertificateSummary
 
     public static CertificateSummary Of(X509Certificate2 certificate, TimeSpan? renewBefore)
     {
-        var (from, to) = RenewalRule.Validity(certificate);
+        var (from, to) = CertificateRenewalPolicy.Validity(certificate);
         return new CertificateSummary
         {
             Subject = certificate.Subject,
-            Names = [.. LeafNames.Of(certificate)],
+            Names = [.. SubjectAltNameNormalizer.Of(certificate)],
             Issuer = certificate.Issuer,
             NotBefore = from.ToUniversalTime(),
             NotAfter = to.ToUniversalTime(),
-            RenewAt = RenewalRule.DueAt(certificate, renewBefore).ToUniversalTime(),
+            RenewAt = CertificateRenewalPolicy.DueAt(certificate, renewBefore).ToUniversalTime(),
             Fingerprint = Convert.ToHexStringLower(SHA256.HashData(certificate.RawDataMemory.Span)),
         };
     }
@@ -48,10 +48,10 @@ public sealed record CertificateSummary
 /// </param>
 /// <param name="Path">The path of the trust bundle's file.</param>
 /// <param name="Certificate">The CA's certificate.</param>
-public sealed record TrustedAuthority(string Name, string Path, CertificateSummary Certificate)
+public sealed record TrustedCaSummary(string Name, string Path, CertificateSummary Certificate)
 {
     /// <summary>Lists the active, next and retired certificates of one CA, in that order.</summary>
-    internal static IEnumerable<TrustedAuthority> Of(AuthorityKeyRing ring, string name, string path)
+    internal static IEnumerable<TrustedCaSummary> Of(CaKeyRing ring, string name, string path)
     {
         yield return One(name, path, ring.Active.Certificate);
         if (ring.Next is { } next)
@@ -63,7 +63,7 @@ public sealed record TrustedAuthority(string Name, string Path, CertificateSumma
     }
 
     /// <summary>Lists the CAs in a trust bundle, for a node that has no CA keys. The first certificate is taken as the active CA.</summary>
-    public static IEnumerable<TrustedAuthority> OfBundle(X509Certificate2Collection bundle, string name, string path) =>
+    public static IEnumerable<TrustedCaSummary> OfBundle(X509Certificate2Collection bundle, string name, string path) =>
         bundle.Select((authority, index) => One(index == 0 ? name : Other(name, index), path, authority));
 
     private static string Retired(string name, int generation) =>
@@ -71,6 +71,6 @@ public sealed record TrustedAuthority(string Name, string Path, CertificateSumma
 
     private static string Other(string name, int index) => index == 1 ? $"{name} (trusted)" : $"{name} (trusted {index})";
 
-    private static TrustedAuthority One(string name, string path, X509Certificate2 certificate) =>
+    private static TrustedCaSummary One(string name, string path, X509Certificate2 certificate) =>
         new(name, path, CertificateSummary.Of(certificate, renewBefore: null));
 }

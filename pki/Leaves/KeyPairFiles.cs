@@ -40,16 +40,16 @@ internal sealed class KeyPairFiles(string directory, string name) : ILeafStore
 
     public void Write(string chain, PrivateKey key)
     {
-        NodeDirectory.Ensure(directory);
+        DirectoryCreator.Ensure(directory);
         var version = $"{LinkName}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
         var versionDirectory = System.IO.Path.Combine(directory, version);
-        NodeDirectory.Ensure(versionDirectory, FileModes.PublicDirectory);
+        DirectoryCreator.Ensure(versionDirectory, FileModes.PublicDirectory);
         AtomicFile.Write(System.IO.Path.Combine(versionDirectory, name + ".crt"), chain, FileModes.Public);
         AtomicFile.Write(System.IO.Path.Combine(versionDirectory, name + ".key"), key.ToPem(), FileModes.Secret);
 
-        AtomicLink.Point(System.IO.Path.Combine(directory, LinkName), version);
-        AtomicLink.Point(Path, $"{LinkName}/{name}.crt");
-        AtomicLink.Point(KeyPath, $"{LinkName}/{name}.key");
+        AtomicSymlink.Point(System.IO.Path.Combine(directory, LinkName), version);
+        AtomicSymlink.Point(Path, $"{LinkName}/{name}.crt");
+        AtomicSymlink.Point(KeyPath, $"{LinkName}/{name}.key");
         RemoveOthers(version);
     }
 

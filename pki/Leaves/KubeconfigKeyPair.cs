@@ -29,7 +29,7 @@ internal sealed partial class KubeconfigKeyPair(string path, string user, PkiSet
     internal bool Refresh() => Read() is { } stored && AtomicFile.Write(path, Text(stored.Chain, stored.Key), FileModes.Secret);
 
     private string Text(string chain, string key) =>
-        new Kubeconfig
+        new KubeconfigRenderer
         {
             ClusterName = settings.ClusterName,
             Server = $"https://{settings.Endpoint}",

@@ -22,9 +22,8 @@ public static class LeafCatalog
     /// <param name="settings">Names and lifetimes.</param>
     /// <param name="node">The node that the certificates are for.</param>
     /// <param name="paths">The node's file locations.</param>
-    /// <param name="isAdministratorBound">
-    /// Whether the admin group's ClusterRoleBinding exists (<see cref="AdministratorsMarker"/>). If not, admin.conf is in system:masters.
-    /// </param>
+    /// <param name="isAdministratorBound">Whether the admin group's ClusterRoleBinding exists (<see cref="AdminRoleBindingMarkerFile"/>).
+    /// If not, admin.conf is in system:masters.</param>
     public static IReadOnlyList<LeafSpec> ForControlPlane(
         PkiSettings settings,
         NodeIdentity node,
@@ -47,7 +46,7 @@ public static class LeafCatalog
             new LeafSpec
             {
                 Name = "admin",
-                Issuer = AuthorityKind.Cluster,
+                Issuer = CaKind.Cluster,
                 CommonName = "kubernetes-admin",
                 Organization = isAdministratorBound ? AdministratorsGroup : MastersGroup,
                 Use = LeafKeyUsage.Client,
@@ -56,7 +55,7 @@ public static class LeafCatalog
         ];
 
     /// <summary>
-    /// The leaf certificates of a worker. It has no CA keys and requests them from the operator (<c>WorkerCertificates</c>).
+    /// The leaf certificates of a worker. It has no CA keys and requests them from the operator (<c>WorkerCertificateManager</c>).
     /// </summary>
     public static IReadOnlyList<LeafSpec> ForWorker(NodeIdentity node, NodePaths paths) => [Agent(node, paths), .. Kubelet(node, paths)];
 
@@ -67,7 +66,7 @@ public static class LeafCatalog
             node.Name,
             .. node.Addresses.Split(','),
             EndpointCertificateNames.Host(settings.Endpoint),
-            .. Subnets.Of(settings.ServiceSubnet).Select(EndpointCertificateNames.FirstAddress),
+            .. SubnetListParser.Of(settings.ServiceSubnet).Select(EndpointCertificateNames.FirstAddress),
             "kubernetes",
             "kubernetes.default",
             "kubernetes.default.svc",
@@ -94,7 +93,7 @@ public static class LeafCatalog
             new LeafSpec
             {
                 Name = "apiserver",
-                Issuer = AuthorityKind.Cluster,
+                Issuer = CaKind.Cluster,
                 CommonName = "kube-apiserver",
                 Use = LeafKeyUsage.Server,
                 Names = ApiServerNames(settings, node),
@@ -104,11 +103,11 @@ public static class LeafCatalog
             Client("apiserver-kubelet-client", "cpctl:kube-apiserver-kubelet-client", null, paths),
             Client("front-proxy-client", "front-proxy-client", null, paths) with
             {
-                Issuer = AuthorityKind.FrontProxy,
+                Issuer = CaKind.FrontProxy,
             },
             Client("apiserver-etcd-client", "cpctl:kube-apiserver", null, paths) with
             {
-                Issuer = AuthorityKind.Etcd,
+                Issuer = CaKind.Etcd,
             },
         ];
 
@@ -119,7 +118,7 @@ public static class LeafCatalog
             new()
             {
                 Name = $"etcd/{name}",
-                Issuer = AuthorityKind.Etcd,
+                Issuer = CaKind.Etcd,
                 CommonName = node.Name,
                 Use = LeafKeyUsage.Client | LeafKeyUsage.Server,
                 Names = [node.Name, node.Ip, .. LocalNames],
@@ -129,7 +128,7 @@ public static class LeafCatalog
         LeafSpec EtcdClient(string name, string user) =>
             Client($"etcd/{name}", user, null, paths) with
             {
-                Issuer = AuthorityKind.Etcd,
+                Issuer = CaKind.Etcd,
                 Directory = paths.EtcdPkiDirectory,
             };
 
@@ -148,7 +147,7 @@ public static class LeafCatalog
             new LeafSpec
             {
                 Name = "kubelet",
-                Issuer = AuthorityKind.Cluster,
+                Issuer = CaKind.Cluster,
                 CommonName = $"system:node:{node.Name}",
                 Organization = "system:nodes",
                 Use = LeafKeyUsage.Server,
@@ -158,7 +157,7 @@ public static class LeafCatalog
             new LeafSpec
             {
                 Name = "kubelet-client",
-                Issuer = AuthorityKind.Cluster,
+                Issuer = CaKind.Cluster,
                 CommonName = $"system:node:{node.Name}",
                 Organization = "system:nodes",
                 Use = LeafKeyUsage.Client,
@@ -170,7 +169,7 @@ public static class LeafCatalog
         new()
         {
             Name = name,
-            Issuer = AuthorityKind.Cluster,
+            Issuer = CaKind.Cluster,
             CommonName = user,
             Organization = group,
             Use = LeafKeyUsage.Client,
@@ -187,7 +186,7 @@ public sealed record LeafSpec
     /// </summary>
     public required string Name { get; init; }
 
-    public required AuthorityKind Issuer { get; init; }
+    public required CaKind Issuer { get; init; }
 
     /// <summary>The Kubernetes user name.</summary>
     public required string CommonName { get; init; }

@@ -72,14 +72,16 @@ internal static class LeafInspector
             !leaf
                 .SubjectName.RawData.AsSpan()
                 .SequenceEqual(
-                    DistinguishedName.Of(spec.CommonName, spec.Organization, spec.MayCarryUid ? NodeUidGroup.GroupIn(leaf) : null).RawData
+                    DistinguishedName
+                        .Of(spec.CommonName, spec.Organization, spec.MayCarryUid ? NodeUidCertificateGroup.GroupIn(leaf) : null)
+                        .RawData
                 )
         )
         {
             return LeafDefect.WrongSubject;
         }
 
-        if (!LeafNames.Of(leaf).SetEquals(LeafNames.Normal(spec.Names)))
+        if (!SubjectAltNameNormalizer.Of(leaf).SetEquals(SubjectAltNameNormalizer.Normal(spec.Names)))
             return LeafDefect.WrongNames;
 
         if (LeafKeyUsageConverter.Of(leaf) != spec.Use)
@@ -91,15 +93,15 @@ internal static class LeafInspector
         var complete = chain
             .Skip(1)
             .Take(followers.Count)
-            .Select(AuthorityBundle.Fingerprint)
-            .SequenceEqual(followers.Select(AuthorityBundle.Fingerprint), StringComparer.Ordinal);
+            .Select(CaBundleParser.Fingerprint)
+            .SequenceEqual(followers.Select(CaBundleParser.Fingerprint), StringComparer.Ordinal);
         return complete ? LeafDefect.None : LeafDefect.IncompleteChain;
     }
 
     private static LeafDefect TimeDefect(X509Certificate2 leaf, X509Certificate2 authority, TimeSpan? renewBefore, DateTimeOffset now)
     {
-        var (from, to) = RenewalRule.Validity(leaf);
-        var (authorityFrom, authorityTo) = RenewalRule.Validity(authority);
+        var (from, to) = CertificateRenewalPolicy.Validity(leaf);
+        var (authorityFrom, authorityTo) = CertificateRenewalPolicy.Validity(authority);
         if (now < from && from - authorityFrom > SameMoment)
             return LeafDefect.NotYetValid;
 
@@ -109,7 +111,7 @@ internal static class LeafInspector
         if (now >= to)
             return LeafDefect.Expired;
 
-        return now >= RenewalRule.DueAt(leaf, renewBefore) ? LeafDefect.DueForRenewal : LeafDefect.None;
+        return now >= CertificateRenewalPolicy.DueAt(leaf, renewBefore) ? LeafDefect.DueForRenewal : LeafDefect.None;
     }
 
     private static bool TryRead(StoredLeaf stored, out X509Certificate2Collection chain, out PrivateKey key)

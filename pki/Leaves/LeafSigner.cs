@@ -8,9 +8,9 @@ internal static class LeafSigner
 {
     /// <summary>Issues a leaf certificate for <paramref name="publicKey"/>. It never outlives its CA.</summary>
     /// <exception cref="CryptographicException">The CA has expired.</exception>
-    internal static X509Certificate2 Sign(LeafSpec spec, PublicKey publicKey, Authority authority, TimeSpan validity, DateTimeOffset now)
+    internal static X509Certificate2 Sign(LeafSpec spec, PublicKey publicKey, CaKeyPair authority, TimeSpan validity, DateTimeOffset now)
     {
-        var (authorityFrom, authorityTo) = RenewalRule.Validity(authority.Certificate);
+        var (authorityFrom, authorityTo) = CertificateRenewalPolicy.Validity(authority.Certificate);
         if (now >= authorityTo)
         {
             throw new CryptographicException(
@@ -18,7 +18,7 @@ internal static class LeafSigner
             );
         }
 
-        var from = Later(now - Authority.ClockSkew, authorityFrom);
+        var from = Later(now - CaKeyPair.ClockSkew, authorityFrom);
         var to = spec.LivesAsAuthority ? authorityTo : Earlier(now + validity, authorityTo);
         var request = new CertificateRequest(
             DistinguishedName.Of(spec.CommonName, spec.Organization, spec.FurtherOrganization),
@@ -33,13 +33,13 @@ internal static class LeafSigner
             X509AuthorityKeyIdentifierExtension.CreateFromSubjectKeyIdentifier(KeyIdentifier(authority.Certificate))
         );
         if (spec.Names.Count > 0)
-            request.CertificateExtensions.Add(LeafNames.ToExtension(spec.Names));
+            request.CertificateExtensions.Add(SubjectAltNameNormalizer.ToExtension(spec.Names));
 
         return request.Create(authority.Certificate.SubjectName, authority.Key.Generator(), from, to, SerialNumber.Next());
     }
 
     /// <summary>Builds the PEM content of a certificate file: the leaf certificate, then the CA certificates that go with it.</summary>
-    internal static string Chain(X509Certificate2 leaf, Authority authority, bool includeAuthority) =>
+    internal static string Chain(X509Certificate2 leaf, CaKeyPair authority, bool includeAuthority) =>
         string.Concat(
             Followers(authority, includeAuthority).Prepend(leaf).Select(certificate => certificate.ExportCertificatePem() + "\n")
         );
@@ -48,7 +48,7 @@ internal static class LeafSigner
     /// Returns the CA certificates to append to a leaf certificate's file. For an intermediate CA, these are its chain without the root. A
     /// root CA is appended only if the caller asks for it, so that joining nodes can check the root against their CA hash.
     /// </summary>
-    internal static IReadOnlyList<X509Certificate2> Followers(Authority authority, bool includeAuthority) =>
+    internal static IReadOnlyList<X509Certificate2> Followers(CaKeyPair authority, bool includeAuthority) =>
         authority.Path is [_, ..] path ? path
         : includeAuthority ? [authority.Certificate]
         : [];

@@ -16,7 +16,7 @@ public static class ShortLivedAdminCredentials
     /// <exception cref="CryptographicException">The CA has expired.</exception>
     public static ClusterConnectionConfig Of(
         ClusterConnectionConfig access,
-        SignerSet signers,
+        ClusterKeySet signers,
         string user,
         TimeSpan life,
         TimeProvider time
@@ -24,7 +24,7 @@ public static class ShortLivedAdminCredentials
     {
         var (certificate, key) = ShortLivedClientCert.Sign(
             signers.Cluster.Active,
-            AuthorityKind.Cluster,
+            CaKind.Cluster,
             user,
             LeafCatalog.MastersGroup,
             life,

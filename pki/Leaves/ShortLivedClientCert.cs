@@ -12,8 +12,8 @@ public static class ShortLivedClientCert
     /// <returns>Certificate and private key, PEM.</returns>
     /// <exception cref="CryptographicException">The CA has expired.</exception>
     public static (string Certificate, string Key) Sign(
-        Authority authority,
-        AuthorityKind kind,
+        CaKeyPair authority,
+        CaKind kind,
         string commonName,
         string? organization,
         TimeSpan life,

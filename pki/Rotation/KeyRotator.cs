@@ -8,11 +8,11 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>Advances a key rotation when every node is ready: publishes the CAs and keys of the next step and reports that step.</summary>
-/// <param name="allHooks">The extra hooks that some keys need, by <see cref="RotationName"/>.</param>
+/// <param name="allHooks">The extra hooks that some keys need, by <see cref="RotationTargetNames"/>.</param>
 internal sealed partial class KeyRotator(
     IReadOnlyDictionary<string, IRotationHooks> allHooks,
     RotationObserver observer,
-    NextSignerSetBuilder nextSigners,
+    NextClusterKeySetBuilder nextSigners,
     OperatorSignersSecret published,
     RotationReporter report,
     TimeProvider time,
@@ -30,7 +30,7 @@ internal sealed partial class KeyRotator(
     internal async Task<ReconcileResult> ContinueAsync(
         ControlPlane controlPlane,
         KeyRotationStatus rotation,
-        SignerSet signers,
+        ClusterKeySet signers,
         Secret secret,
         CancellationToken cancellationToken
     )
@@ -42,26 +42,26 @@ internal sealed partial class KeyRotator(
         var context = new RotationContext(controlPlane, rotation, signers, rotated.Of(signers));
         var hooks = allHooks.GetValueOrDefault(rotated.Name) ?? new NoOpRotationHooks();
         var nodes = await observer.NodesAsync(context, rotated, hooks, secret, cancellationToken);
-        IReadOnlyCollection<RetiredKeyUse> remaining = [];
-        if (RotationPlan.HaveAllMoved(context.KeyRing, nodes))
+        IReadOnlyCollection<RemainingRetiredKeyUsage> remaining = [];
+        if (RotationPlanner.HaveAllMoved(context.KeyRing, nodes))
         {
             context = context with { Rotation = rotation with { MovedAt = rotation.MovedAt ?? time.GetUtcNow() } };
             remaining = await hooks.RemainingAsync(context, cancellationToken);
         }
 
-        var next = RotationPlan.Next(context.KeyRing, nodes, remaining);
-        if (next is RotationStep.Activate)
+        var next = RotationPlanner.Next(context.KeyRing, nodes, remaining);
+        if (next is RotationStep.ActivateNextKey)
         {
             var trustedAt = rotation.TrustedAt ?? time.GetUtcNow();
             context = context with { Rotation = context.Rotation with { TrustedAt = trustedAt } };
-            next = RotationPlan.Settled(next, trustedAt + hooks.Settling, time.GetUtcNow());
+            next = RotationPlanner.Settled(next, trustedAt + hooks.Settling, time.GetUtcNow());
         }
 
         if (nextSigners.Objection(next, context) is { } unready)
         {
-            if (next is RotationStep.Nothing)
+            if (next is RotationStep.NoRotationInProgress)
                 return ReconcileResult.After(PollInterval);
-            next = new RotationStep.Wait(unready);
+            next = new RotationStep.WaitForRotationProgress(unready);
         }
 
         var (moved, problem) = await nextSigners.DecideAsync(next, context, rotated, cancellationToken);
@@ -88,12 +88,18 @@ internal sealed partial class KeyRotator(
         // operator may have changed the keys and died before this point.
         await nextSigners.ForgetProvidedAsync(context, cancellationToken);
         await hooks.PublishAsync(context, cancellationToken);
-        var (step, waiting) = RotationPlan.Stage(context.KeyRing, nodes, remaining);
-        if (step == RotationSteps.Complete)
+        var (step, waiting) = RotationPlanner.Stage(context.KeyRing, nodes, remaining);
+        if (step == RotationStepNames.Complete)
             await hooks.FinishAsync(context, cancellationToken);
 
-        await report.WriteAsync(context, rotated, step, waiting ?? (next as RotationStep.Wait)?.Reason, cancellationToken);
-        if (next is RotationStep.Replace)
+        await report.WriteAsync(
+            context,
+            rotated,
+            step,
+            waiting ?? (next as RotationStep.WaitForRotationProgress)?.Reason,
+            cancellationToken
+        );
+        if (next is RotationStep.RewriteDataWithActiveKey)
         {
             await hooks.ReplaceAsync(
                 context,
@@ -106,15 +112,15 @@ internal sealed partial class KeyRotator(
             );
         }
 
-        return step == RotationSteps.Complete ? ReconcileResult.Done : ReconcileResult.After(RequeueDelay(next, remaining));
+        return step == RotationStepNames.Complete ? ReconcileResult.Done : ReconcileResult.After(RequeueDelay(next, remaining));
     }
 
     /// <summary>
     /// Returns the delay before the rotation's next reconcile. It is longer while the rotation waits for uses of the old key, such as
     /// tokens, to expire, which may take days.
     /// </summary>
-    private TimeSpan RequeueDelay(RotationStep next, IReadOnlyCollection<RetiredKeyUse> remaining) =>
-        next is RotationStep.Wait
+    private TimeSpan RequeueDelay(RotationStep next, IReadOnlyCollection<RemainingRetiredKeyUsage> remaining) =>
+        next is RotationStep.WaitForRotationProgress
         && remaining.Min(use => use.Until) is { } until
         && until - time.GetUtcNow() is var left
         && left > PollInterval

@@ -12,13 +12,19 @@ public static class PostEvictionRotations
     /// service-account and encryption keys.
     /// </summary>
     public static IReadOnlyList<string> Order { get; } =
-    [RotationName.Cluster, RotationName.Etcd, RotationName.FrontProxy, RotationName.ServiceAccount, RotationName.Encryption];
+    [
+        RotationTargetNames.Cluster,
+        RotationTargetNames.Etcd,
+        RotationTargetNames.FrontProxy,
+        RotationTargetNames.ServiceAccount,
+        RotationTargetNames.Encryption,
+    ];
 
     /// <summary>
     /// Returns the key rotations needed after evicting a compromised node of this role. A control-plane node knew every key, so all are
     /// rotated. For a worker only the cluster CA is rotated, which is the only way to revoke its certificates.
     /// </summary>
-    public static IReadOnlyList<string> Of(string role) => role == NodeRoles.Worker ? [RotationName.Cluster] : Order;
+    public static IReadOnlyList<string> Of(string role) => role == NodeRoles.Worker ? [RotationTargetNames.Cluster] : Order;
 
     /// <summary>Returns the rotations needed after evicting this node. A demoted node may still have the control plane's keys.</summary>
     public static IReadOnlyList<string> Of(ControlPlaneNode node) =>
@@ -29,7 +35,7 @@ public static class PostEvictionRotations
     /// the eviction; otherwise the evicted node received the new key too.
     /// </summary>
     internal static IReadOnlyList<string> Left(EvictedNode node, KeyRotationStatus? last) =>
-        last is { Step: RotationSteps.Complete, CompletedAt: not null } && BeganAfter(node, last)
+        last is { Step: RotationStepNames.Complete, CompletedAt: not null } && BeganAfter(node, last)
             ? [.. node.Unrotated.Where(name => name != last.Name)]
             : node.Unrotated;
 
@@ -44,7 +50,7 @@ public static class PostEvictionRotations
     /// <param name="nodes">Every ControlPlaneNode.</param>
     /// <param name="controlPlane">Its status has the last rotation.</param>
     internal static async Task<IReadOnlyList<string>> DueAsync(
-        EvictedNodes evicted,
+        EvictedNodeStore evicted,
         Informer<ControlPlaneNode> nodes,
         ControlPlane controlPlane,
         CancellationToken cancellationToken

@@ -13,7 +13,7 @@ namespace Cpctl.Pki.Rotation;
 /// The leading operator's controller that runs rotations of CAs and keys, one at a time. Progress is stored with the keys, in a Secret that
 /// changes in one write for all nodes; the status only reports it. The next leading operator can therefore resume from any point.
 /// </summary>
-public sealed class RotationController : ControlPlaneController
+public sealed class RotationController : ControlPlaneControllerBase
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
@@ -22,7 +22,7 @@ public sealed class RotationController : ControlPlaneController
     private readonly Func<long, ClusterKeysStatus?> _keysOf;
     private readonly OperatorNodeIdentity _node;
     private readonly OperatorSignersSecret _published;
-    private readonly EvictedNodes _evicted;
+    private readonly EvictedNodeStore _evicted;
     private readonly RotationReporter _report;
     private readonly KeyRotator _rotator;
 
@@ -49,18 +49,18 @@ public sealed class RotationController : ControlPlaneController
     {
         (_client, _nodes, _keysOf, _node) = (client, nodes, keysOf, node);
         _published = new OperatorSignersSecret(client, recorder, nodes, node, logger);
-        _evicted = new EvictedNodes(client);
+        _evicted = new EvictedNodeStore(client);
         _report = new RotationReporter(client, recorder, time);
         _rotator = new KeyRotator(
             new Dictionary<string, IRotationHooks>(StringComparer.Ordinal)
             {
-                [RotationName.Cluster] = new ClusterCaRotationHooks(client, time),
-                [RotationName.FrontProxy] = new ExtensionApiCaHooks(client, AuthorityKind.FrontProxy, ExtensionApiCaHooks.FrontProxies),
-                [RotationName.ServiceAccount] = new TokenRotationHooks(client, time, logger),
-                [RotationName.Encryption] = new ReencryptionHooks(storage, time, logger),
+                [RotationTargetNames.Cluster] = new ClusterCaRotationHooks(client, time),
+                [RotationTargetNames.FrontProxy] = new ExtensionApiCaHooks(client, CaKind.FrontProxy, ExtensionApiCaHooks.FrontProxies),
+                [RotationTargetNames.ServiceAccount] = new TokenRotationHooks(client, time, logger),
+                [RotationTargetNames.Encryption] = new ReencryptionHooks(storage, time, logger),
             },
             new RotationObserver(client, keysOf),
-            new NextSignerSetBuilder(client, nodes, node, time),
+            new NextClusterKeySetBuilder(client, nodes, node, time),
             _published,
             _report,
             time,
@@ -132,11 +132,13 @@ public sealed class RotationController : ControlPlaneController
         return await _rotator.ContinueAsync(current, queue.Next(current, signers), signers, secret, cancellationToken);
     }
 
-    private RotationQueue Queue(ControlPlane controlPlane, IReadOnlyList<string> evicted, SignerSet signers) =>
+    private NextRotationSelector Queue(ControlPlane controlPlane, IReadOnlyList<string> evicted, ClusterKeySet signers) =>
         new(
             _nodes.List(),
-            EncryptionChangeRule.IsDue(controlPlane, signers.Encryption, _nodes.List()) ? [.. evicted, RotationName.Encryption] : evicted,
+            EncryptionConfigChangeDetector.IsDue(controlPlane, signers.Encryption, _nodes.List())
+                ? [.. evicted, RotationTargetNames.Encryption]
+                : evicted,
             Time.GetUtcNow(),
-            KmsReadiness.Problem(signers.Encryption.KmsEndpoints, _nodes.List()) is null ? null : RotationName.Encryption
+            KmsReadiness.Problem(signers.Encryption.KmsEndpoints, _nodes.List()) is null ? null : RotationTargetNames.Encryption
         );
 }

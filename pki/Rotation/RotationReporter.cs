@@ -34,7 +34,7 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
             Waiting = waiting,
             Since = isNews ? now : rotation.Since,
             StartedAt = rotation.StartedAt ?? now,
-            CompletedAt = step == RotationSteps.Complete ? now : null,
+            CompletedAt = step == RotationStepNames.Complete ? now : null,
         };
         var told = controlPlane.Status?.Keys?.Lines.Select(before => before.Name) ?? [];
         var keys = KeysStatusBuilder.Describe(context.Signers, told.Append(rotation.Name).Distinct(StringComparer.Ordinal));
@@ -49,7 +49,12 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
     /// <summary>
     /// Restores status.keys and a completed status.rotation from the cluster's CAs and keys, after the ControlPlane was recreated.
     /// </summary>
-    internal Task RecallAsync(KeyRotationStatus rotation, SignerSet signers, IEnumerable<string> lines, CancellationToken cancellationToken)
+    internal Task RecallAsync(
+        KeyRotationStatus rotation,
+        ClusterKeySet signers,
+        IEnumerable<string> lines,
+        CancellationToken cancellationToken
+    )
     {
         var names = lines.Append(rotation.Name).Where(name => name.Length > 0).Distinct(StringComparer.Ordinal);
         var status = new JsonObject { ["keys"] = Json(KeysStatusBuilder.Describe(signers, names)) };
@@ -70,7 +75,7 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
         var now = time.GetUtcNow();
         var rotation = context.Rotation with
         {
-            Step = RotationSteps.Refused,
+            Step = RotationStepNames.Refused,
             Waiting = reason,
             Since = now,
             StartedAt = now,
@@ -80,7 +85,7 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
         await recorder.RecordAsync(
             context.ControlPlane,
             EventSeverity.Warning,
-            $"Rotation{RotationSteps.Refused}",
+            $"Rotation{RotationStepNames.Refused}",
             $"the {rotated.Title} is not rotated: {reason}",
             cancellationToken
         );
@@ -116,7 +121,7 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
     private static JsonObject Status(KeyRotationStatus rotation, ClusterKeysStatus keys)
     {
         var status = new JsonObject { ["keys"] = Json(keys), ["rotation"] = Json(rotation) };
-        if (rotation is { Step: RotationSteps.Complete, CompletedAt: { } completed })
+        if (rotation is { Step: RotationStepNames.Complete, CompletedAt: { } completed })
         {
             status["rotated"] = new JsonObject
             {

@@ -11,7 +11,7 @@ namespace Cpctl.Pki.Rotation;
 /// <param name="api">The cluster.</param>
 /// <param name="name">What to rotate.</param>
 /// <param name="provided">The CA to rotate to; null lets the operator make one.</param>
-public sealed class RotationRequester(IKubernetesClient api, string name, Authority? provided)
+public sealed class RotationRequester(IKubernetesClient api, string name, CaKeyPair? provided)
 {
     /// <param name="controlPlane">The current ControlPlane.</param>
     /// <returns>Lines of text that describe what the rotation would change.</returns>
@@ -47,7 +47,7 @@ public sealed class RotationRequester(IKubernetesClient api, string name, Author
     {
         var controlPlane = await api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
         await CheckAsync(controlPlane, cancellationToken);
-        var secret = new ProvidedAuthoritySecret(api);
+        var secret = new UserSuppliedCaSecret(api);
         if (provided is not null)
             await secret.PutAsync(request, provided, cancellationToken);
         try

@@ -21,7 +21,7 @@ internal static class RotationStatusRecovery
     /// </summary>
     public static KeyRotationStatus? Of(
         ControlPlane controlPlane,
-        SignerSet signers,
+        ClusterKeySet signers,
         IEnumerable<ControlPlaneNode> nodes,
         DateTimeOffset now
     )
@@ -41,7 +41,7 @@ internal static class RotationStatusRecovery
                 {
                     Id = request.Id,
                     Name = request.Name,
-                    Step = RotationSteps.Complete,
+                    Step = RotationStepNames.Complete,
                     CompletedAt = now,
                 }
                 : null;

@@ -9,19 +9,19 @@ internal abstract record RotationStep
     private RotationStep() { }
 
     /// <summary>No rotation is under way.</summary>
-    internal sealed record Nothing : RotationStep;
+    internal sealed record NoRotationInProgress : RotationStep;
 
     /// <param name="Reason">A sentence that names what the rotation waits for.</param>
-    internal sealed record Wait(string Reason) : RotationStep;
+    internal sealed record WaitForRotationProgress(string Reason) : RotationStep;
 
     /// <summary>Starts signing or encrypting with the next key; see <see cref="KeyRing.Activate"/>.</summary>
-    internal sealed record Activate : RotationStep;
+    internal sealed record ActivateNextKey : RotationStep;
 
     /// <summary>Rewrites stored data that was signed or encrypted with the retired key, such as encrypted values.</summary>
-    internal sealed record Replace(string What) : RotationStep;
+    internal sealed record RewriteDataWithActiveKey(string What) : RotationStep;
 
     /// <summary>Stops accepting the retired key, which ends the key rotation; see <see cref="KeyRing.Drop"/>.</summary>
-    internal sealed record Drop : RotationStep;
+    internal sealed record DropRetiredKey : RotationStep;
 }
 
 internal enum RotationPhase

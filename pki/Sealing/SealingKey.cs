@@ -48,7 +48,7 @@ public sealed class SealingKey : IDisposable
             return FromPem(File.ReadAllText(file));
 
         var key = Create();
-        NodeDirectory.Ensure(Path.GetDirectoryName(file)!, FileModes.SecretDirectory);
+        DirectoryCreator.Ensure(Path.GetDirectoryName(file)!, FileModes.SecretDirectory);
         AtomicFile.Write(file, key.Key.ExportPkcs8PrivateKeyPem() + "\n", FileModes.Secret);
         return key;
     }

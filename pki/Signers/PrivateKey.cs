@@ -129,5 +129,5 @@ public sealed class PrivateKey
 
     // Identify the curve by name: other curves have the same key sizes, and Kubernetes cannot read them.
     private static string? CurveOf(ECDsa key) =>
-        GoCertificateRules.CurveOf(PublicKey.CreateFromSubjectPublicKeyInfo(key.ExportSubjectPublicKeyInfo(), out _));
+        GoX509CompatibilityChecker.CurveOf(PublicKey.CreateFromSubjectPublicKeyInfo(key.ExportSubjectPublicKeyInfo(), out _));
 }

@@ -31,7 +31,7 @@ internal sealed class UserCertificateRequester(IKubernetesClient client, TimePro
     internal async Task<string> SignAsync(UserKubeconfigRequest user, PrivateKey key, CancellationToken cancellationToken)
     {
         var request = await SubmitAsync(user, key, cancellationToken);
-        var answers = new CsrResponder(client, time);
+        var answers = new CsrApproverAndSigner(client, time);
         var started = time.GetTimestamp();
         while (true)
         {
@@ -39,7 +39,7 @@ internal sealed class UserCertificateRequester(IKubernetesClient client, TimePro
             {
                 request = await answers.ApproveAsync(request, JoinDecision.Approve($"kubeconfig of user {user.Name}"), cancellationToken);
                 var remedy = $"`kubectl describe csr {request.Metadata.Name}` shows who refused it.";
-                if (CsrResponder.Certificate(request, "the cluster does not sign this certificate", _ => remedy) is { } certificate)
+                if (CsrApproverAndSigner.Certificate(request, "the cluster does not sign this certificate", _ => remedy) is { } certificate)
                     return certificate;
             }
             catch (Exception e) when (IsPassing(e) && time.GetElapsedTime(started) < Limit)
@@ -82,7 +82,7 @@ internal sealed class UserCertificateRequester(IKubernetesClient client, TimePro
         );
 
     private static bool IsPassing(Exception exception) =>
-        TransientApiFailure.Is(exception) || exception is KubernetesApiException { Status: HttpStatusCode.Conflict };
+        TransientApiErrorClassifier.Is(exception) || exception is KubernetesApiException { Status: HttpStatusCode.Conflict };
 
     /// <summary>
     /// Fetches the CertificateSigningRequest's current state. On a temporary error it returns the given object, so that the caller keeps

@@ -3,7 +3,7 @@ namespace Cpctl.Pki.Users;
 /// <summary>A user's kubeconfig. A class rather than a record, so that ToString reveals no key.</summary>
 public sealed class UserKubeconfig
 {
-    internal UserKubeconfig(string text, DateTimeOffset issuedAt, DateTimeOffset expiresAt, IReadOnlyList<UserBinding> bindings) =>
+    internal UserKubeconfig(string text, DateTimeOffset issuedAt, DateTimeOffset expiresAt, IReadOnlyList<UserRoleBinding> bindings) =>
         (Text, IssuedAt, ExpiresAt, Bindings) = (text, issuedAt, expiresAt, bindings);
 
     /// <summary>The kubeconfig, including the private key. Write it only to a file of mode 0600 or to the requester.</summary>
@@ -15,5 +15,5 @@ public sealed class UserKubeconfig
     public DateTimeOffset ExpiresAt { get; }
 
     /// <summary>The bindings that apply to the user; empty when the user has no role yet.</summary>
-    public IReadOnlyList<UserBinding> Bindings { get; }
+    public IReadOnlyList<UserRoleBinding> Bindings { get; }
 }

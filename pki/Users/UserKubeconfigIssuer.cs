@@ -26,10 +26,15 @@ public sealed class UserKubeconfigIssuer(IKubernetesClient client, TimeProvider 
     )
     {
         var address = await PrepareAsync(user, own, server, cancellationToken);
-        var (bindings, issued) = (new UserBindings(client), new IssuedKubeconfigs(client, time));
+        var (bindings, issued) = (new UserRoleBindingManager(client), new IssuedKubeconfigStore(client, time));
         var authority = own.AuthorityPem
-            ?? ClusterInfo.AuthoritiesOf(
-                await client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken)
+            ?? ClusterInfoConfigMap.AuthoritiesOf(
+                await client.TryGetAsync(
+                    ResourceTypes.ConfigMaps,
+                    ClusterInfoConfigMap.Namespace,
+                    ClusterInfoConfigMap.Name,
+                    cancellationToken
+                )
             );
         var key = PrivateKey.Create(KeyAlgorithm.EcdsaP256);
         var pem = await new UserCertificateRequester(client, time).SignAsync(user, key, cancellationToken);
@@ -51,7 +56,7 @@ public sealed class UserKubeconfigIssuer(IKubernetesClient client, TimeProvider 
         if (user.ClusterRole is { } role)
             await bindings.GiveAsync(user.Name, role, cancellationToken);
 
-        var text = new Kubeconfig
+        var text = new KubeconfigRenderer
         {
             ClusterName = ClusterName,
             Server = address,
@@ -77,7 +82,7 @@ public sealed class UserKubeconfigIssuer(IKubernetesClient client, TimeProvider 
         var address = await PrepareAsync(user, own, server, cancellationToken);
         await new UserCertificateRequester(client, time).SubmitAsync(user, PrivateKey.Create(KeyAlgorithm.EcdsaP256), cancellationToken);
         if (user.ClusterRole is { } role)
-            await new UserBindings(client).GiveAsync(user.Name, role, cancellationToken);
+            await new UserRoleBindingManager(client).GiveAsync(user.Name, role, cancellationToken);
         return address;
     }
 
@@ -89,14 +94,14 @@ public sealed class UserKubeconfigIssuer(IKubernetesClient client, TimeProvider 
         CancellationToken cancellationToken
     )
     {
-        if (UserRequestPolicy.Objection(user) is { } objection)
+        if (UserCertificateSubjectPolicy.Objection(user) is { } objection)
             throw objection;
 
         var address = server ?? AddressOf(own);
         if (user.ClusterRole is { } needed)
-            await new UserBindings(client).RequireRoleAsync(needed, cancellationToken);
+            await new UserRoleBindingManager(client).RequireRoleAsync(needed, cancellationToken);
 
-        await new IssuedKubeconfigs(client, time).PrepareAsync(cancellationToken);
+        await new IssuedKubeconfigStore(client, time).PrepareAsync(cancellationToken);
         return address;
     }
 

@@ -63,7 +63,7 @@ public sealed partial class BackupAgent : KeyedController<string>
         TimeProvider time,
         ILoggerFactory loggers,
         string version,
-        ICri cri,
+        ICriClient cri,
         ContinuousBackup? continuous = null
     )
         : base(Declaration.Name, time, loggers.CreateLogger<BackupAgent>())
@@ -77,7 +77,7 @@ public sealed partial class BackupAgent : KeyedController<string>
             FileSystemSpace.Of,
             time
         );
-        _replication = new BundleReplication(context, reaches, HostMounts.IsShare, download, _retention, _logger);
+        _replication = new BundleReplication(context, reaches, HostMountDetector.IsShare, download, _retention, _logger);
         _drill = new NewBundleTestRestore(
             new Drill(paths, (context.Node.Name, context.Node.Ip), cri, time, loggers.CreateLogger<Drill>()),
             ReportDrillAsync,
@@ -137,9 +137,9 @@ public sealed partial class BackupAgent : KeyedController<string>
         var waited = _time.GetUtcNow() - given?.Status!.StartedAt ?? TimeSpan.Zero;
         if (
             given is not null
-            && !UpgradeBackupPlan.HoldsRollout(given)
+            && !UpgradeBackupPlanner.HoldsRollout(given)
             && _context.ControlPlane?.Spec.Backup is { } spec
-            && BundleDelivery.Awaited(spec, _reaches, waited) is { } directory
+            && BundleDestinationUpload.Awaited(spec, _reaches, waited) is { } directory
         )
         {
             LogNotReached(_logger, given.Metadata.Name!, directory);
@@ -170,7 +170,10 @@ public sealed partial class BackupAgent : KeyedController<string>
         await ReportAsync(name, BackupStatusPatch.Phase(BackupPhases.Running), cancellationToken);
         LogBegun(_logger, name);
         var spec = _context.ControlPlane?.Spec.Backup;
-        List<BundleDelivery> deliveries = [.. (spec?.Destinations() ?? []).Select(destination => new BundleDelivery(destination))];
+        List<BundleDestinationUpload> deliveries =
+        [
+            .. (spec?.Destinations() ?? []).Select(destination => new BundleDestinationUpload(destination)),
+        ];
         try
         {
             var began = backup.Status!.StartedAt ?? _time.GetUtcNow();
@@ -203,7 +206,7 @@ public sealed partial class BackupAgent : KeyedController<string>
 
             await _retention.ApplyAsync(backup, spec, deliveries, _backups.List(), cancellationToken);
         }
-        catch (Exception e) when (BackupFailureText.Why(e) is { } why && !cancellationToken.IsCancellationRequested)
+        catch (Exception e) when (BackupFailureClassifier.Why(e) is { } why && !cancellationToken.IsCancellationRequested)
         {
             await FailAsync(name, why, cancellationToken);
         }
@@ -215,12 +218,12 @@ public sealed partial class BackupAgent : KeyedController<string>
 
     private async Task<byte[]> MakeAsync(
         BackupSpec spec,
-        List<BundleDelivery> deliveries,
+        List<BundleDestinationUpload> deliveries,
         DateTimeOffset began,
         CancellationToken cancellationToken
     )
     {
-        await BundleDelivery.EachAsync(
+        await BundleDestinationUpload.EachAsync(
             deliveries,
             one => one.OpenAsync(_context.Client, _reaches, _time, cancellationToken),
             cancellationToken

@@ -19,10 +19,10 @@ internal sealed class BundleDownload(ReadFromNode readFromNode, NodePaths paths,
     {
         var (name, size, directory) = (wanted.File!, wanted.SizeBytes ?? 0, target.Location);
         string[] reserved = [paths.EtcdDataDirectory, paths.StateDirectory];
-        if (BackupDiskSpace.Missing([(directory, size)], reserved, spaceOf) is { } missing)
+        if (BackupDiskSpaceChecker.Missing([(directory, size)], reserved, spaceOf) is { } missing)
             throw new IOException(missing);
 
-        var watchSpace = BackupDiskSpace.Watch(directory, reserved, spaceOf);
+        var watchSpace = BackupDiskSpaceChecker.Watch(directory, reserved, spaceOf);
         using var idle = new CancellationTokenSource(IdleLimit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, idle.Token);
         try
@@ -41,7 +41,7 @@ internal sealed class BundleDownload(ReadFromNode readFromNode, NodePaths paths,
             await readFromNode(
                 address,
                 name,
-                content => target.ReceiveAsync(bundle, new ObservedStream(content, Watch), either.Token),
+                content => target.ReceiveAsync(bundle, new ByteCallbackStream(content, Watch), either.Token),
                 either.Token
             );
         }

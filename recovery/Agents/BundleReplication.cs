@@ -56,7 +56,7 @@ internal sealed partial class BundleReplication(
             .. all.Where(backup => backup.Status is { Phase: BackupPhases.Succeeded, File: { } file } && IsFileName(file))
                 .OrderByDescending(backup => backup.Status!.StartedAt),
         ];
-        var round = new Round();
+        var round = new ReplicationPassState();
         foreach (var backup in backups)
         {
             var status = backup.Status!;
@@ -113,7 +113,12 @@ internal sealed partial class BundleReplication(
             || (_intact[key] = (await BundleStore.DescribeAsync(file.FullName, cancellationToken)).Hash == status.Sha256);
     }
 
-    private async Task<bool> TryCopyAsync(EtcdBackup backup, string directory, Round round, CancellationToken cancellationToken)
+    private async Task<bool> TryCopyAsync(
+        EtcdBackup backup,
+        string directory,
+        ReplicationPassState round,
+        CancellationToken cancellationToken
+    )
     {
         var (status, file) = (backup.Status!, backup.Status!.File!);
         if (round.CopiedTo is not null || _expired.Contains((directory, file)) || isShare(directory))
@@ -140,7 +145,7 @@ internal sealed partial class BundleReplication(
                 round.CopiedTo = directory;
                 return true;
             }
-            catch (Exception e) when (BackupFailureText.Why(e) is { } why && !cancellationToken.IsCancellationRequested)
+            catch (Exception e) when (BackupFailureClassifier.Why(e) is { } why && !cancellationToken.IsCancellationRequested)
             {
                 var failure = $"{file} can't be copied from {node}: {why}";
                 round.Failure ??= failure;
@@ -168,7 +173,7 @@ internal sealed partial class BundleReplication(
     [LoggerMessage(5090, LogLevel.Information, "Copied {File} from {Node} to {Directory}, read back and verified.")]
     private static partial void LogCopied(ILogger logger, string file, string node, string directory);
 
-    private sealed class Round
+    private sealed class ReplicationPassState
     {
         /// <summary>The nodes to skip because a download from them has failed. Each retry could cost another timeout.</summary>
         public HashSet<string> Failed { get; } = [];

@@ -32,7 +32,7 @@ internal sealed partial class NewBundleTestRestore(
             LogPassed(logger, backup, text);
             await reportAsync(backup, passed: true, text, cancellationToken);
         }
-        catch (Exception e) when (BackupFailureText.Why(e) is { } why && !cancellationToken.IsCancellationRequested)
+        catch (Exception e) when (BackupFailureClassifier.Why(e) is { } why && !cancellationToken.IsCancellationRequested)
         {
             LogFailed(logger, backup, why);
             await reportAsync(backup, passed: false, why, cancellationToken);

@@ -51,7 +51,7 @@ internal sealed partial class NodeBackupPruner(AgentControllerContext context, N
     public async Task ApplyAsync(
         EtcdBackup made,
         BackupSpec spec,
-        IReadOnlyList<BundleDelivery> deliveries,
+        IReadOnlyList<BundleDestinationUpload> deliveries,
         IEnumerable<EtcdBackup> backups,
         CancellationToken cancellationToken
     )
@@ -127,15 +127,15 @@ internal sealed partial class NodeBackupPruner(AgentControllerContext context, N
         CancellationToken cancellationToken
     )
     {
-        if (SignerSet.TryLoad(paths) is not { } signers)
+        if (ClusterKeySet.TryLoad(paths) is not { } signers)
             return [];
         var outcomes = await NodeBackupRunner.PruneAsync(store, spec, newest, signers, cancellationToken);
-        var gone = outcomes[Deletion.Done].Concat(outcomes[Deletion.Hidden]).ToHashSet(StringComparer.Ordinal);
+        var gone = outcomes[FileDeletionResult.Done].Concat(outcomes[FileDeletionResult.Hidden]).ToHashSet(StringComparer.Ordinal);
         if (gone.Count > 0)
             LogPruned(logger, store.Location, string.Join(", ", gone.Order(StringComparer.Ordinal)));
-        if (outcomes[Deletion.Locked].Count() is > 0 and var locked)
+        if (outcomes[FileDeletionResult.Locked].Count() is > 0 and var locked)
             LogLocked(logger, store.Location, locked);
-        if (outcomes.Contains(Deletion.Hidden))
+        if (outcomes.Contains(FileDeletionResult.Hidden))
             LogHidden(logger, store.Location, BackupPruneCommand.HiddenRemedy);
         foreach (var backup in backups)
         {

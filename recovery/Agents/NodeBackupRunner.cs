@@ -28,7 +28,7 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
     /// <exception cref="IOException">The bundle can't be written locally.</exception>
     /// <returns>The age file key, known only to this process and the recipients. A test restore decrypts the bundle with it.</returns>
     public async Task<byte[]> MakeAsync(
-        IReadOnlyList<BundleDelivery> deliveries,
+        IReadOnlyList<BundleDestinationUpload> deliveries,
         BackupSpec spec,
         IReadOnlyCollection<string> endpoints,
         DateTimeOffset began,
@@ -38,7 +38,7 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
         Clear();
         try
         {
-            var view = await new ClusterObserver(pool).ObserveAsync(endpoints, cancellationToken);
+            var view = await new EtcdClusterObserver(pool).ObserveAsync(endpoints, cancellationToken);
             var source = SnapshotMemberSelector.Choose(view, node.Name)
                 ?? throw new IOException($"no etcd voter answers: {view.Problem ?? "none could be reached"}");
             var recipients = AgeKeyReader.Recipients(spec);
@@ -52,23 +52,23 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
                 return [];
 
             var file = Path.Combine(Outgoing, name);
-            NodeDirectory.Ensure(Outgoing, FileModes.SecretDirectory);
-            var request = new BackupRequest(file, recipients, view, source, pool.At(source.Info.ClientUrl!).SnapshotAsync)
+            DirectoryCreator.Ensure(Outgoing, FileModes.SecretDirectory);
+            var request = new BundleCreationRequest(file, recipients, view, source, pool.At(source.Info.ClientUrl!).SnapshotAsync)
             {
                 Began = began,
                 Compress = spec.Compress,
                 CopiedTo = deliveries[0].Failure is null ? deliveries[0].Store.LocalDirectory : null,
             };
-            var made = await new BackupMaker(paths, time, cpctlVersion).MakeAsync(request, cancellationToken);
-            var signers = SignerSet.TryLoad(paths)
+            var made = await new BackupBundleCreator(paths, time, cpctlVersion).MakeAsync(request, cancellationToken);
+            var signers = ClusterKeySet.TryLoad(paths)
                 ?? throw new IOException($"{paths.SignersFile} is missing: the backup's record can't be signed");
-            await BundleDelivery.EachAsync(deliveries, StoreAsync, cancellationToken);
+            await BundleDestinationUpload.EachAsync(deliveries, StoreAsync, cancellationToken);
             return request.FileKey;
 
-            async Task StoreAsync(BundleDelivery delivery)
+            async Task StoreAsync(BundleDestinationUpload delivery)
             {
                 var watch = delivery.Store.LocalDirectory is { } directory
-                    ? BackupDiskSpace.Watch(directory, [paths.EtcdDataDirectory, paths.StateDirectory], FileSystemSpace.Of)
+                    ? BackupDiskSpaceChecker.Watch(directory, [paths.EtcdDataDirectory, paths.StateDirectory], FileSystemSpace.Of)
                     : null;
                 delivery.Record = await delivery.Store.AddAsync(
                     file,
@@ -97,11 +97,11 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
     /// <param name="signers">The cluster's CAs and keys.</param>
     /// <returns>The names of the expired bundles, grouped by the outcome of their deletion.</returns>
     /// <exception cref="IOException">The destination can't be read or written.</exception>
-    public static async Task<ILookup<Deletion, string>> PruneAsync(
+    public static async Task<ILookup<FileDeletionResult, string>> PruneAsync(
         BundleStore store,
         BackupSpec spec,
         BundleMetadata made,
-        SignerSet signers,
+        ClusterKeySet signers,
         CancellationToken cancellationToken
     )
     {
@@ -116,7 +116,7 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
     /// interrupted attempt or an equally named node of another cluster may already have used it.
     /// </summary>
     private static async Task<string> FreeNameAsync(
-        IReadOnlyList<BundleDelivery> deliveries,
+        IReadOnlyList<BundleDestinationUpload> deliveries,
         Func<int, string> nameAfter,
         CancellationToken cancellationToken
     )
@@ -124,7 +124,7 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
         for (var second = 0; ; second++)
         {
             var (name, isUsed) = (nameAfter(second), false);
-            await BundleDelivery.EachAsync(
+            await BundleDestinationUpload.EachAsync(
                 deliveries,
                 async delivery =>
                 {

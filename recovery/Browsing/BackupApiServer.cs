@@ -16,7 +16,7 @@ namespace Cpctl.Recovery.Browsing;
 /// <param name="progress">Receives progress messages.</param>
 public sealed class BackupApiServer(BackupOpenDependencies access, BackupTrustPolicy trust, TextWriter progress)
 {
-    private readonly NodeServices _services = access.Services;
+    private readonly NodeCommandDependencies _services = access.Services;
 
     /// <summary><c>cpctl backup open</c>: serves the backup until the time is up or the user cancels.</summary>
     /// <param name="ready">Receives a description of the backup and the kubeconfig's path, once the API server answers.</param>
@@ -40,21 +40,21 @@ public sealed class BackupApiServer(BackupOpenDependencies access, BackupTrustPo
 
     /// <summary>Serves the backup until <paramref name="read"/> ends.</summary>
     /// <exception cref="CpctlException">As <see cref="OpenAsync"/>.</exception>
-    internal Task<T> ReadAsync<T>(BackupSource source, Func<ServedBackup, Task<T>> read, CancellationToken cancellationToken) =>
+    internal Task<T> ReadAsync<T>(BackupSource source, Func<BackupApiConnection, Task<T>> read, CancellationToken cancellationToken) =>
         ServeAsync(source, DrillPurpose.Read, TimeSpan.Zero, (served, _) => read(served), cancellationToken);
 
     private async Task<T> ServeAsync<T>(
         BackupSource source,
         DrillPurpose use,
         TimeSpan servesFor,
-        Func<ServedBackup, string, Task<T>> work,
+        Func<BackupApiConnection, string, Task<T>> work,
         CancellationToken cancellationToken
     )
     {
         if (
             !_services.Host.IsRoot
             || NodeIdentity.TryLoad(_services.Paths) is not { Role: NodeRole.ControlPlane } node
-            || SignerSet.TryLoad(_services.Paths) is not { } signers
+            || ClusterKeySet.TryLoad(_services.Paths) is not { } signers
         )
         {
             throw new CpctlException(
@@ -78,7 +78,7 @@ public sealed class BackupApiServer(BackupOpenDependencies access, BackupTrustPo
         return await new Drill(_services.Paths, (node.Name, node.Ip), cri, _services.Time, NullLogger.Instance, use).ServeAsync(
             bundle,
             servesFor,
-            (client, kubeconfig) => work(new ServedBackup(client, bundle.DisplayWithTime, foreign, bundle.Snapshot), kubeconfig),
+            (client, kubeconfig) => work(new BackupApiConnection(client, bundle.DisplayWithTime, foreign, bundle.Snapshot), kubeconfig),
             progress.WriteLine,
             cancellationToken
         );
@@ -89,4 +89,4 @@ public sealed class BackupApiServer(BackupOpenDependencies access, BackupTrustPo
 /// <param name="Display">Describes the backup and the point in time.</param>
 /// <param name="OtherCluster">The cluster that the backup comes from; null if that is this cluster.</param>
 /// <param name="Snapshot">The etcd snapshot, for the APIServices that the temporary API server lacks. Valid while the server runs.</param>
-internal sealed record ServedBackup(IKubernetesClient Client, string Display, string? OtherCluster, IByteSource? Snapshot = null);
+internal sealed record BackupApiConnection(IKubernetesClient Client, string Display, string? OtherCluster, IByteSource? Snapshot = null);

@@ -9,16 +9,16 @@ internal static class BackupFileReader
     private const int TarMagicAt = 257;
 
     /// <exception cref="IOException">It can't be read.</exception>
-    public static BackupKind KindOf(string path)
+    public static BackupFileKind KindOf(string path)
     {
         using var file = new FileByteSource(path);
         var magic = "ustar"u8;
         Span<byte> head = stackalloc byte[TarMagicAt + magic.Length];
         var text = head[..file.Read(head, 0)];
-        return text.StartsWith("age-encryption.org/"u8) ? BackupKind.EncryptedBundle
-            : text.StartsWith("-----BEGIN AGE ENCRYPTED FILE-----"u8) ? BackupKind.Armored
-            : text.Length == head.Length && text[TarMagicAt..].SequenceEqual(magic) ? BackupKind.PlaintextBundle
-            : BackupKind.Snapshot;
+        return text.StartsWith("age-encryption.org/"u8) ? BackupFileKind.EncryptedBundle
+            : text.StartsWith("-----BEGIN AGE ENCRYPTED FILE-----"u8) ? BackupFileKind.Armored
+            : text.Length == head.Length && text[TarMagicAt..].SequenceEqual(magic) ? BackupFileKind.PlaintextBundle
+            : BackupFileKind.Snapshot;
     }
 
     /// <param name="identities">The keys to try on an encrypted bundle.</param>
@@ -32,13 +32,13 @@ internal static class BackupFileReader
     ) =>
         BundleReader.ReadFileAsync(
             path,
-            KindOf(path) == BackupKind.EncryptedBundle ? stanzas => AgeHeader.Unwrap(stanzas, identities) : null,
+            KindOf(path) == BackupFileKind.EncryptedBundle ? stanzas => AgeHeader.Unwrap(stanzas, identities) : null,
             cancellationToken
         );
 }
 
 /// <summary>The kind of a backup file, detected from its first bytes.</summary>
-internal enum BackupKind
+internal enum BackupFileKind
 {
     /// <summary>Any file that is no cpctl backup bundle: a plain etcd snapshot, if it is a backup at all.</summary>
     Snapshot,

@@ -33,7 +33,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     public IByteSource? SnapshotSource { get; private set; }
 
     /// <summary>The cluster's CAs and keys, set by reading the bundle; null if they are missing or unreadable.</summary>
-    public SignerSet? Signers { get; private set; }
+    public ClusterKeySet? Signers { get; private set; }
 
     /// <summary>The contents of the bundle's small files that a restore needs, by path; available after reading.</summary>
     public IReadOnlyDictionary<string, byte[]> Kept => _kept;
@@ -166,7 +166,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
         if (SnapshotSource is null && beside is not null && known is null)
         {
             _inspection = Task.Run(
-                () => SnapshotFile.ReadDatabase(new ByteSourceSlice(beside, start, length), cancellationToken),
+                () => SnapshotFileInspector.ReadDatabase(new ByteSourceSlice(beside, start, length), cancellationToken),
                 cancellationToken
             );
         }
@@ -182,7 +182,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
         var bytes = await ContentAsync(entry, cancellationToken);
         try
         {
-            Signers = SignerSet.FromJson(bytes);
+            Signers = ClusterKeySet.FromJson(bytes);
             if (Signers.ClusterId != manifest.Cluster.Id)
                 _problems.Add("the signers belong to another cluster");
         }
@@ -224,11 +224,11 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     /// Determines which cluster CA the backup comes from. It checks only that the backup is signed by a CA that it contains; whether to
     /// trust that CA is the caller's decision.
     /// </summary>
-    private BundleOrigin? Origin()
+    private BundleCaIdentity? Origin()
     {
         if (Signers is null)
             return null;
-        var origin = new BundleOrigin(_signed, Signers.Cluster);
+        var origin = new BundleCaIdentity(_signed, Signers.Cluster);
         if (origin.IsSigned && !origin.IsSignedByItsOwn)
             _problems.Add("the signature of the manifest is invalid: none of the CAs in the bundle made it");
         return origin;
@@ -245,7 +245,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
         try
         {
             var database = known?.Database
-                ?? await (_inspection ?? Task.FromResult(SnapshotFile.ReadDatabase(SnapshotSource, cancellationToken)));
+                ?? await (_inspection ?? Task.FromResult(SnapshotFileInspector.ReadDatabase(SnapshotSource, cancellationToken)));
             var expected = manifest.Snapshot;
             var hash = database.Hash?.ToString("x", CultureInfo.InvariantCulture);
             if ((database.Revision, database.TotalEntries, hash) != (expected.Revision, expected.TotalKeys, expected.Hash))
@@ -276,7 +276,7 @@ internal sealed record CachedSnapshotCheckResults(DatabaseReport Database, Snaps
 public sealed record BundleVerifyResult(BundleManifest Manifest, IReadOnlyList<string> Problems, SnapshotReport? Snapshot)
 {
     /// <summary>The CA that the bundle comes from; null when the bundle's CAs and keys can't be read.</summary>
-    public BundleOrigin? Origin { get; init; }
+    public BundleCaIdentity? Origin { get; init; }
 
     /// <summary>All findings about the backup: its <see cref="Problems"/>, followed by the damage in its etcd snapshot.</summary>
     public IEnumerable<string> ProblemsAndDamage => Problems.Concat(Snapshot?.Damage.Select(damage => damage.What) ?? []);

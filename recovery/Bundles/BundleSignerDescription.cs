@@ -5,7 +5,7 @@ namespace Cpctl.Recovery.Bundles;
 /// </summary>
 public static class BundleSignerDescription
 {
-    public static string Of(BundleOrigin origin) =>
+    public static string Of(BundleCaIdentity origin) =>
         origin.IsSigned
             ? $"{origin.Pin}, which signed the bundle: compare it with the pin of your cluster"
             : $"{origin.Pin}, but the bundle is NOT signed: it comes from an earlier release of cpctl or from somebody else";

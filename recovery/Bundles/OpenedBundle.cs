@@ -15,7 +15,7 @@ internal sealed class OpenedBundle : IDisposable
 
     private OpenedBundle(
         BundleVerifyResult report,
-        SignerSet signers,
+        ClusterKeySet signers,
         IReadOnlyDictionary<string, byte[]> files,
         IByteSource snapshot,
         List<IDisposable> held
@@ -30,18 +30,18 @@ internal sealed class OpenedBundle : IDisposable
 
     public BundleVerifyResult Report { get; }
 
-    public SignerSet Signers { get; private set; }
+    public ClusterKeySet Signers { get; private set; }
 
     public bool IsOfKubeadm => Report.Manifest.Kubeadm is not null;
 
     /// <summary>The cluster CA that the backup comes from. An intact backup is not necessarily a trusted one.</summary>
-    public BundleOrigin Origin => Report.Origin!;
+    public BundleCaIdentity Origin => Report.Origin!;
 
     /// <summary>The etcd snapshot in the bundle. Not thread-safe.</summary>
     public IndexedSnapshot Snapshot { get; private set; }
 
     /// <summary>The later point in time to which the continuous backup's changes advanced this bundle; null if none were applied.</summary>
-    public ReachedPointInTime? Moment { get; private set; }
+    public SegmentReplayResult? Moment { get; private set; }
 
     /// <summary>
     /// The etcd revision at which the deletion of a namespace or CRD began, by etcd key, as seen in the continuous backup.
@@ -85,7 +85,7 @@ internal sealed class OpenedBundle : IDisposable
         CancellationToken cancellationToken
     )
     {
-        var archive = new BundleArchive(path, BackupFileReader.KindOf(path) == BackupKind.EncryptedBundle ? unwrap : null);
+        var archive = new BundleArchive(path, BackupFileReader.KindOf(path) == BackupFileKind.EncryptedBundle ? unwrap : null);
         try
         {
             var reader = new BundleReader(archive.Content, archive.Beside);
@@ -114,7 +114,7 @@ internal sealed class OpenedBundle : IDisposable
         return part;
     }
 
-    public void Advance(IndexedSnapshot snapshot, SignerSet signers, ReachedPointInTime pointInTime) =>
+    public void Advance(IndexedSnapshot snapshot, ClusterKeySet signers, SegmentReplayResult pointInTime) =>
         (Snapshot, Signers, Moment) = (snapshot, signers, pointInTime);
 
     public void Dispose() => _held.ForEach(one => one.Dispose());
@@ -123,4 +123,4 @@ internal sealed class OpenedBundle : IDisposable
 /// <summary>A point in time that was reached by applying the continuous backup's changes to a bundle.</summary>
 /// <param name="Time">When its last change was recorded.</param>
 /// <param name="Derivation">Tells the user what was requested, and how it was reached.</param>
-internal sealed record ReachedPointInTime(long Revision, DateTimeOffset Time, string Derivation);
+internal sealed record SegmentReplayResult(long Revision, DateTimeOffset Time, string Derivation);

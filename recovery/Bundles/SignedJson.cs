@@ -21,7 +21,7 @@ internal sealed class SignedJson
     /// <param name="json">An object without signatures.</param>
     /// <param name="purpose">The prefix of the signed content.</param>
     /// <param name="signers">The cluster's CAs and keys; the cluster CA's keys make the signatures.</param>
-    public static byte[] Sign(byte[] json, string purpose, SignerSet signers, bool indented = true)
+    public static byte[] Sign(byte[] json, string purpose, ClusterKeySet signers, bool indented = true)
     {
         using var document = JsonDocument.Parse(json);
         using var signed = new MemoryStream();
@@ -31,7 +31,7 @@ internal sealed class SignedJson
             foreach (var property in document.RootElement.EnumerateObject())
                 property.WriteTo(writer);
             writer.WriteStartObject(Property);
-            foreach (var (authority, signature) in AuthoritySignatures.Sign(signers, Content(document.RootElement, purpose)))
+            foreach (var (authority, signature) in ClusterCaSignatures.Sign(signers, Content(document.RootElement, purpose)))
                 writer.WriteBase64String(authority, signature);
             writer.WriteEndObject();
             writer.WriteEndObject();
@@ -72,7 +72,7 @@ internal sealed class SignedJson
         }
     }
 
-    public bool IsSignedBy(IEnumerable<X509Certificate2> authorities) => AuthoritySignatures.IsSignedBy(_signatures, authorities, _content);
+    public bool IsSignedBy(IEnumerable<X509Certificate2> authorities) => ClusterCaSignatures.IsSignedBy(_signatures, authorities, _content);
 
     private static byte[] Content(JsonElement root, string purpose)
     {

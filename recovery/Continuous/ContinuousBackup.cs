@@ -33,8 +33,8 @@ public sealed partial class ContinuousBackup(
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
     private readonly ContinuousBackupReporter _reporter = new(context, time);
-    private volatile ActiveWriter? _writing;
-    private (FileMetadataSnapshot Stamps, SignerSet Set)? _signers;
+    private volatile RunningSegmentWriters? _writing;
+    private (FileMetadataSnapshot Stamps, ClusterKeySet Set)? _signers;
 
     public static ControllerAccessDeclaration Declaration { get; } =
         new(
@@ -90,7 +90,7 @@ public sealed partial class ContinuousBackup(
         if (MemberIdentity.TryLoad(paths.MembershipFile) is not { ClusterId: { } etcd, Epoch: var epoch })
             return;
 
-        var history = new EtcdLineage(context.Node.ClusterId, etcd, epoch);
+        var history = new EtcdClusterIncarnation(context.Node.ClusterId, etcd, epoch);
         if (_writing is not { } writing || writing.History != history || !IsSame(writing.Spec, spec))
         {
             await StopAsync();
@@ -109,7 +109,7 @@ public sealed partial class ContinuousBackup(
         && one.Destinations().SequenceEqual(other.Destinations())
         && one.Recipients.SequenceEqual(other.Recipients, StringComparer.Ordinal);
 
-    private ActiveWriter Start(BackupSpec spec, EtcdLineage history)
+    private RunningSegmentWriters Start(BackupSpec spec, EtcdClusterIncarnation history)
     {
         var setups = spec.Destinations()
             .Select(destination => (Location: destination.Location(), Setup: SetupOf(spec, destination, history)))
@@ -124,10 +124,10 @@ public sealed partial class ContinuousBackup(
                 stop.Token
             )
         );
-        return new ActiveWriter(spec, history, writers, stop, Task.WhenAll(running));
+        return new RunningSegmentWriters(spec, history, writers, stop, Task.WhenAll(running));
     }
 
-    private SegmentWriterOptions SetupOf(BackupSpec spec, BackupDestination destination, EtcdLineage history) =>
+    private SegmentWriterOptions SetupOf(BackupSpec spec, BackupDestination destination, EtcdClusterIncarnation history) =>
         new()
         {
             History = history,
@@ -144,8 +144,8 @@ public sealed partial class ContinuousBackup(
             Signers = Signers,
             OpenStore = async token =>
             {
-                HostMounts.Require(destination, reaches);
-                return new BundleStore(await ConfiguredDestination.OpenAsync(destination, context.Client, time, token));
+                HostMountDetector.Require(destination, reaches);
+                return new BundleStore(await ConfiguredDestinationOpener.OpenAsync(destination, context.Client, time, token));
             },
             BundleChangeToken = () =>
                 context.ControlPlane?.Status?.Backup is { } backups
@@ -157,7 +157,7 @@ public sealed partial class ContinuousBackup(
             DiskSpaceProblem = directory =>
                 FileSystemSpace.FreeIn(directory) >= FileSystemSpace.ReserveForEtcd
                     ? null
-                    : BackupDiskSpace.Missing(
+                    : BackupDiskSpaceChecker.Missing(
                         [(directory, SegmentWriter.SegmentBytes)],
                         [paths.EtcdDataDirectory, paths.StateDirectory],
                         FileSystemSpace.Of
@@ -179,12 +179,12 @@ public sealed partial class ContinuousBackup(
         );
     }
 
-    private SignerSet Signers()
+    private ClusterKeySet Signers()
     {
         lock (_reporter)
         {
             if (_signers is not { Stamps.Changed: false })
-                _signers = (new FileMetadataSnapshot([paths.SignersFile]), SignerSet.FromJson(File.ReadAllBytes(paths.SignersFile)));
+                _signers = (new FileMetadataSnapshot([paths.SignersFile]), ClusterKeySet.FromJson(File.ReadAllBytes(paths.SignersFile)));
 
             return _signers.Value.Set;
         }
@@ -212,9 +212,9 @@ public sealed partial class ContinuousBackup(
     [LoggerMessage(5033, LogLevel.Warning, "Continuous backup to {Location}: {Loss}.")]
     private static partial void LogLoss(ILogger logger, string location, string loss);
 
-    private sealed record ActiveWriter(
+    private sealed record RunningSegmentWriters(
         BackupSpec Spec,
-        EtcdLineage History,
+        EtcdClusterIncarnation History,
         IReadOnlyList<(string Location, SegmentWriter Writer)> Writers,
         CancellationTokenSource Stop,
         Task Running

@@ -30,8 +30,8 @@ internal sealed class SegmentWriter : IAsyncDisposable
 
     /// <summary>The last time at which the watch had received every change that its etcd member had.</summary>
     private DateTimeOffset? _currentAt;
-    private volatile Checkpoint? _sealed;
-    private volatile Checkpoint? _stored;
+    private volatile BackedUpTimeWatermark? _sealed;
+    private volatile BackedUpTimeWatermark? _stored;
     private volatile string? _readFailure;
     private volatile string? _storeFailure;
 
@@ -92,7 +92,7 @@ internal sealed class SegmentWriter : IAsyncDisposable
     }
 
     private static string? Why(Exception e) =>
-        e is KubernetesApiException or KubernetesTransportException or CryptographicException ? e.Message : BackupFailureText.Why(e);
+        e is KubernetesApiException or KubernetesTransportException or CryptographicException ? e.Message : BackupFailureClassifier.Why(e);
 
     /// <summary>
     /// Resumes the stored chain of segments. If there is none, a new chain starts at the newest bundle. Without a bundle, it starts at the
@@ -169,7 +169,7 @@ internal sealed class SegmentWriter : IAsyncDisposable
     {
         sealer.SealIfDue();
         if (_currentAt is { } current)
-            _sealed = new Checkpoint(current);
+            _sealed = new BackedUpTimeWatermark(current);
     }
 
     private async Task UploadAsync()
@@ -190,7 +190,7 @@ internal sealed class SegmentWriter : IAsyncDisposable
     }
 
     /// <summary>A time before which every etcd write, except status heartbeats, is in a finished backup segment.</summary>
-    private sealed record Checkpoint(DateTimeOffset At);
+    private sealed record BackedUpTimeWatermark(DateTimeOffset At);
 }
 
 /// <summary>The progress of the continuous backup at one destination.</summary>

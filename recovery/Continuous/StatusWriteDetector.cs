@@ -14,7 +14,7 @@ internal sealed class StatusWriteDetector
     /// <summary>The hash of each object without its status, as it was last seen.</summary>
     private readonly Dictionary<string, int> _seen = [];
 
-    public bool Includes(EtcdChange change)
+    public bool Includes(EtcdKeyChange change)
     {
         var key = change.Key.Span;
         if (

@@ -16,7 +16,7 @@ namespace Cpctl.Recovery.Creation;
 /// <summary><c>cpctl backup create</c>: an on-demand backup on a control-plane node.</summary>
 /// <param name="progress">Receives progress: the source member, the target file and the result.</param>
 /// <param name="connect">Connects to the API of the cluster that this node belongs to.</param>
-public sealed class BackupCreateCommand(NodeServices services, TextWriter progress, Func<KubernetesClient> connect)
+public sealed class BackupCreateCommand(NodeCommandDependencies services, TextWriter progress, Func<KubernetesClient> connect)
 {
     public bool Compress { get; init; }
 
@@ -42,7 +42,7 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
     {
         if (recipients.Count == 0 && !plaintext)
         {
-            (recipients, var origin) = await ConfiguredRecipients.ReadAsync(services, connect, cancellationToken);
+            (recipients, var origin) = await BackupRecipientResolver.ReadAsync(services, connect, cancellationToken);
             if (recipients.Count > 0)
                 await SayAsync($"using the recipients of {origin}");
         }
@@ -63,7 +63,7 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
                 "Start at least one control-plane node; `cpctl doctor` lists the members that are down."
             );
         var target = Path.GetFullPath(
-            output ?? $"cpctl-{CompactTime.Seconds(services.Time.GetUtcNow())}{BundleMetadata.ExtensionOf(!plaintext, Compress)}"
+            output ?? $"cpctl-{CompactTimeFormatter.Seconds(services.Time.GetUtcNow())}{BundleMetadata.ExtensionOf(!plaintext, Compress)}"
         );
         if (Path.Exists(target))
         {
@@ -77,17 +77,17 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
 
         await SayAsync(
             $"{(dryRun ? "would take" : "taking")} the data of {source.Info.Display} "
-                + $"({Role(view, source)}, {Megabytes.Of(source.Status!.DbSize)} MB) into {target}, {Openers(readers)}"
+                + $"({Role(view, source)}, {MegabyteFormatter.Of(source.Status!.DbSize)} MB) into {target}, {Openers(readers)}"
         );
         foreach (var setting in kubeadm?.LeftOut ?? [])
             await SayAsync($"a restore by cpctl leaves out {setting}");
         if (dryRun)
             return target;
         var started = services.Time.GetTimestamp();
-        var maker = new BackupMaker(services.Paths, services.Time, BuildInfo.Version);
+        var maker = new BackupBundleCreator(services.Paths, services.Time, BuildInfo.Version);
         var report = await BackupErrorTranslator.ExplainAsync(target, () =>
             maker.MakeAsync(
-                new BackupRequest(target, readers, view, source, etcd.Pool.At(source.Info.ClientUrl!).SnapshotAsync)
+                new BundleCreationRequest(target, readers, view, source, etcd.Pool.At(source.Info.ClientUrl!).SnapshotAsync)
                 {
                     Kubeadm = kubeadm,
                     Compress = Compress,
@@ -134,7 +134,7 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
         }
     }
 
-    private static string Role(ClusterView view, ObservedMember member) =>
+    private static string Role(EtcdClusterView view, ObservedMember member) =>
         !view.IsLinearizable ? "a surviving member: there is NO QUORUM"
         : member.Id == view.Leader?.Id ? "the leader"
         : "a follower";
@@ -142,5 +142,5 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
     private static string Openers(IReadOnlyList<AgeRecipient> readers) =>
         readers.Count == 0 ? "UNENCRYPTED" : $"for {string.Join(", ", readers)}";
 
-    private Task SayAsync(TerminalLine text) => progress.WriteLineAsync(text.ToString());
+    private Task SayAsync(EscapedTerminalLine text) => progress.WriteLineAsync(text.ToString());
 }

@@ -31,12 +31,12 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
             throw new CpctlException(ExitCode.BadInput, "deletions can't be listed", "the backup has only bundles", remedy);
         }
 
-        if (await ContinuousBackupWait.WhyStaleAsync(access, source.Location, cancellationToken) is { } stale)
+        if (await ContinuousBackupCatchUpWaiter.WhyStaleAsync(access, source.Location, cancellationToken) is { } stale)
             note($"deletions after {Rfc3339.Seconds(parts[0].Time)} are not listed. {stale}");
         List<ObjectHistory> histories = [.. parts.Select(part => part.History)];
         if (kind is not null)
             ObjectHistory.RequireKnown(kind, histories.SelectMany(history => history.Kinds.Values));
-        return DeletionList.Of(histories, _since, kind, ns);
+        return DeletionListBuilder.Of(histories, _since, kind, ns);
     }
 
     /// <summary>
@@ -48,10 +48,10 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
     {
         using var client = access.Connect();
         var reader = await ApiErrorTranslator.ExplainAsync(() => ObjectReader.OpenAsync(client, null, cancellationToken));
-        var (cluster, now) = (new LiveObjects(reader, access.Services.Time), access.Services.Time.GetUtcNow());
+        var (cluster, now) = (new LiveObjectLookup(reader, access.Services.Time), access.Services.Time.GetUtcNow());
         var (live, names, end) = (new Dictionary<ObjectName, string?>(), new List<string>(), (DateTimeOffset?)null);
         var kinds = reader.Kinds.Select(one => one.Names).ToList();
-        (Deletion Deletion, BackupPart Part)? best = null;
+        (ObjectDeletion Deletion, ScannedBundleHistory Part)? best = null;
         await foreach (var part in ReadAsync(cancellationToken))
         {
             end ??= part.Time;
@@ -74,7 +74,7 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
                 best = (found[0], part);
 
             // Stop at the first match, unless the deletion began before this bundle: its start must then be found in an older bundle.
-            if (best is not null && found is not [{ Origin.Start: DeletionStart.Earlier }])
+            if (best is not null && found is not [{ Origin.Start: DeletionStartPosition.Earlier }])
                 break;
         }
 
@@ -88,7 +88,7 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
                 $"{kind} {name}{(ns is null ? "" : $" in {ns}")}",
                 live.Count > 0,
                 end ?? now,
-                $"{hint} {await ContinuousBackupWait.WhyStaleAsync(access, source.Location, cancellationToken)}".Trim()
+                $"{hint} {await ContinuousBackupCatchUpWaiter.WhyStaleAsync(access, source.Location, cancellationToken)}".Trim()
             );
         }
 
@@ -105,12 +105,12 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
         );
     }
 
-    private static CpctlException Ambiguous(string kind, string name, List<Deletion> found) =>
+    private static CpctlException Ambiguous(string kind, string name, List<ObjectDeletion> found) =>
         new(
             ExitCode.BadInput,
             $"{kind} {name} is ambiguous",
             $"{found.Count} deleted objects have that name",
-            $"Run one of: {NameList.Of(found.Select(one => $"`{one.Command}`"))}."
+            $"Run one of: {NameListFormatter.Of(found.Select(one => $"`{one.Command}`"))}."
         );
 
     private CpctlException NotDeleted(string what, bool exists, DateTimeOffset end, string hint) =>
@@ -125,7 +125,7 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
         );
 
     /// <summary>Reads the bundles, newest first, each with the segments (files of etcd changes) between it and the next bundle.</summary>
-    private async IAsyncEnumerable<BackupPart> ReadAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    private async IAsyncEnumerable<ScannedBundleHistory> ReadAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         if (BackupRepository.IsBundle(source.Location))
         {
@@ -135,10 +135,10 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
         }
 
         // Wait for the continuous backup to catch up, unless a workstation sent the file keys: it waited before choosing the files.
-        if (AgeKeyReader.ReadAny(source.Identities) is not [FileKeyIdentity])
+        if (AgeKeyReader.ReadAny(source.Identities) is not [ExportedBackupFileKeys])
         {
-            note(ContinuousBackupWait.Progress);
-            await ContinuousBackupWait.RunAsync(access, source.Location, cancellationToken);
+            note(ContinuousBackupCatchUpWaiter.Progress);
+            await ContinuousBackupCatchUpWaiter.RunAsync(access, source.Location, cancellationToken);
         }
 
         using var location = await BackupRepository.OpenAsync(access, source, cancellationToken);
@@ -169,7 +169,7 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
             throw location.Failures[^1].Error;
     }
 
-    private Task<BackupPart> FollowAsync(
+    private Task<ScannedBundleHistory> FollowAsync(
         string name,
         OpenedBundle bundle,
         SegmentChainReader? chain,
@@ -188,12 +188,12 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
                 note($"changes after {Rfc3339.Seconds(chain!.Time)} are missing: {e.Why}");
             }
 
-            return new BackupPart(name, history, bundle.Revision, chain?.Revision ?? bundle.Revision, chain?.Time ?? bundle.Time);
+            return new ScannedBundleHistory(name, history, bundle.Revision, chain?.Revision ?? bundle.Revision, chain?.Time ?? bundle.Time);
         });
 
     /// <param name="First">The bundle's etcd revision.</param>
     /// <param name="Revision">The last revision that was read, which was written at <paramref name="Time"/>.</param>
-    private sealed record BackupPart(string Bundle, ObjectHistory History, long First, long Revision, DateTimeOffset Time);
+    private sealed record ScannedBundleHistory(string Bundle, ObjectHistory History, long First, long Revision, DateTimeOffset Time);
 }
 
 /// <param name="Source">The backup at the moment before the deletion began.</param>

@@ -15,24 +15,24 @@ namespace Cpctl.Recovery.Deletions;
 
 /// <summary>Tracks a backup bundle's objects through later etcd changes, and records when and why each deletion began. Pure.</summary>
 /// <param name="signers">The cluster's keys. The list grows while segments are read.</param>
-internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
+internal sealed class ObjectHistory(IReadOnlyList<ClusterKeySet> signers)
 {
-    private readonly Dictionary<ObjectName, (TrackedObject Target, Deletion? Deletion)> _objects = [];
-    private readonly Dictionary<string, Deletion> _byUid = new(StringComparer.Ordinal);
+    private readonly Dictionary<ObjectName, (TrackedObject Target, ObjectDeletion? Deletion)> _objects = [];
+    private readonly Dictionary<string, ObjectDeletion> _byUid = new(StringComparer.Ordinal);
     private (int Signers, EtcdValueDecryptor Decryptor) _keys = (0, new([]));
 
     /// <summary>The deletions in the order in which they began.</summary>
-    public List<Deletion> Deletions { get; } = [];
+    public List<ObjectDeletion> Deletions { get; } = [];
 
     /// <summary>The names of every kind for which an object or a CRD was seen, by the resource name that etcd's keys use.</summary>
-    public Dictionary<string, KindNames> Kinds { get; } = new(StringComparer.Ordinal);
+    public Dictionary<string, ResourceKindNames> Kinds { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The objects that exist after the last change, and are not being deleted.</summary>
     public IEnumerable<TrackedObject> Alive => _objects.Values.Where(one => one.Deletion is null).Select(one => one.Target);
 
     /// <exception cref="InvalidDataException">The snapshot is damaged.</exception>
     public void Load(OpenedBundle bundle, CancellationToken cancellationToken) =>
-        SnapshotKeys.Visit(bundle.Snapshot, (key, value) => Load(key, value, bundle.Revision, bundle.Time), cancellationToken);
+        SnapshotKeyReader.Visit(bundle.Snapshot, (key, value) => Load(key, value, bundle.Revision, bundle.Time), cancellationToken);
 
     public void Load(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value, long revision, DateTimeOffset time)
     {
@@ -40,7 +40,7 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
         var target = new TrackedObject(name, Read(name.Kind, key, value), 0);
         _objects[name] = (
             target,
-            target.Metadata.DeletedAt is null ? null : Record(new(target, revision, time, DeletionStart.Earlier, null))
+            target.Metadata.DeletedAt is null ? null : Record(new(target, revision, time, DeletionStartPosition.Earlier, null))
         );
     }
 
@@ -57,7 +57,9 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
         // Prefer a clearly earlier deletionTimestamp, because a backup that is catching up receives changes late. Otherwise use the time of
         // receipt: a deletionTimestamp has only whole seconds, and a pod's lies in the future.
         var time = target.Metadata.DeletedAt is { } marked && marked.AddSeconds(2) < change.Seen ? marked : change.Seen;
-        var deletion = begins ? Record(new(target, change.Revision - 1, time, DeletionStart.Seen, CauseOf(target))) : entry.Deletion;
+        var deletion = begins
+            ? Record(new(target, change.Revision - 1, time, DeletionStartPosition.Seen, CauseOf(target)))
+            : entry.Deletion;
         if (!change.IsDeletion)
             _objects[name] = (target, deletion);
 
@@ -72,9 +74,9 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
     public bool IsCalled(string type, string text) => type == text || Kinds.GetValueOrDefault(type)?.Include(text) == true;
 
     /// <exception cref="CpctlException">Exit code 2: neither Kubernetes nor the backup has a kind of that name.</exception>
-    public static void RequireKnown(string text, IEnumerable<KindNames> stored)
+    public static void RequireKnown(string text, IEnumerable<ResourceKindNames> stored)
     {
-        List<KindNames> known = [.. KindNames.BuiltIn, .. stored];
+        List<ResourceKindNames> known = [.. ResourceKindNames.BuiltIn, .. stored];
         if (Array.Find(text.Split(','), one => !known.Exists(kind => kind.Stored == one || kind.Include(one))) is not { } unknown)
             return;
 
@@ -92,11 +94,11 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
     /// cluster, counts as deleted after that change.
     /// </summary>
     /// <param name="live">The uid that each selected object has in the cluster now; null if it is gone or being deleted.</param>
-    public List<Deletion> Newest(IReadOnlyDictionary<ObjectName, string?> live, long revision, DateTimeOffset time) =>
+    public List<ObjectDeletion> Newest(IReadOnlyDictionary<ObjectName, string?> live, long revision, DateTimeOffset time) =>
         [
             .. Alive
                 .Where(one => live.TryGetValue(one.Name, out var uid) && (uid is null || one.Metadata.Uid.Length > 0))
-                .Select(one => new Deletion(one, revision, time, DeletionStart.Later, CauseOf(one)))
+                .Select(one => new ObjectDeletion(one, revision, time, DeletionStartPosition.Later, CauseOf(one)))
                 .Concat(Enumerable.Reverse(Deletions))
                 .Where(one => live.TryGetValue(one.Name, out var uid) && uid != one.Target.Metadata.Uid)
                 .DistinctBy(one => one.Name),
@@ -104,11 +106,15 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
 
     private static ObjectName NameOf(ReadOnlySpan<byte> key)
     {
-        var (resource, text) = (ResourceKey.Parse(key), Encoding.UTF8.GetString(key));
-        return new(resource.Type, resource.Namespace, resource.Type == ResourceKey.Other ? text : text[(text.LastIndexOf('/') + 1)..]);
+        var (resource, text) = (ParsedRegistryKey.Parse(key), Encoding.UTF8.GetString(key));
+        return new(
+            resource.Type,
+            resource.Namespace,
+            resource.Type == ParsedRegistryKey.Other ? text : text[(text.LastIndexOf('/') + 1)..]
+        );
     }
 
-    private Deletion Record(Deletion deletion)
+    private ObjectDeletion Record(ObjectDeletion deletion)
     {
         Deletions.Add(deletion);
         return _byUid[deletion.Target.Metadata.Uid] = deletion;
@@ -118,37 +124,37 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
     /// Returns the deletion of a namespace, CRD or owner that cascades to an object. An owner counts only if all are deleted, because only
     /// then does the garbage collector act.
     /// </summary>
-    private Deletion? CauseOf(TrackedObject target)
+    private ObjectDeletion? CauseOf(TrackedObject target)
     {
         var owners = target.Metadata.Owners.Select(uid => _byUid.GetValueOrDefault(uid)).ToList();
-        Deletion?[] causes =
+        ObjectDeletion?[] causes =
         [
             owners.Contains(null) ? null : owners.MaxBy(owner => owner!.Before),
             _objects.GetValueOrDefault(new(ObjectKind.Definitions, null, target.Name.Kind)).Deletion,
             _objects.GetValueOrDefault(new(ObjectKind.Namespaces, null, target.Name.Namespace ?? "")).Deletion,
         ];
-        return causes.OfType<Deletion>().MinBy(cause => cause.Chain.Last().Before);
+        return causes.OfType<ObjectDeletion>().MinBy(cause => cause.Chain.Last().Before);
     }
 
     /// <summary>
     /// Decrypts a value and returns its metadata. Also records the names of its kind and, for a CRD, of the kind it defines.
     /// </summary>
-    private StoredMetadata Read(string type, ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
+    private ObjectDeletionMetadata Read(string type, ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
         if (_keys.Signers != signers.Count)
             _keys = (signers.Count, new([.. signers.SelectMany(set => set.Encryption.All)]));
         var plain = EncryptionPrefix.Of(value) is { } prefix ? _keys.Decryptor.Open(prefix, key, value).Content.AsSpan() : value;
         if (!Kinds.ContainsKey(type))
-            Kinds[type] = KindNames.OfStored(type);
-        if (type == ObjectKind.Definitions && StoredMetadata.JsonField(plain, "spec")?["names"] is { } names)
+            Kinds[type] = ResourceKindNames.OfStored(type);
+        if (type == ObjectKind.Definitions && ObjectDeletionMetadata.JsonField(plain, "spec")?["names"] is { } names)
         {
             var defined = NameOf(key).Name;
-            Kinds[defined] = KindNames.OfStored(defined) with
+            Kinds[defined] = ResourceKindNames.OfStored(defined) with
             {
                 Others = [$"{names["kind"]}", $"{names["singular"]}", .. ObjectJson.Texts(names["shortNames"])],
             };
         }
 
-        return StoredMetadata.Of(plain) ?? new("", null, []);
+        return ObjectDeletionMetadata.Of(plain) ?? new("", null, []);
     }
 }

@@ -69,7 +69,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         string name,
         BundleManifest manifest,
         bool encrypted,
-        SignerSet signers,
+        ClusterKeySet signers,
         TimeProvider time,
         CancellationToken cancellationToken,
         Action<ReadOnlySpan<byte>>? watch = null,
@@ -81,7 +81,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         {
             await destination.StoreAsync(
                 name,
-                watch is null || LocalDirectory is null ? content : new ObservedStream(content, watch),
+                watch is null || LocalDirectory is null ? content : new ByteCallbackStream(content, watch),
                 cancellationToken
             );
         }
@@ -128,7 +128,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         await destination.StoreAsync(
             bundle.Name,
-            new ObservedStream(content, Check) { ExpectedLength = bundle.SizeBytes },
+            new ByteCallbackStream(content, Check) { ExpectedLength = bundle.SizeBytes },
             cancellationToken
         );
         await MustBeAsync(bundle.Name, record.SizeBytes, record.Sha256, cancellationToken);
@@ -149,10 +149,10 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
     /// Deletes a backup bundle and then its metadata file, so that a bundle under Object Lock keeps its metadata. A metadata file without a
     /// bundle is never listed.
     /// </summary>
-    public async Task<Deletion> RemoveAsync(StoredBundle bundle, CancellationToken cancellationToken)
+    public async Task<FileDeletionResult> RemoveAsync(StoredBundle bundle, CancellationToken cancellationToken)
     {
         var outcome = await destination.DeleteAsync(bundle.Name, cancellationToken);
-        if (outcome != Deletion.Locked)
+        if (outcome != FileDeletionResult.Locked)
             await destination.DeleteAsync(bundle.Name + BundleMetadata.Suffix, cancellationToken);
         return outcome;
     }
@@ -176,7 +176,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         if (found == hash)
             return;
         var fate =
-            await destination.DeleteAsync(name, cancellationToken) == Deletion.Locked
+            await destination.DeleteAsync(name, cancellationToken) == FileDeletionResult.Locked
                 ? "Object Lock keeps it there, without a record"
                 : "it was removed again";
         throw new IOException(

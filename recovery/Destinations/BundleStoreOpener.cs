@@ -41,8 +41,8 @@ public sealed class BundleStoreOpener(BackupOpenDependencies access)
                 "Write it as s3://BUCKET or s3://BUCKET/PREFIX."
             );
         }
-        if (S3Environment.HasAccessKey)
-            return new BundleStore(await S3Environment.OpenAsync(bucket, prefix, access.Services.Time, cancellationToken));
+        if (S3EnvironmentConnector.HasAccessKey)
+            return new BundleStore(await S3EnvironmentConnector.OpenAsync(bucket, prefix, access.Services.Time, cancellationToken));
         var (backup, failure) = await AskClusterAsync(cancellationToken);
         var ofBucket = backup?.Destinations().Where(one => one.S3?.Bucket == bucket).MaxBy(one => (one.S3!.Prefix ?? "") == prefix);
         if (ofBucket is { S3: not null } destination)
@@ -50,20 +50,20 @@ public sealed class BundleStoreOpener(BackupOpenDependencies access)
         var why = failure is null ? "spec.backup.destination names another place" : $"the cluster can't be asked: {failure.Why}";
 
         // Without settings, do not guess AWS: the cluster may use a private S3 server, and a stranger may own that bucket name on AWS.
-        if (failure is { Code: not ExitCode.BadInput } && !S3Environment.NamesStore)
+        if (failure is { Code: not ExitCode.BadInput } && !S3EnvironmentConnector.NamesStore)
         {
             throw new CpctlException(
                 failure.Code,
                 $"there are no settings for {place}",
                 why,
-                $"Set AWS_PROFILE, AWS_REGION or {S3Environment.Endpoint} to use the AWS settings of this machine.",
+                $"Set AWS_PROFILE, AWS_REGION or {S3EnvironmentConnector.Endpoint} to use the AWS settings of this machine.",
                 failure
             );
         }
 
         try
         {
-            return new BundleStore(await S3Environment.OpenAsync(bucket, prefix, access.Services.Time, cancellationToken));
+            return new BundleStore(await S3EnvironmentConnector.OpenAsync(bucket, prefix, access.Services.Time, cancellationToken));
         }
         catch (CpctlException e)
         {
@@ -77,7 +77,7 @@ public sealed class BundleStoreOpener(BackupOpenDependencies access)
         using var client = access.Connect();
         return new BundleStore(
             await ApiErrorTranslator.ExplainAsync(() =>
-                ConfiguredDestination.OpenAsync(destination, client, access.Services.Time, cancellationToken)
+                ConfiguredDestinationOpener.OpenAsync(destination, client, access.Services.Time, cancellationToken)
             )
         );
     }

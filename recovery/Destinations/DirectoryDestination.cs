@@ -47,7 +47,7 @@ internal sealed class DirectoryDestination(string directory, bool isFolder = fal
 
         // Keep the mode of an existing directory: it may be a share that someone else manages.
         if (!Directory.Exists(Location))
-            NodeDirectory.Ensure(Location, FileModes.SecretDirectory);
+            DirectoryCreator.Ensure(Location, FileModes.SecretDirectory);
         return AtomicFile.WriteAsync(
             At(name),
             FileModes.Secret,
@@ -57,11 +57,11 @@ internal sealed class DirectoryDestination(string directory, bool isFolder = fal
         );
     }
 
-    public Task<Deletion> DeleteAsync(string name, CancellationToken cancellationToken) =>
+    public Task<FileDeletionResult> DeleteAsync(string name, CancellationToken cancellationToken) =>
         Explained(() =>
         {
             File.Delete(At(name));
-            return Deletion.Done;
+            return FileDeletionResult.Done;
         });
 
     public void Dispose()

@@ -35,11 +35,11 @@ public interface IBackupDestination : IDisposable
     Task StoreAsync(string name, Stream content, CancellationToken cancellationToken);
 
     /// <summary>Deletes a file. A missing file is not an error.</summary>
-    Task<Deletion> DeleteAsync(string name, CancellationToken cancellationToken);
+    Task<FileDeletionResult> DeleteAsync(string name, CancellationToken cancellationToken);
 }
 
 /// <summary>The outcome of deleting a file at a backup destination.</summary>
-public enum Deletion
+public enum FileDeletionResult
 {
     /// <summary>The file is deleted, and its space is free.</summary>
     Done,

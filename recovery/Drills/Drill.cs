@@ -25,14 +25,14 @@ namespace Cpctl.Recovery.Drills;
 internal sealed class Drill(
     NodePaths paths,
     (string Name, string Ip) node,
-    ICri cri,
+    ICriClient cri,
     TimeProvider time,
     ILogger logger,
     DrillPurpose use = DrillPurpose.Test
 )
 {
     private readonly DrillFiles _files = new(paths, use);
-    private readonly DrillPods _pods = new(paths, new DrillFiles(paths, use), cri, time);
+    private readonly DrillPodRunner _pods = new(paths, new DrillFiles(paths, use), cri, time);
 
     private string Noun => use == DrillPurpose.Rehearsal ? "rehearsal" : "drill";
 
@@ -136,12 +136,12 @@ internal sealed class Drill(
     private Task<DrillReport> RunAsync(OpenedBundle bundle, DrillPorts ports, Action<string> report, CancellationToken cancellationToken) =>
         ExplainAsync(bundle, ports, run => run.RunAsync(report, cancellationToken));
 
-    private async Task<T> ExplainAsync<T>(OpenedBundle bundle, DrillPorts ports, Func<DrillRun, Task<T>> work)
+    private async Task<T> ExplainAsync<T>(OpenedBundle bundle, DrillPorts ports, Func<RestoreDrillRunner, Task<T>> work)
     {
         var token = RandomNumberGenerator.GetHexString(8, lowercase: true);
         try
         {
-            return await work(new DrillRun(bundle, token, ports, _files, _pods, node.Ip, time, logger));
+            return await work(new RestoreDrillRunner(bundle, token, ports, _files, _pods, node.Ip, time, logger));
         }
         catch (Exception e) when (IsFailure(e))
         {
@@ -164,7 +164,7 @@ internal sealed class Drill(
     {
         try
         {
-            NodeDirectory.Ensure(_files.Fetched, FileModes.SecretDirectory);
+            DirectoryCreator.Ensure(_files.Fetched, FileModes.SecretDirectory);
             using var here = new BundleStore(new DirectoryDestination(_files.Fetched));
             await store.CopyToAsync(new StoredBundle(record.File, record.SizeBytes, record), here, cancellationToken);
             return await OpenedBundle.OpenAsync(Path.Combine(_files.Fetched, record.File), _ => fileKey, cancellationToken);
@@ -208,10 +208,10 @@ internal sealed class Drill(
             );
         await ClearLeftAsync(cancellationToken);
         await ClearAsync(cancellationToken);
-        NodeDirectory.Ensure(_files.Directory, FileModes.SecretDirectory);
+        DirectoryCreator.Ensure(_files.Directory, FileModes.SecretDirectory);
         try
         {
-            if (DrillDiskSpace.Missing(size, 0, new DriveInfo(_files.Directory).AvailableFreeSpace) is { } missing)
+            if (DrillDiskSpaceChecker.Missing(size, 0, new DriveInfo(_files.Directory).AvailableFreeSpace) is { } missing)
             {
                 throw new CpctlException(
                     ExitCode.Refused,

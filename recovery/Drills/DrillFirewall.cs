@@ -15,7 +15,7 @@ internal sealed class DrillFirewall(NodePaths paths, TimeProvider time)
 
     private const string Table = "cpctl-rehearsal";
 
-    private readonly Nft _nft = new(["nft"], time);
+    private readonly NftCli _nft = new(["nft"], time);
 
     /// <summary>
     /// A directory that every confined pod mounts. A reboot removes both it and the rules, so the kubelet can't restart the pods
@@ -57,7 +57,7 @@ internal sealed class DrillFirewall(NodePaths paths, TimeProvider time)
         {
             // Run nft before creating the marker directory: the clean-up needs nft if the marker exists, and this node may lack nft.
             await _nft.DeleteAsync(Table, cancellationToken);
-            NodeDirectory.Ensure(Marker, FileModes.SecretDirectory);
+            DirectoryCreator.Ensure(Marker, FileModes.SecretDirectory);
             await _nft.ApplyAsync(Script(copies), cancellationToken);
         });
         await CheckAsync(cancellationToken);

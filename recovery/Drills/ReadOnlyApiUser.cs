@@ -30,7 +30,7 @@ public sealed record ReadOnlyApiUser(string Directory, TimeSpan ServesFor)
     ];
 
     /// <summary>The running cluster's conversion webhooks, which replace those of the backup for this user.</summary>
-    internal LiveDefinitions Live { get; } = new();
+    internal ConversionWebhookRedirector Live { get; } = new();
 
     public string Kubeconfig => Path.Combine(Directory, "kubeconfig");
 
@@ -38,7 +38,7 @@ public sealed record ReadOnlyApiUser(string Directory, TimeSpan ServesFor)
     public void Write(Uri server, string authority)
     {
         var token = RandomNumberGenerator.GetHexString(64, lowercase: true);
-        NodeDirectory.Ensure(Directory, FileModes.SecretDirectory);
+        DirectoryCreator.Ensure(Directory, FileModes.SecretDirectory);
         AtomicFile.Write(Path.Combine(Directory, "tokens.csv"), $"{token},{User},{User}\n", FileModes.Secret);
 
         // Write the ABAC policy. It also allows POSTs of access reviews, which store nothing, because tools such as k9s send them.

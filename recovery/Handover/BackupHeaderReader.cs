@@ -24,11 +24,11 @@ public static class BackupHeaderReader
     {
         var (query, paths) = (JsonSerializer.Deserialize(json, FileKeyExportJson.Default.BackupHeaderQuery)!, access.Services.Paths);
         if (query.Kind == HeaderQueryKind.WaitForBackup)
-            await ContinuousBackupWait.RunAsync(access, query.Location, cancellationToken);
+            await ContinuousBackupCatchUpWaiter.RunAsync(access, query.Location, cancellationToken);
         var answer = query.Kind is HeaderQueryKind.UnfinishedRestore or HeaderQueryKind.WaitForBackup
             ? new BackupHeaderReply
             {
-                UnfinishedRestore = InPlaceRecord.TryLoad(paths)?.Backup ?? SavedBootstrapSettings.TryLoad(paths)?.Restored?.Backup,
+                UnfinishedRestore = InPlaceRestoreRecord.TryLoad(paths)?.Backup ?? SavedBootstrapSettings.TryLoad(paths)?.Restored?.Backup,
             }
             : await ReadAsync(query, new BundleStoreOpener(access).OpenAsync, cancellationToken);
         return JsonSerializer.Serialize(answer, FileKeyExportJson.Default.BackupHeaderReply);
@@ -62,7 +62,7 @@ public static class BackupHeaderReader
         bundles.RemoveAll(bundle => only is not null && bundle.Name != only);
         var histories = only is null
             ? await SegmentStore.HistoriesAsync(store, Guid.Empty, cancellationToken)
-            : bundles.Select(bundle => EtcdLineage.Of(bundle.Record!)).OfType<EtcdLineage>();
+            : bundles.Select(bundle => EtcdClusterIncarnation.Of(bundle.Record!)).OfType<EtcdClusterIncarnation>();
         var listing = new BackupListing(bundles, []);
         foreach (var history in histories)
             listing.Folders[history.Folder] = await store.Folder(history.Folder).ListAsync(cancellationToken);

@@ -49,13 +49,15 @@ internal sealed record DecryptedFilePrefix((string Stanza, byte[] Bytes)? Key, b
     /// <exception cref="InvalidDataException">The compressed data is damaged.</exception>
     public byte[] Uncompressed()
     {
-        if (ForeignFileFormat.Of(Plain.AsSpan(0, Math.Min(Plain.Length, ForeignFileFormat.HeadBytes))) != ForeignFileFormat.Zstd)
+        if (
+            UnsupportedFileFormat.Of(Plain.AsSpan(0, Math.Min(Plain.Length, UnsupportedFileFormat.HeadBytes))) != UnsupportedFileFormat.Zstd
+        )
             return Plain;
 
         try
         {
             using var content = new DecompressionStream(new MemoryStream(Plain), checkEndOfStream: false);
-            var start = new byte[SeekableZstd.FrameBytes];
+            var start = new byte[SeekableZstdReader.FrameBytes];
             return start[..content.ReadAtLeast(start, start.Length, throwOnEndOfStream: false)];
         }
         catch (ZstdException e)

@@ -25,7 +25,7 @@ internal sealed record InPlaceBackupContent(byte[]? ControlPlane, long Unreadabl
         var compared = new SecurityObjectHashes();
         var (unreadable, foreign) = (0L, (string?)null);
         var own = Encoding.UTF8.GetBytes(EncryptionConfiguration.ValuePrefix(keys.Active));
-        SnapshotKeys.Visit(
+        SnapshotKeyReader.Visit(
             snapshot,
             (key, value) =>
             {

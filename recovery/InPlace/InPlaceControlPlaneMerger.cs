@@ -21,7 +21,7 @@ internal static class InPlaceControlPlaneMerger
         ReadOnlySpan<byte> backup,
         RestoredMember member,
         long epoch,
-        VersionReturn? versions = null
+        RestoreVersionRollback? versions = null
     )
     {
         var (now, then) = (Parse(present), Parse(backup));
@@ -60,13 +60,17 @@ internal static class InPlaceControlPlaneMerger
     public static IReadOnlyList<ConfigProblem> Problems(
         ReadOnlySpan<byte> present,
         ReadOnlySpan<byte> backup,
-        VersionReturn? versions = null
+        RestoreVersionRollback? versions = null
     )
     {
         var stored = Parse(present);
         stored["spec"] = Spec(stored, Parse(backup));
         versions?.ApplyTo(stored);
-        return SpecRules.Check(EffectiveSpec.Of(stored.Deserialize(ApiJson.Default.ControlPlane)!).Spec, running: [], kubelets: []);
+        return ControlPlaneSpecValidator.Check(
+            EffectiveSpec.Of(stored.Deserialize(ApiJson.Default.ControlPlane)!).Spec,
+            running: [],
+            kubelets: []
+        );
     }
 
     private static string? EndpointOf(JsonObject stored) =>

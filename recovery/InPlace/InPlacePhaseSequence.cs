@@ -17,17 +17,17 @@ namespace Cpctl.Recovery.InPlace;
 /// The phases of an in-place restore: build the new data beside the old, shrink the old etcd to this member and stop it, start the new etcd
 /// here, and wait for the other nodes to join. Rerunning resumes after an interruption at any point.
 /// </summary>
-internal sealed class InPlacePhaseSequence(NodeServices services, ICri cri, NodeEtcdAccess etcd, NodeIdentity node)
+internal sealed class InPlacePhaseSequence(NodeCommandDependencies services, ICriClient cri, NodeEtcdAccess etcd, NodeIdentity node)
 {
     /// <returns>The message for the user.</returns>
     public async Task<string> RunAsync(
-        InPlaceRequest order,
+        InPlaceRestoreRequest order,
         OpenedBackup backup,
         IPhaseProgress progress,
         CancellationToken cancellationToken
     )
     {
-        using var journal = new Journal(services.Paths.RecoveryJournal, services.Time);
+        using var journal = new PhaseJournal(services.Paths.RecoveryJournal, services.Time);
         progress.Begin(InPlacePhaseNames.Preflight);
         journal.Append(InPlacePhaseNames.Preflight, null, PhaseJournalState.Done, $"in place, from {order.Record.Backup}");
         progress.End(InPlacePhaseNames.Preflight);
@@ -40,27 +40,27 @@ internal sealed class InPlacePhaseSequence(NodeServices services, ICri cri, Node
                 new StopOldEtcdPhase(recovery, etcd.Pool),
                 new SwapEtcdDataPhase(recovery, order.Record.Epoch),
                 new CopyEtcdKeysPhase(recovery, order),
-                new StartPhase(recovery),
-                new RelaxAdmissionPhase(services.Paths, services.Time, isNewMachine: false),
+                new StartStaticPodsPhase(recovery),
+                new FailOpenWebhooksPhase(services.Paths, services.Time, isNewMachine: false),
             ],
             cancellationToken
         );
 
         // Delete the restored pods whose nodes were removed after the backup.
-        using var api = LocalApi.Connect(services.Paths, services.Time);
+        using var api = LocalApiServerAccess.Connect(services.Paths, services.Time);
         if (await new OrphanedPodDeleter(api, services.Time).DeleteAfterRestoreAsync(node.Name, cancellationToken) is { } warning)
             progress.Warn(warning);
-        await phases.RunAsync([rejoin, new DonePhase(recovery)], cancellationToken);
+        await phases.RunAsync([rejoin, new RecoveryCleanupPhase(recovery)], cancellationToken);
         return Result(order.Record, journal, rejoin.Missing);
     }
 
-    private string Result(InPlaceRecord record, Journal journal, IReadOnlyList<string> missing)
+    private string Result(InPlaceRestoreRecord record, PhaseJournal journal, IReadOnlyList<string> missing)
     {
         var built = journal
             .Entries.LastOrDefault(entry => entry is { Phase: InPlacePhaseNames.Data, Step: BuildEtcdDataPhase.Step })
             ?.Detail;
         var before = journal.Entries.LastOrDefault(entry => entry is { Phase: InPlacePhaseNames.Swap, Step: "archived" })?.Detail;
-        return TerminalLine.Of(
+        return EscapedTerminalLine.Of(
             $"""
 
             The API server serves the objects of the backup.{(

@@ -9,10 +9,16 @@ namespace Cpctl.Recovery.InPlace;
 /// <summary>Formats the plan of <c>cpctl restore --in-place</c> for the user.</summary>
 internal static class InPlacePlanText
 {
-    public static string Of(OpenedBackup backup, string node, InPlaceObservations situation, InPlacePlan plan, DateTimeOffset now)
+    public static string Of(
+        OpenedBackup backup,
+        string node,
+        InPlaceRestoreObservations situation,
+        InPlaceRestorePlan plan,
+        DateTimeOffset now
+    )
     {
         var made = backup.Bundle;
-        return TerminalLine.Of(
+        return EscapedTerminalLine.Of(
             $"""
             restore --in-place would return this cluster to
             {backup.Display}:{RestorePlanText.PointInTimeOf(backup)}
@@ -21,7 +27,7 @@ internal static class InPlacePlanText
                 now - made.Time
             )} since: revision {situation.Revision} now, {made.Revision} in the backup
               etcd        epoch {plan.Epoch}; the revision goes up to {plan.Above
-                + RestoredDirBuilder.Bump}, and earlier revisions count as compacted: clients that watch list again
+                + RestoredDataDirectoryBuilder.Bump}, and earlier revisions count as compacted: clients that watch list again
               stays       nodes and their pools, certificates and keys, revisions of the control plane, join tokens, EtcdBackups{StayingVersions(situation, plan)}
                           Secrets of cpctl-system, pauses, and the settings of backups, updates, registries, authentication and encryption
               goes back   every other object, and the other settings of the control plane; changed settings are rolled out
@@ -34,7 +40,7 @@ internal static class InPlacePlanText
             )}
               archived    the current etcd data: `cpctl archive list` shows where
             The API does not serve for about half a minute.{new IndentedText(plan.VersionNote is { } note ? $"\n{note}" : "", 0)}
-            {RelaxAdmissionPhase.Plan}
+            {FailOpenWebhooksPhase.Plan}
             {new IndentedText(plan.RevivedAccess, 0)}
             """
         );
@@ -47,7 +53,7 @@ internal static class InPlacePlanText
             : "etcd did not answer in time, so the backup was not compared with the cluster. Deleted role bindings, service accounts and "
                 + "Secrets come back, and Jobs and CronJobs may run again.";
 
-    private static string StayingVersions(InPlaceObservations situation, InPlacePlan plan) =>
+    private static string StayingVersions(InPlaceRestoreObservations situation, InPlaceRestorePlan plan) =>
         plan.Versions is not null
             ? ""
             : $", Kubernetes {situation.Version}{(plan.OtherVersion is { } other ? $" (the backup has {other})" : "")}, "

@@ -20,11 +20,11 @@ namespace Cpctl.Recovery.InPlace;
 public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog dialog)
 {
     private const string Unchanged = "Nothing was changed.";
-    private readonly NodeServices _services = access.Services;
+    private readonly NodeCommandDependencies _services = access.Services;
 
     /// <returns>The message for the user.</returns>
     /// <exception cref="CpctlException">Exit code 1: a phase failed; 2: bad input; 3: refused; 4: the store does not answer.</exception>
-    public async Task<string> RunAsync(InPlaceArguments arguments, CancellationToken cancellationToken)
+    public async Task<string> RunAsync(InPlaceRestoreArguments arguments, CancellationToken cancellationToken)
     {
         using var etcd = NodeEtcdAccess.Open(_services);
         var node = NodeIdentity.TryLoad(_services.Paths)!;
@@ -39,11 +39,15 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
             );
         }
 
-        var record = InPlaceRecord.TryLoad(_services.Paths);
+        var record = InPlaceRestoreRecord.TryLoad(_services.Paths);
         if (arguments.Abort)
             return await AbortAsync(record, node, cancellationToken);
         if (
-            AbortMarker.Objection(new RecoveryFiles(_services.Paths), "the restore in place", "cpctl restore --in-place --abort") is
+            RecoveryAbortMarkerFile.Objection(
+                new QuorumRecoveryFiles(_services.Paths),
+                "the restore in place",
+                "cpctl restore --in-place --abort"
+            ) is
             { } givenUp
         )
         {
@@ -55,19 +59,19 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
             throw record.UnfinishedError();
         if (record is not null && arguments.DryRun)
             return Unfinished(record);
-        var reader = new InPlaceObserver(_services, etcd, node) { WithVersions = arguments.WithVersions };
+        var reader = new InPlaceRestoreObserver(_services, etcd, node) { WithVersions = arguments.WithVersions };
         var content = await ContentAsync(reader, node, backup, arguments, cancellationToken);
-        InPlaceRequest order;
+        InPlaceRestoreRequest order;
         if (record is not null)
         {
-            order = new InPlaceRequest(record, content.ControlPlane!, 0);
+            order = new InPlaceRestoreRequest(record, content.ControlPlane!, 0);
         }
         else
         {
             var (situation, plan) = await reader.ReadAsync(backup, content, cancellationToken);
             if (InPlacePreconditions.Objection(situation) is { } objection)
                 throw objection;
-            var floor = await RevisionFloorReader.ReadAsync(
+            var floor = await EtcdRevisionFloorReader.ReadAsync(
                 access,
                 arguments.File!,
                 backup,
@@ -81,7 +85,7 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
 
             // Only warn about an invalid spec: the nodes keep their current static pods, and nobody can edit a backup to fix it.
             foreach (var problem in plan.SpecProblems)
-                dialog.Warn(TerminalLine.Of($"after the restore, no setting is rolled out until you correct {problem.ToString()}"));
+                dialog.Warn(EscapedTerminalLine.Of($"after the restore, no setting is rolled out until you correct {problem.ToString()}"));
             var text = InPlacePlanText.Of(backup, node.Name, situation, plan, _services.Time.GetUtcNow());
             if (arguments.DryRun)
                 return $"{text}\n{Unchanged}\n";
@@ -93,7 +97,7 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
                 dialog.Note(plan.RevivedAccess);
             if (arguments.Yes && plan is { Versions: not null, VersionNote: { } note })
                 dialog.Note(note);
-            record = new InPlaceRecord(
+            record = new InPlaceRestoreRecord(
                 backup.Display,
                 InitialClusterToken.Create(),
                 plan.Epoch,
@@ -104,7 +108,7 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
             {
                 Versions = plan.Versions is { } versions ? (versions.Kubernetes, versions.Etcd) : null,
             };
-            order = new InPlaceRequest(record, content.ControlPlane!, plan.Above);
+            order = new InPlaceRestoreRequest(record, content.ControlPlane!, plan.Above);
         }
 
         using var cri = new CriClient(_services.Paths.RuntimeSocket, _services.Time);
@@ -121,24 +125,29 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
     /// have been replaced by a forgery that claims to be the same backup.
     /// </summary>
     private static Task<InPlaceBackupContent> ContentAsync(
-        InPlaceObserver reader,
+        InPlaceRestoreObserver reader,
         NodeIdentity node,
         OpenedBackup backup,
-        InPlaceArguments arguments,
+        InPlaceRestoreArguments arguments,
         CancellationToken cancellationToken
     )
     {
         var foreign =
             backup.Bundle.Report.Manifest.Cluster.Id == node.ClusterId
-                ? BackupOriginRule.InPlaceObjection(backup.Bundle.Origin, reader.Signers(), arguments.AuthorityPin, arguments.AllowUnsigned)
+                ? BackupOriginVerifier.InPlaceObjection(
+                    backup.Bundle.Origin,
+                    reader.Signers(),
+                    arguments.AuthorityPin,
+                    arguments.AllowUnsigned
+                )
                 : null;
         return foreign is null ? reader.ContentAsync(backup, cancellationToken) : throw foreign;
     }
 
-    private async Task<string> AbortAsync(InPlaceRecord? record, NodeIdentity node, CancellationToken cancellationToken) =>
+    private async Task<string> AbortAsync(InPlaceRestoreRecord? record, NodeIdentity node, CancellationToken cancellationToken) =>
         record is null
             ? "Nothing to do: there is no unfinished restore in place on this node.\n"
-            : await new AbortSequence(_services, node, dialog).RunAsync(
+            : await new RecoveryAbortSequence(_services, node, dialog).RunAsync(
                 record.Token,
                 (recovery, progress, token) => new InPlaceRestoreAbort(recovery).RunAsync(progress, token),
                 "The restore is aborted. The node's etcd, API server, operator and agent start again with their previous state. "
@@ -146,8 +155,8 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
                 cancellationToken
             );
 
-    private string Unfinished(InPlaceRecord record) =>
-        TerminalLine.Of(
+    private string Unfinished(InPlaceRestoreRecord record) =>
+        EscapedTerminalLine.Of(
             $"""
             It was started at {Rfc3339.Seconds(record.BegunAt)} and is not finished. Its journal is {_services.Paths.RecoveryJournal}.
             {Unchanged} To continue, run the same command without --dry-run. To abort: cpctl restore --in-place --abort

@@ -65,8 +65,8 @@ internal sealed class InPlaceRestoreAbort(RecoveryContext recovery)
         }
 
         var (stamp, stampBefore) = (
-            Path.Combine(directory, DataDirectoryStamp.FileName),
-            Path.Combine(leaving, DataDirectoryStamp.FileName)
+            Path.Combine(directory, DataDirectoryOwner.FileName),
+            Path.Combine(leaving, DataDirectoryOwner.FileName)
         );
         if (File.Exists(stampBefore))
             File.Move(stampBefore, stamp, overwrite: true);

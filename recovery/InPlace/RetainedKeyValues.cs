@@ -28,7 +28,7 @@ internal sealed record RetainedKeyValues(long Revision, IReadOnlyDictionary<stri
 
     /// <exception cref="CpctlException">The file is damaged or missing.</exception>
     public static RetainedKeyValues Load(string path) =>
-        SavedSettingsFile.TryRead(path, json => new RetainedKeyValues(
+        ResumeSettingsFile.TryRead(path, json => new RetainedKeyValues(
             json["revision"]!.GetValue<long>(),
             json["values"]!
                 .AsObject()

@@ -23,7 +23,7 @@ public static class EtcdUsageReader
     /// costs the member no memory.
     /// </summary>
     /// <exception cref="CpctlException">This is no control-plane node (exit code 2), its disk is full (3), or etcd is down (4).</exception>
-    public static async Task<EtcdUsage> OfClusterAsync(NodeServices services, CancellationToken cancellationToken)
+    public static async Task<EtcdUsage> OfClusterAsync(NodeCommandDependencies services, CancellationToken cancellationToken)
     {
         var node = KubeadmNode.TryRead(services.Paths, services.Host);
         using var etcd = node is null ? NodeEtcdAccess.Open(services) : NodeEtcdAccess.Open(node.EtcdClient, node.EtcdServers);
@@ -37,13 +37,13 @@ public static class EtcdUsageReader
 
         var member = etcd.Pool.At(url);
         var data = node?.EtcdDataDirectory ?? services.Paths.EtcdDataDirectory;
-        var isInPlace = own is not null && status.DbSize >= PinnedDatabase.SmallestBytes;
+        var isInPlace = own is not null && status.DbSize >= ConsistentLiveDatabaseSource.SmallestBytes;
         var usage = isInPlace ? await InPlaceAsync(member, data, cancellationToken) : null;
         if (usage is null)
         {
             // Default to /var/tmp for the copy, because /tmp is often kept in memory.
             var directory = services.Host.Variable("TMPDIR") is { Length: > 0 } given ? given : services.Paths.At("var/tmp");
-            if (BackupDiskSpace.Missing([(directory, status.DbSize)], [data], FileSystemSpace.Of) is { } missing)
+            if (BackupDiskSpaceChecker.Missing([(directory, status.DbSize)], [data], FileSystemSpace.Of) is { } missing)
                 throw NoCopy(missing);
 
             usage = await OfCopyAsync(member, directory, $"the database of {info.Display}", cancellationToken);
@@ -88,11 +88,11 @@ public static class EtcdUsageReader
     {
         try
         {
-            var file = new DataDirectory(data).Database;
-            return await PinnedDatabase.ReadAsync(
+            var file = new DataDirectoryValidator(data).Database;
+            return await ConsistentLiveDatabaseSource.ReadAsync(
                 member,
                 file,
-                database => UsageTally.Read(database, cancellationToken),
+                database => EtcdUsageCalculator.Read(database, cancellationToken),
                 cancellationToken
             );
         }
@@ -136,7 +136,7 @@ public static class EtcdUsageReader
     {
         try
         {
-            return UsageTally.Read(snapshot, cancellationToken);
+            return EtcdUsageCalculator.Read(snapshot, cancellationToken);
         }
         catch (Exception e) when (e is InvalidDataException or IOException)
         {

@@ -41,7 +41,7 @@ public sealed record InspectedBackup(BundleVerifyResult? Bundle, SnapshotReport?
     {
         try
         {
-            return await SnapshotFile.InspectAsync(path, cancellationToken);
+            return await SnapshotFileInspector.InspectAsync(path, cancellationToken);
         }
         catch (Exception e) when (e is InvalidDataException or IOException)
         {

@@ -14,7 +14,7 @@ public sealed record InspectedDataDirectory(SnapshotReport Content, WalMetadata?
     /// <exception cref="CpctlException">Exit code 2: the path is not a data directory. Exit code 3: etcd is running on it.</exception>
     public static async Task<InspectedDataDirectory> ReadAsync(string directory, CancellationToken cancellationToken)
     {
-        var data = new DataDirectory(directory);
+        var data = new DataDirectoryValidator(directory);
         if (!File.Exists(data.Database))
         {
             throw new CpctlException(
@@ -40,7 +40,7 @@ public sealed record InspectedDataDirectory(SnapshotReport Content, WalMetadata?
     }
 
     // Whether etcd holds its database lock. The test needs write access; a file that can't be opened for writing counts as unused.
-    private static bool IsInUse(DataDirectory data)
+    private static bool IsInUse(DataDirectoryValidator data)
     {
         try
         {

@@ -4,7 +4,9 @@ using Cpctl.Recovery.Objects;
 
 namespace Cpctl.Recovery.ObjectRestore;
 
-/// <summary>The objects that a restore may take from a backup. <see cref="RestoreChoice"/> decides which of them it takes.</summary>
+/// <summary>
+/// The objects that a restore may take from a backup. <see cref="RestoreCandidateSelector"/> decides which of them it takes.
+/// </summary>
 /// <param name="Unreadable">The selected kinds and objects that the backup's API server can't read, each with the reason.</param>
 internal sealed record SelectedBackupObjects(
     IReadOnlyList<RestoreCandidate> Candidates,
@@ -22,7 +24,7 @@ internal sealed record SelectedBackupObjects(
     /// <param name="into">The namespace to restore into; null for each object's own.</param>
     /// <exception cref="CpctlException">Exit code 2: the selection is invalid or matches nothing.</exception>
     public static async Task<SelectedBackupObjects> ReadAsync(
-        ServedBackup pointInTime,
+        BackupApiConnection pointInTime,
         ObjectSelection selection,
         string? into,
         CancellationToken cancellationToken
@@ -34,7 +36,7 @@ internal sealed record SelectedBackupObjects(
         await reader.VisitAsync(selection, objects.Add, cancellationToken);
         var unreadable = Unread();
         await reader.VisitMetadataAsync(new ObjectSelection([], [], [], null), all.Add, cancellationToken);
-        var graph = new ObjectGraph(reader.Kinds, all);
+        var graph = new ObjectDependencyGraph(reader.Kinds, all);
         if (selection is { Namespaces.Count: > 0, Kinds.Count: > 0, Names.Count: 0 })
             await RemoveForeignAsync(objects, reader, graph, selection.Namespaces, cancellationToken);
         if (objects.Count + unreadable.Count == 0)
@@ -54,7 +56,7 @@ internal sealed record SelectedBackupObjects(
         var hasContents = selection is { Kinds.Count: 0, Names.Count: 0, Selector: null };
         for (var index = 0; index < objects.Count; index++)
         {
-            if (!(hasContents && index < selected) && ObjectGraph.Contents(objects[index]) is { } contents)
+            if (!(hasContents && index < selected) && ObjectDependencyGraph.Contents(objects[index]) is { } contents)
                 await reader.VisitAsync(contents, Add, cancellationToken);
             await FetchAsync(graph.Owned(objects[index]));
         }
@@ -69,10 +71,12 @@ internal sealed record SelectedBackupObjects(
                 into is not null && !isCopied && index < dependents
                     ? RestoreExclusions.OutsideTheCopy
                     : RestoreExclusions.Why(obj, isCopied, isNamed) ?? RestoreExclusions.Why(target, isCopied, isNamed);
-            var owned = index < dependents || ObjectGraph.IsFoundation(obj) ? [] : graph.Owned(obj);
+            var owned = index < dependents || ObjectDependencyGraph.IsFoundation(obj) ? [] : graph.Owned(obj);
             List<ObjectName> needs = why is null ? [.. graph.Needs(obj), .. owned] : [];
             if (why is null)
-                await FetchAsync(needs.Concat(ObjectGraph.Foundations(obj).Where(name => !isCopied || name.Kind != ObjectKind.Volumes)));
+                await FetchAsync(
+                    needs.Concat(ObjectDependencyGraph.Foundations(obj).Where(name => !isCopied || name.Kind != ObjectKind.Volumes))
+                );
             candidates.Add(
                 new(target, index < selected, why)
                 {
@@ -120,7 +124,7 @@ internal sealed record SelectedBackupObjects(
     private static async Task RemoveForeignAsync(
         List<ApiObject> objects,
         ObjectReader reader,
-        ObjectGraph graph,
+        ObjectDependencyGraph graph,
         IReadOnlyList<string> namespaces,
         CancellationToken cancellationToken
     )
@@ -142,6 +146,7 @@ internal sealed record SelectedBackupObjects(
 
         objects.RemoveAll(obj => !obj.Kind.IsNamespaced && !theirs.Contains(obj.Name));
 
-        void Keep(ApiObject one) => theirs.UnionWith([one.Name, .. ObjectGraph.Foundations(one), .. graph.Needs(one), .. graph.Owned(one)]);
+        void Keep(ApiObject one) =>
+            theirs.UnionWith([one.Name, .. ObjectDependencyGraph.Foundations(one), .. graph.Needs(one), .. graph.Owned(one)]);
     }
 }

@@ -71,7 +71,7 @@ internal sealed class ObjectReader
 
         // Built-in groups are discovered through their APIServices. The APIService group itself has none, so it is added here.
         var kinds = custom
-            .Select(definition => ObjectKind.OfDefinition(definition, LiveDefinitions.Undo(definition)))
+            .Select(definition => ObjectKind.OfDefinition(definition, ConversionWebhookRedirector.Undo(definition)))
             .OfType<ObjectKind>()
             .Prepend(apiServices with { HasStatus = true })
             .Concat(reader.BuiltInVersions)
@@ -123,13 +123,13 @@ internal sealed class ObjectReader
     private static ILookup<string, StoredObject> Index(IByteSource snapshot, CancellationToken cancellationToken)
     {
         var found = new List<StoredObject>();
-        SnapshotKeys.Visit(
+        SnapshotKeyReader.Visit(
             snapshot,
             (key, value) =>
             {
                 var format = value.StartsWith("{\"apiVersion\""u8) ? value[..Math.Max(0, value.IndexOf((byte)','))] : default;
                 var name = Encoding.UTF8.GetString(key[(key.LastIndexOf((byte)'/') + 1)..]);
-                found.Add(new(ResourceKey.Parse(key), name, Encoding.UTF8.GetString(format)));
+                found.Add(new(ParsedRegistryKey.Parse(key), name, Encoding.UTF8.GetString(format)));
             },
             cancellationToken
         );
@@ -150,7 +150,7 @@ internal sealed class ObjectReader
 
         (item["apiVersion"], item["kind"]) = (kind.ApiVersion, kind.Kind);
         if (kind.Id == ObjectKind.Definitions)
-            LiveDefinitions.Undo(item);
+            ConversionWebhookRedirector.Undo(item);
         return new(kind, item);
     }
 
@@ -195,7 +195,7 @@ internal sealed class ObjectReader
             {
                 var items =
                     kind.Id == ObjectKind.ApiServices && _snapshot is not null
-                        ? StoredApiServices.Read(_snapshot, cancellationToken)
+                        ? BackupApiServiceReader.Read(_snapshot, cancellationToken)
                         : await ReadAsync(kind, scope, selection, onlyMetadata, cancellationToken);
                 return items.ConvertAll(item => Complete(kind, item));
             }
@@ -310,5 +310,5 @@ internal sealed class ObjectReader
     }
 
     /// <param name="Format">The apiVersion field with which the stored JSON begins; empty if the value is stored otherwise.</param>
-    private sealed record StoredObject(ResourceKey Key, string Name, string Format);
+    private sealed record StoredObject(ParsedRegistryKey Key, string Name, string Format);
 }

@@ -22,7 +22,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
     private static readonly TimeSpan BucketLimit = TimeSpan.FromMinutes(1);
 
     /// <summary>Whether this machine's environment has an S3 access key.</summary>
-    public static bool HasAccessKey => S3Environment.HasAccessKey;
+    public static bool HasAccessKey => S3EnvironmentConnector.HasAccessKey;
 
     /// <summary>
     /// Whether the search of a directory also returns all other bundles, as fallbacks in case the newest can't be opened.
@@ -44,17 +44,17 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
 
     /// <summary>The timestamp at the start of a bundle's standard file name; null for any other name.</summary>
     public static DateTimeOffset? TimeInName(string name) =>
-        name.Split('-', '.') is ["cpctl", var text, ..] && CompactTime.TryParseSeconds(text, out var made) ? made : null;
+        name.Split('-', '.') is ["cpctl", var text, ..] && CompactTimeFormatter.TryParseSeconds(text, out var made) ? made : null;
 
     /// <param name="location">The store's directory or URL, or one bundle in it.</param>
     /// <param name="modifiedAt">Returns a file's modification time, for a bundle that neither a metadata file nor its name dates.</param>
     /// <exception cref="CpctlException">The store can't be read.</exception>
-    public Task<IReadOnlyList<InventoryBackup>> OfAsync(
+    public Task<IReadOnlyList<RecoveryBackupCandidate>> OfAsync(
         BundleStore store,
         string location,
         Func<string, DateTimeOffset?>? modifiedAt,
         CancellationToken cancellationToken
-    ) => BackupErrorTranslator.ExplainAsync<IReadOnlyList<InventoryBackup>>(location, async () =>
+    ) => BackupErrorTranslator.ExplainAsync<IReadOnlyList<RecoveryBackupCandidate>>(location, async () =>
         {
             var (place, only) = Split(location);
             var listed = (await store.ListAsync(cancellationToken)).Where(bundle => only is null || bundle.Name == only).ToList();
@@ -68,13 +68,13 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
             var loose = at is null or Latest && !BundleStoreOpener.IsBucket(place) ? listed : [];
             return
             [
-                .. past.BaseBackups.Count == 0 ? Array.Empty<InventoryBackup>() : [Reached(past, location, place)],
+                .. past.BaseBackups.Count == 0 ? Array.Empty<RecoveryBackupCandidate>() : [Reached(past, location, place)],
                 .. IncludesOlder
                     ? loose.Select(Alone)
                     : loose.Where(bundle => bundle.Record is null).Select(Alone).OrderByDescending(one => one.LastWrite!.Time).Take(1),
             ];
 
-            InventoryBackup Alone(StoredBundle bundle) =>
+            RecoveryBackupCandidate Alone(StoredBundle bundle) =>
                 new(
                     $"{place}/{bundle.Name}",
                     null,
@@ -85,10 +85,13 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
     /// <summary>Finds the newest backup in a bucket, with this machine's credentials.</summary>
     /// <param name="settings">The bucket's settings in the spec; null to use this machine's AWS settings.</param>
     /// <exception cref="CpctlException">The bucket can't be read.</exception>
-    public Task<IReadOnlyList<InventoryBackup>> OfBucketAsync(string location, S3Settings? settings, CancellationToken cancellationToken) =>
-        OfBucketAsync(location, settings, credentials: null, cancellationToken);
+    public Task<IReadOnlyList<RecoveryBackupCandidate>> OfBucketAsync(
+        string location,
+        S3Settings? settings,
+        CancellationToken cancellationToken
+    ) => OfBucketAsync(location, settings, credentials: null, cancellationToken);
 
-    internal async Task<IReadOnlyList<InventoryBackup>> OfBucketAsync(
+    internal async Task<IReadOnlyList<RecoveryBackupCandidate>> OfBucketAsync(
         string location,
         S3Settings? settings,
         S3Credentials? credentials,
@@ -119,7 +122,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
 
     /// <summary>Finds the newest backup in a local directory. A missing directory has no backups.</summary>
     /// <exception cref="CpctlException">The directory can't be read.</exception>
-    internal async Task<IReadOnlyList<InventoryBackup>> OfDirectoryAsync(string directory, CancellationToken cancellationToken)
+    internal async Task<IReadOnlyList<RecoveryBackupCandidate>> OfDirectoryAsync(string directory, CancellationToken cancellationToken)
     {
         using var store = new BundleStore(new DirectoryDestination(directory));
         return Directory.Exists(directory) ? await OfAsync(store, directory, null, cancellationToken) : [];
@@ -137,8 +140,8 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
         var (bucket, prefix) = (parts[0], parts.Length == 1 ? "" : parts[1]);
         return new BundleStore(
             settings is null
-                ? await S3Environment.OpenAsync(bucket, prefix, time, cancellationToken)
-                : await S3Environment.OpenAsync(
+                ? await S3EnvironmentConnector.OpenAsync(bucket, prefix, time, cancellationToken)
+                : await S3EnvironmentConnector.OpenAsync(
                     new S3Location(new Uri(settings.Endpoint), bucket, prefix, settings.Region, settings.PathStyle),
                     credentials,
                     settings.CaBundle,
@@ -151,14 +154,14 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
     private static (string Place, string? Bundle) Split(string location) =>
         location.TrimEnd('/') is var path && IsBundle(path) ? BundleStoreOpener.Split(path) : (path, null);
 
-    private static LastWrite Of(BundleMetadata record) => new(record.CreatedAt, record.EtcdClusterId, record.Revision);
+    private static LastEtcdWrite Of(BundleMetadata record) => new(record.CreatedAt, record.EtcdClusterId, record.Revision);
 
-    private static LastWrite Of(BaseBackup baseBackup, PointInTime pointInTime) =>
+    private static LastEtcdWrite Of(BaseBackup baseBackup, PointInTime pointInTime) =>
         baseBackup.SegmentsTo(pointInTime).LastOrDefault()?.Name is not { } last ? Of(baseBackup.Record)
         : pointInTime.Time is { } asked ? Of(baseBackup.Record) with { Time = asked, Revision = last.After }
         : Of(baseBackup.Record) with { Time = last.Until, Revision = pointInTime.Revision ?? last.Last };
 
-    private InventoryBackup Reached(BackupCatalog past, string location, string place)
+    private RecoveryBackupCandidate Reached(BackupCatalog past, string location, string place)
     {
         var pointInTime = PointInTime.Parse(at ?? Latest, time);
         try

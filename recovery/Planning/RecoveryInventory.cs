@@ -5,7 +5,7 @@ namespace Cpctl.Recovery.Planning;
 /// <summary>What remains of a lost cluster, as far as a command can see: its hosts and its backups.</summary>
 /// <param name="Hosts">In the order in which they are preferred for a restore.</param>
 /// <param name="Backups">The backups. Among copies with the same data, the first is preferred.</param>
-public sealed record RecoveryInventory(IReadOnlyList<InventoryHost> Hosts, IReadOnlyList<InventoryBackup> Backups)
+public sealed record RecoveryInventory(IReadOnlyList<RecoveryHostState> Hosts, IReadOnlyList<RecoveryBackupCandidate> Backups)
 {
     /// <summary>Whether the cluster's API answers.</summary>
     public bool Serves { get; init; }
@@ -16,7 +16,7 @@ public sealed record RecoveryInventory(IReadOnlyList<InventoryHost> Hosts, IRead
 
 /// <summary>The observed state of a reachable host. Unreachable hosts are not listed.</summary>
 /// <param name="Name">The name that the host has as a node, and so as a member of etcd.</param>
-public sealed record InventoryHost(string Name)
+public sealed record RecoveryHostState(string Name)
 {
     /// <summary>Whether one of the cluster's etcd members runs on the host, or could start there.</summary>
     public bool MayRunEtcd { get; init; }
@@ -54,7 +54,7 @@ public sealed record SurvivingMember(ulong Term, ulong Index, IReadOnlyList<stri
     public string? Damage { get; init; }
 
     /// <summary>The last write in the node's data; null if it is unknown.</summary>
-    public LastWrite? LastWrite { get; init; }
+    public LastEtcdWrite? LastWrite { get; init; }
 
     /// <summary>The other etcd voters that answer this node; null if they are unknown.</summary>
     public IReadOnlyList<string>? Present { get; init; }
@@ -66,7 +66,7 @@ public sealed record SurvivingMember(ulong Term, ulong Index, IReadOnlyList<stri
 /// <summary>A backup that could be restored: a bundle, or a point in time that a bundle and its segments reach.</summary>
 /// <param name="Location">The argument for <c>cpctl restore</c>.</param>
 /// <param name="At">The value for <c>--at</c>; null to restore only the bundle.</param>
-public sealed record InventoryBackup(string Location, string? At, LastWrite? LastWrite)
+public sealed record RecoveryBackupCandidate(string Location, string? At, LastEtcdWrite? LastWrite)
 {
     /// <summary>The host whose directory has the backup; null if any host can get it.</summary>
     public string? Host { get; init; }
@@ -75,7 +75,7 @@ public sealed record InventoryBackup(string Location, string? At, LastWrite? Las
     public string? Version { get; init; }
 
     /// <summary>The names and addresses of the backup's nodes; null whenever <see cref="Version"/> is null.</summary>
-    public IReadOnlyList<NodeNaming>? Nodes { get; init; }
+    public IReadOnlyList<NodeNameAndAddress>? Nodes { get; init; }
 
     /// <summary>
     /// A warning about a deletion in progress at the backup's point in time; null if there is none, or the backup was not opened.
@@ -97,4 +97,4 @@ public sealed record InventoryBackup(string Location, string? At, LastWrite? Las
 
 /// <summary>The last write in a member's etcd data or in a backup. Each value is null if it is unknown.</summary>
 /// <param name="History">etcd's cluster id, which every restore and recovery changes. Only revisions with one id are comparable.</param>
-public sealed record LastWrite(DateTimeOffset? Time, string? History = null, long? Revision = null);
+public sealed record LastEtcdWrite(DateTimeOffset? Time, string? History = null, long? Revision = null);

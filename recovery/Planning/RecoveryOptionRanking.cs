@@ -34,7 +34,7 @@ internal sealed class RecoveryOptionRanking
     public bool IsNewer(RecoveryOption option, RecoveryOption than) =>
         option.Time is not null && than.Time is not null && (IsComparable(option, than) ? !Covers(than, option) : option.Time > than.Time);
 
-    private static LastWrite? LastWriteOf(RecoveryOption option) => option.Disk?.LastWrite ?? option.Backup?.LastWrite;
+    private static LastEtcdWrite? LastWriteOf(RecoveryOption option) => option.Disk?.LastWrite ?? option.Backup?.LastWrite;
 
     private static bool IsComparable(RecoveryOption one, RecoveryOption other) =>
         (LastWriteOf(one), LastWriteOf(other)) is ({ History: { } first, Revision: not null }, { History: { } second, Revision: not null })

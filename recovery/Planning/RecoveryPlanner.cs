@@ -89,7 +89,7 @@ public static class RecoveryPlanner
             _ => null,
         };
 
-    private static InventoryHost HostOf(RecoveryOption option, RecoveryInventory inventory) =>
+    private static RecoveryHostState HostOf(RecoveryOption option, RecoveryInventory inventory) =>
         inventory.Hosts.First(host => host.Name == option.Host);
 
     private static bool IsOfLastEpoch(RecoveryOption option, List<RecoveryOption> disks) =>
@@ -98,7 +98,7 @@ public static class RecoveryPlanner
     /// <summary>
     /// Whether a host's etcd must be stopped before the recovery. A member that the recovering node can reach stops by itself.
     /// </summary>
-    private static bool MustStop(InventoryHost host, RecoveryOption chosen) =>
+    private static bool MustStop(RecoveryHostState host, RecoveryOption chosen) =>
         host.Name == chosen.Host
             ? chosen.Disk is null && !host.IsRestoring && (host.MayRunEtcd || host.IsOccupied)
             : host.MayRunEtcd && chosen.Disk?.Present?.Contains(host.Name) != true;

@@ -68,7 +68,7 @@ public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes
         var found = await FindAsync(access, null, at, isBundle, cancellationToken);
         var (own, nodes) = found;
         var node = access.Services.Host.IsRoot ? NodeIdentity.TryLoad(access.Services.Paths)?.Name : null;
-        if (nodes.Count > 0 && !nodes.Contains(node ?? "", StringComparer.Ordinal) && !HostMounts.IsShare(own))
+        if (nodes.Count > 0 && !nodes.Contains(node ?? "", StringComparer.Ordinal) && !HostMountDetector.IsShare(own))
         {
             throw new CpctlException(
                 ExitCode.BadInput,
@@ -79,7 +79,7 @@ public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes
         }
 
         await progress.WriteLineAsync($"using the cluster's backups: {own}");
-        foreach (var span in found.Elsewhere.Where(_ => !HostMounts.IsShare(own)))
+        foreach (var span in found.Elsewhere.Where(_ => !HostMountDetector.IsShare(own)))
         {
             var range = $"the changes from {Rfc3339.Seconds(span.From)} to {Rfc3339.Seconds(span.Until)}";
             await progress.WriteLineAsync($"note: {range} are on {span.Node}: to read them, name that directory with --node {span.Node}");

@@ -37,7 +37,7 @@ internal static class SegmentReplay
         void Add(SegmentChange change)
         {
             changes.Add(change.Revision, change.IsDeletion, change.Pair);
-            OngoingDeletions.Track(bundle.DeletionStarts, change, bundle.Time);
+            TerminatingObjectFinder.Track(bundle.DeletionStarts, change, bundle.Time);
         }
     }
 
@@ -45,7 +45,11 @@ internal static class SegmentReplay
     /// Returns the cluster's newest keys, plus the older encryption keys that restored values still need. A segment holds the keys as they
     /// were at its end, and by then a rotation may have dropped a key that was in use at the requested time.
     /// </summary>
-    private static SignerSet SignersFor(IndexedSnapshot snapshot, IReadOnlyList<SignerSet> sets, CancellationToken cancellationToken)
+    private static ClusterKeySet SignersFor(
+        IndexedSnapshot snapshot,
+        IReadOnlyList<ClusterKeySet> sets,
+        CancellationToken cancellationToken
+    )
     {
         var dropped = sets.SelectMany(set => set.Encryption.All)
             .ExceptBy(
@@ -57,7 +61,7 @@ internal static class SegmentReplay
         var needed = new HashSet<EncryptionKey>();
         if (dropped.Count > 0)
         {
-            SnapshotKeys.Visit(
+            SnapshotKeyReader.Visit(
                 snapshot,
                 (_, value) =>
                 {

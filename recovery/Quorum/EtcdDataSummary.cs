@@ -15,7 +15,7 @@ namespace Cpctl.Recovery.Quorum;
 /// happens every few seconds in a working cluster. File times would not do, because etcd writes its files at every start.
 /// </summary>
 /// <param name="Backup">Null if the cluster has no backup settings.</param>
-internal sealed record EtcdDataSummary(WalTail Log, LastWrite LastWrite, BackupSpec? Backup)
+internal sealed record EtcdDataSummary(WalTail Log, LastEtcdWrite LastWrite, BackupSpec? Backup)
 {
     /// <summary>The protobuf numbers of runtime.Unknown.raw, Lease.spec and LeaseSpec.renewTime, from coordination/v1.</summary>
     private static readonly int[] RenewTime = [2, 2, 4];
@@ -27,9 +27,9 @@ internal sealed record EtcdDataSummary(WalTail Log, LastWrite LastWrite, BackupS
         try
         {
             var (own, log) = (WalMetadata.TryRead(directory) ?? throw new InvalidDataException(), WalTail.Read(directory));
-            using var database = new FileByteSource(new DataDirectory(directory).Database);
+            using var database = new FileByteSource(new DataDirectoryValidator(directory).Database);
             var (values, times) = (new Dictionary<string, byte[]>(StringComparer.Ordinal), new List<DateTimeOffset?>());
-            SnapshotKeys.Visit(
+            SnapshotKeyReader.Visit(
                 database,
                 (key, value) =>
                 {
@@ -44,9 +44,9 @@ internal sealed record EtcdDataSummary(WalTail Log, LastWrite LastWrite, BackupS
 
             // Count the WAL entries that are not known to be committed: a recovery applies them too, and each may add a revision.
             var pending = (long)(log.LastIndex - Math.Min(log.LastIndex, log.RecordedCommit));
-            var revision = SnapshotFile.ReadDatabase(database, cancellationToken).LastRevision + pending;
+            var revision = SnapshotFileInspector.ReadDatabase(database, cancellationToken).LastRevision + pending;
             var time = times.Append(cluster?.Status?.RenewedAt).Max();
-            return new(log, new LastWrite(time, MemberId.ToText(own.ClusterId), revision), cluster?.Spec.Backup);
+            return new(log, new LastEtcdWrite(time, EtcdIdFormatter.ToText(own.ClusterId), revision), cluster?.Spec.Backup);
         }
         catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException)
         {

@@ -14,13 +14,13 @@ internal sealed class NewEtcdIdentityWriter(RecoveryContext recovery)
     /// <param name="epoch">The epoch of the new etcd.</param>
     public void Write(string phase, long epoch)
     {
-        var (member, data) = (recovery.Member, new DataDirectory(recovery.Paths.EtcdDataDirectory));
+        var (member, data) = (recovery.Member, new DataDirectoryValidator(recovery.Paths.EtcdDataDirectory));
         var identity = MemberIdentity.First(member.Name, member.PeerUrl, epoch, member.Token) with
         {
-            ClusterId = MemberId.ToText(member.ClusterId),
-            MemberId = MemberId.ToText(member.MemberId),
+            ClusterId = EtcdIdFormatter.ToText(member.ClusterId),
+            MemberId = EtcdIdFormatter.ToText(member.MemberId),
             HasStarted = true,
-            RoomBytes = EtcdRoom.ForRestored(data.ReceivedBytes()),
+            RoomBytes = TemporaryQuotaState.ForRestored(data.ReceivedBytes()),
         };
         if (MemberIdentity.TryLoad(recovery.Paths.MembershipFile) is { } old && old.ClusterId != identity.ClusterId)
             recovery.Record(phase, "archived-identity", recovery.Archive.Move(recovery.Paths.MembershipFile));

@@ -26,12 +26,12 @@ internal sealed record QuorumObservations(
     public string? Serving { get; init; }
 
     /// <exception cref="InvalidDataException">No member list is available.</exception>
-    public QuorumSituation ToSituation()
+    public QuorumLossAssessment ToSituation()
     {
         var members = NewestList() ?? throw new InvalidDataException("its database has no member list, and no other member answers");
         var serving = Serving
             ?? (Ours.Any(observation => observation.ServesQuorumReads) ? "etcd's members serve reads through a majority" : null);
-        return new QuorumSituation([.. members.Where(member => !member.IsLearner).Select(Voter)], serving, Log)
+        return new QuorumLossAssessment([.. members.Where(member => !member.IsLearner).Select(Voter)], serving, Log)
         {
             UnknownHosts = StrangersTo(members),
         };

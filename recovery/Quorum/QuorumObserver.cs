@@ -14,7 +14,7 @@ internal sealed class QuorumObserver(NodePaths paths, NodeIdentity node, EtcdCli
     private static readonly string[] Loopback = ["127.0.0.1", "::1", "localhost"];
 
     /// <exception cref="CpctlException">Exit code 1: this node's data can't be read.</exception>
-    public async Task<QuorumSituation> ReadAsync(CancellationToken cancellationToken)
+    public async Task<QuorumLossAssessment> ReadAsync(CancellationToken cancellationToken)
     {
         var directory = paths.EtcdDataDirectory;
         try
@@ -50,7 +50,7 @@ internal sealed class QuorumObserver(NodePaths paths, NodeIdentity node, EtcdCli
             WalMetadata.TryRead(paths.EtcdDataDirectory)?.ClusterId,
             cancellationToken
         );
-        if (QuorumResumeRule.Objection(record, observations, serving) is { } objection)
+        if (QuorumRecoveryResumeRule.Objection(record, observations, serving) is { } objection)
             throw objection;
     }
 
@@ -74,7 +74,7 @@ internal sealed class QuorumObserver(NodePaths paths, NodeIdentity node, EtcdCli
             .. stored?.Members.SelectMany(member => member.PeerUrls) ?? [],
             .. others.SelectMany(other => other.PeerUrls),
         ]);
-        var survey = new EndpointSurvey(pool);
+        var survey = new RunningEtcdMemberScanner(pool);
         var observations = await survey.ProbeAsync(clients, peers, cancellationToken);
 
         // Also query the etcd members that the responding members list, but that this node does not know.

@@ -16,23 +16,26 @@ namespace Cpctl.Recovery.Quorum;
 /// <summary>
 /// <c>cpctl recover quorum</c>: reports the situation and, when confirmed, recovers. Resumes or aborts an unfinished recovery.
 /// </summary>
-public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
+public sealed class QuorumRecovery(NodeCommandDependencies services, IUserDialog dialog)
 {
     private long Epoch => MemberIdentity.TryLoad(services.Paths.MembershipFile)?.Epoch ?? 1;
 
     /// <returns>The message for the user.</returns>
     /// <exception cref="CpctlException">Exit code 1: a phase failed; 2: bad input; 3: the recovery is refused.</exception>
-    public async Task<string> RunAsync(RecoverArguments arguments, CancellationToken cancellationToken)
+    public async Task<string> RunAsync(QuorumRecoveryArguments arguments, CancellationToken cancellationToken)
     {
         using var etcd = NodeEtcdAccess.Open(services);
         var node = NodeIdentity.TryLoad(services.Paths)!;
         using var only = NodeOperationLock.Take(services.Paths);
         var record = SavedRecoverySettings.TryLoad(services.Paths);
-        if (InPlaceRecord.TryLoad(services.Paths) is { } begun)
+        if (InPlaceRestoreRecord.TryLoad(services.Paths) is { } begun)
             throw begun.UnfinishedError();
         if (arguments.Abort)
             return await AbortAsync(record, node, cancellationToken);
-        if (AbortMarker.Objection(new RecoveryFiles(services.Paths), "the recovery", "cpctl recover quorum --abort") is { } givenUp)
+        if (
+            RecoveryAbortMarkerFile.Objection(new QuorumRecoveryFiles(services.Paths), "the recovery", "cpctl recover quorum --abort") is
+            { } givenUp
+        )
             throw givenUp;
         var reader = new QuorumObserver(services.Paths, node, etcd.Pool, services.Time);
         var acts = arguments is { Yes: true, DryRun: false };
@@ -45,14 +48,14 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
             if (QuorumRecoveryRule.Objection(situation, arguments.Order) is { } refusal)
                 throw refusal;
             var content = EtcdDataSummary.TryRead(services.Paths.EtcdDataDirectory, cancellationToken);
-            var options = await new NodeRecoveryOptions(services.Paths, node, services.Time).JudgeAsync(
+            var options = await new NodeRecoveryOptionComparer(services.Paths, node, services.Time).JudgeAsync(
                 SurvivorOf(situation, content),
                 content?.Backup,
                 cancellationToken
             );
-            var weighed = RecoverPlanText.Of(options, services.Time.GetUtcNow());
+            var weighed = QuorumRecoveryPlanText.Of(options, services.Time.GetUtcNow());
             if (!acts)
-                return RecoverPlanText.Of(situation, services.Paths.EtcdDataDirectory, weighed) + "\n";
+                return QuorumRecoveryPlanText.Of(situation, services.Paths.EtcdDataDirectory, weighed) + "\n";
             dialog.Note(weighed);
             record = Begin(situation, options);
         }
@@ -60,7 +63,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
         var sequence = new QuorumRecoverySequence(services, cri, reader);
         return await dialog.ShowAsync(
-            RecoverPhaseNames.All,
+            QuorumRecoveryPhaseNames.All,
             progress => sequence.RunAsync(record, node, progress, cancellationToken),
             cancellationToken
         );
@@ -95,12 +98,12 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         }
     }
 
-    private SurvivingMember SurvivorOf(QuorumSituation situation, EtcdDataSummary? content) =>
+    private SurvivingMember SurvivorOf(QuorumLossAssessment situation, EtcdDataSummary? content) =>
         new(
             situation.Log.LastTerm,
             situation.Log.LastIndex,
             situation.Absent,
-            QuorumRecoveryRule.Objection(situation, new QuorumConfirmation(IsConfirmed: false, []))?.Message,
+            QuorumRecoveryRule.Objection(situation, new QuorumRecoveryConfirmation(IsConfirmed: false, []))?.Message,
             IsResumed: false
         )
         {
@@ -118,7 +121,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         try
         {
             if (
-                SignerSet.TryLoad(services.Paths) is { } signers
+                ClusterKeySet.TryLoad(services.Paths) is { } signers
                 && await KmsAvailability.MissingAsync(signers.Encryption, services.Time, cancellationToken) is { } missing
             )
             {
@@ -134,7 +137,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
     private async Task<string> AbortAsync(SavedRecoverySettings? record, NodeIdentity node, CancellationToken cancellationToken) =>
         record is null
             ? "Nothing to do: there is no unfinished recovery on this node.\n"
-            : await new AbortSequence(services, node, dialog).RunAsync(
+            : await new RecoveryAbortSequence(services, node, dialog).RunAsync(
                 record.Token,
                 (recovery, progress, token) => new QuorumRecoveryAbort(recovery).RunAsync(progress, token),
                 "The recovery is aborted. The node's etcd, API server, operator and agent start again with their previous state.",
@@ -142,7 +145,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
             );
 
     private string Unfinished(SavedRecoverySettings record) =>
-        TerminalLine.Of(
+        EscapedTerminalLine.Of(
             $"""
             A recovery was started at {Rfc3339.Seconds(
                 record.BegunAt
@@ -152,7 +155,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
             """
         );
 
-    private SavedRecoverySettings Begin(QuorumSituation situation, RecoveryDecision options) =>
+    private SavedRecoverySettings Begin(QuorumLossAssessment situation, RecoveryDecision options) =>
         new(
             InitialClusterToken.Create(),
             Epoch,

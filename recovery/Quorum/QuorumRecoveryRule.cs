@@ -10,11 +10,11 @@ namespace Cpctl.Recovery.Quorum;
 internal static class QuorumRecoveryRule
 {
     /// <returns>Null if the quorum recovery may proceed.</returns>
-    public static CpctlException? Objection(QuorumSituation situation, QuorumConfirmation order) =>
+    public static CpctlException? Objection(QuorumLossAssessment situation, QuorumRecoveryConfirmation order) =>
         NotNeeded(situation) ?? NotHere(situation) ?? (order.IsConfirmed ? NotConfirmed(situation, order.AbsentAreOff) : null);
 
     /// <summary>The command line that the user must run to confirm and perform the quorum recovery.</summary>
-    public static string Command(QuorumSituation situation) =>
+    public static string Command(QuorumLossAssessment situation) =>
         "cpctl recover quorum --yes" + (situation.Absent.Count == 0 ? "" : $" --absent-are-off {string.Join(',', situation.Absent)}");
 
     /// <summary>
@@ -30,12 +30,12 @@ internal static class QuorumRecoveryRule
     /// Returns why this node's data is unusable for a recovery, or null. An unreadable database counts only if etcd is down, because
     /// reading the file of a running etcd can fail too.
     /// </summary>
-    public static string? Damage(QuorumSituation situation, bool isDatabaseReadable) =>
+    public static string? Damage(QuorumLossAssessment situation, bool isDatabaseReadable) =>
         isDatabaseReadable || situation.Voters.Any(voter => voter is { IsThisNode: true, Answers: true })
             ? null
             : "etcd does not run, and its database can't be read";
 
-    public static CpctlException? NotNeeded(QuorumSituation situation)
+    public static CpctlException? NotNeeded(QuorumLossAssessment situation)
     {
         var there = situation.Present;
         if (situation.Serving is null && (there.Count < situation.Majority || there.Count == 0))
@@ -52,7 +52,7 @@ internal static class QuorumRecoveryRule
     }
 
     /// <summary>Formats, for a refusal's message, the hosts that accept connections but can't be identified as etcd members.</summary>
-    private static string Problems(QuorumSituation situation)
+    private static string Problems(QuorumLossAssessment situation)
     {
         var unasked = situation
             .Voters.Where(voter => !voter.IsThisNode && voter.QueryProblem is not null)
@@ -61,7 +61,7 @@ internal static class QuorumRecoveryRule
         return string.Concat(unasked.Select(about => $"; {about}"));
     }
 
-    private static CpctlException? NotHere(QuorumSituation situation) =>
+    private static CpctlException? NotHere(QuorumLossAssessment situation) =>
         !situation.Voters.Any(voter => voter.IsThisNode)
             ? new CpctlException(
                 ExitCode.Refused,
@@ -80,7 +80,7 @@ internal static class QuorumRecoveryRule
             )
         : null;
 
-    private static CpctlException? NotConfirmed(QuorumSituation situation, IReadOnlyCollection<string> named)
+    private static CpctlException? NotConfirmed(QuorumLossAssessment situation, IReadOnlyCollection<string> named)
     {
         var absent = situation.Absent;
         if (named.Count == 0 && absent.Count > 0)

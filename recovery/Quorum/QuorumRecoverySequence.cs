@@ -13,7 +13,7 @@ namespace Cpctl.Recovery.Quorum;
 /// The phases that take a node whose etcd has lost its quorum to a serving single-node control plane. Rerunning resumes after an
 /// interruption at any point.
 /// </summary>
-internal sealed class QuorumRecoverySequence(NodeServices services, ICri cri, QuorumObserver reader)
+internal sealed class QuorumRecoverySequence(NodeCommandDependencies services, ICriClient cri, QuorumObserver reader)
 {
     /// <returns>The message for the user.</returns>
     public async Task<string> RunAsync(
@@ -23,18 +23,18 @@ internal sealed class QuorumRecoverySequence(NodeServices services, ICri cri, Qu
         CancellationToken cancellationToken
     )
     {
-        using var journal = new Journal(services.Paths.RecoveryJournal, services.Time);
+        using var journal = new PhaseJournal(services.Paths.RecoveryJournal, services.Time);
         var recovery = new RecoveryContext(record.Token, node, journal, services.Paths, services.Host, cri, services.Time);
         await new PhaseRunner(journal, progress).RunAsync(
             [
-                new PreflightPhase(recovery, record, CheckAsync),
-                new StopPhase(recovery),
+                new QuorumRecoveryPreflightPhase(recovery, record, CheckAsync),
+                new StopStaticPodsPhase(recovery),
                 new CopyEtcdDataPhase(recovery),
                 new ReplayWalPhase(recovery),
-                new ReplaceDataPhase(recovery, record.KnownEpoch, CheckAsync) { PausesBackups = record.PausesBackups },
-                new StartPhase(recovery),
-                new RelaxAdmissionPhase(services.Paths, services.Time, isNewMachine: false),
-                new DonePhase(recovery),
+                new ReplaceEtcdDataPhase(recovery, record.KnownEpoch, CheckAsync) { PausesBackups = record.PausesBackups },
+                new StartStaticPodsPhase(recovery),
+                new FailOpenWebhooksPhase(services.Paths, services.Time, isNewMachine: false),
+                new RecoveryCleanupPhase(recovery),
             ],
             cancellationToken
         );
@@ -44,13 +44,13 @@ internal sealed class QuorumRecoverySequence(NodeServices services, ICri cri, Qu
         Task CheckAsync(CancellationToken cancellationToken) => reader.CheckAsync(record, cancellationToken);
     }
 
-    private string Result(NodeIdentity node, SavedRecoverySettings record, Journal journal)
+    private string Result(NodeIdentity node, SavedRecoverySettings record, PhaseJournal journal)
     {
         var ours = journal.Entries.Where(entry => entry.Time >= record.BegunAt).ToList();
-        var log = ours.LastOrDefault(entry => entry is { Phase: RecoverPhaseNames.Copy, Step: not null })?.Detail;
-        var data = ours.LastOrDefault(entry => entry is { Phase: RecoverPhaseNames.Data, Step: "built" })?.Detail;
-        var before = ours.LastOrDefault(entry => entry is { Phase: RecoverPhaseNames.Data, Step: "archived" })?.Detail;
-        return TerminalLine.Of(
+        var log = ours.LastOrDefault(entry => entry is { Phase: QuorumRecoveryPhaseNames.Copy, Step: not null })?.Detail;
+        var data = ours.LastOrDefault(entry => entry is { Phase: QuorumRecoveryPhaseNames.Data, Step: "built" })?.Detail;
+        var before = ours.LastOrDefault(entry => entry is { Phase: QuorumRecoveryPhaseNames.Data, Step: "archived" })?.Detail;
+        return EscapedTerminalLine.Of(
             $"""
 
             The API server serves again, on {node.Name} alone.

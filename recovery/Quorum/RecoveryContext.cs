@@ -18,22 +18,22 @@ namespace Cpctl.Recovery.Quorum;
 internal sealed class RecoveryContext(
     string token,
     NodeIdentity node,
-    Journal journal,
+    PhaseJournal journal,
     NodePaths paths,
     IHost host,
-    ICri cri,
+    ICriClient cri,
     TimeProvider time
 )
 {
     public NodeIdentity Node { get; } = node;
 
-    public Journal Journal { get; } = journal;
+    public PhaseJournal Journal { get; } = journal;
 
     public NodePaths Paths { get; } = paths;
 
-    public RecoveryFiles Files { get; } = new(paths);
+    public QuorumRecoveryFiles Files { get; } = new(paths);
 
-    public ICri Cri { get; } = cri;
+    public ICriClient Cri { get; } = cri;
 
     public TimeProvider Time { get; } = time;
 
@@ -47,26 +47,29 @@ internal sealed class RecoveryContext(
 
     public Polling Polling => new(Time);
 
-    public Archive Archive => new(Paths, Time);
+    public NodeFileArchiver Archive => new(Paths, Time);
 
-    public StaticPodState Pods => new(Cri, Paths, Node.Name);
+    public StaticPodStateDescriber Pods => new(Cri, Paths, Node.Name);
 
     public StaticPodStopper Stop => new(Cri, Node.Name, Polling);
 
     /// <param name="pods">Name prefixes of the pods whose logs are quoted in the error if the wait fails.</param>
-    public KubeletConditionWaiter Wait(params string[] pods) => new(new NodeServices(Time, host, Paths), Cri, Polling, pods);
+    public KubeletConditionWaiter Wait(params string[] pods) => new(new NodeCommandDependencies(Time, host, Paths), Cri, Polling, pods);
 
     public void Record(string phase, string step, string? detail) => Journal.Append(phase, step, PhaseJournalState.Done, detail);
 
     /// <summary>Describes the state of a component's pod, which a phase waits for.</summary>
     public Task<string> DescribeAsync(string component, CancellationToken cancellationToken) =>
-        Pods.DescribeAsync(new StoppedManifests(Paths, Files).PodsOf(component) is [.., var pod] ? pod : component, cancellationToken);
+        Pods.DescribeAsync(
+            new StaticPodsStoppedForRecovery(Paths, Files).PodsOf(component) is [.., var pod] ? pod : component,
+            cancellationToken
+        );
 
     /// <summary>Checks that etcd has stopped, before the node's data is moved.</summary>
     /// <exception cref="CpctlException">Exit code 1: an etcd is using the data.</exception>
     public void RequireStoppedEtcd()
     {
-        if (!new DataDirectory(Paths.EtcdDataDirectory).IsInUse)
+        if (!new DataDirectoryValidator(Paths.EtcdDataDirectory).IsInUse)
             return;
         throw new CpctlException(
             ExitCode.Failed,

@@ -50,19 +50,19 @@ internal static class BackupFileOpener
         BackupErrorTranslator.ExplainAsync(path, () => Task.FromResult(
                 BackupFileReader.KindOf(path) switch
                 {
-                    BackupKind.Armored => throw new CpctlException(
+                    BackupFileKind.Armored => throw new CpctlException(
                         ExitCode.BadInput,
                         $"{path} can't be read directly",
                         "it is in age's armored format",
                         $"Decrypt it first: age -d -i KEYFILE {path}"
                     ),
-                    BackupKind.EncryptedBundle when identities.Count == 0 => throw new CpctlException(
+                    BackupFileKind.EncryptedBundle when identities.Count == 0 => throw new CpctlException(
                         ExitCode.BadInput,
                         $"{path} can't be opened",
                         "it is encrypted and no key was given",
                         "Specify the key file of a recipient with --identity."
                     ),
-                    var kind => kind != BackupKind.Snapshot,
+                    var kind => kind != BackupFileKind.Snapshot,
                 }
             ));
 }

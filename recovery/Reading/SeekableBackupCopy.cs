@@ -31,9 +31,12 @@ internal sealed class SeekableBackupCopy(BackupOpenDependencies access, Director
         try
         {
             await using var input = Open(path);
-            if (!input.CanSeek || path == ConfigFile.StandardInput)
+            if (!input.CanSeek || path == ClusterConfigFileLoader.StandardInput)
             {
-                seekable = Path.Combine(directory.FullName, path == ConfigFile.StandardInput ? "standard-input" : Path.GetFileName(path));
+                seekable = Path.Combine(
+                    directory.FullName,
+                    path == ClusterConfigFileLoader.StandardInput ? "standard-input" : Path.GetFileName(path)
+                );
                 await CopyAsync(input, seekable, path, cancellationToken);
             }
         }
@@ -47,7 +50,7 @@ internal sealed class SeekableBackupCopy(BackupOpenDependencies access, Director
 
     private Stream Open(string path)
     {
-        if (path != ConfigFile.StandardInput)
+        if (path != ClusterConfigFileLoader.StandardInput)
             return new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
         return access.OpenInput?.Invoke()
             ?? throw new CpctlException(
@@ -61,8 +64,8 @@ internal sealed class SeekableBackupCopy(BackupOpenDependencies access, Director
     private async Task<string> UncompressedAsync(string path, string name, CancellationToken cancellationToken)
     {
         await using var input = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-        var head = new byte[ForeignFileFormat.HeadBytes];
-        var format = ForeignFileFormat.Of(
+        var head = new byte[UnsupportedFileFormat.HeadBytes];
+        var format = UnsupportedFileFormat.Of(
             head.AsSpan(0, await input.ReadAtLeastAsync(head, head.Length, throwOnEndOfStream: false, cancellationToken))
         );
         if (format is null)
@@ -74,7 +77,7 @@ internal sealed class SeekableBackupCopy(BackupOpenDependencies access, Director
         try
         {
             await using Stream content =
-                format == ForeignFileFormat.Gzip ? new GZipStream(input, CompressionMode.Decompress) : new DecompressionStream(input);
+                format == UnsupportedFileFormat.Gzip ? new GZipStream(input, CompressionMode.Decompress) : new DecompressionStream(input);
             await CopyAsync(content, target, name, cancellationToken);
             return target;
         }

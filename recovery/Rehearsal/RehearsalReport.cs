@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Rehearsal;
 public sealed record RehearsalReport(
     string From,
     string Version,
-    IReadOnlyList<RehearsalFinding> Findings,
+    IReadOnlyList<UpgradeRehearsalFinding> Findings,
     IReadOnlyList<string> NotRehearsed
 )
 {

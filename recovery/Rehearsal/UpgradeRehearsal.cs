@@ -76,8 +76,8 @@ public static class UpgradeRehearsal
             : NodeEtcdAccess.Open(kubeadm.EtcdClient, kubeadm.EtcdServers);
         var node = kubeadm is null ? NodeIdentity.TryLoad(paths) : null;
         var (control, candidate) = kubeadm is null
-            ? CopySettings.OfCpctl(request, node!, version)
-            : CopySettings.OfKubeadm(kubeadm, version);
+            ? ClusterCopySettings.OfCpctl(request, node!, version)
+            : ClusterCopySettings.OfKubeadm(kubeadm, version);
         using var cri = new CriClient(paths.WithRuntime(kubeadm?.RuntimeSocket ?? node?.RuntimeSocket).RuntimeSocket, time);
         foreach (var pod in candidate.Pods.Values.Concat(control.Pods.Values))
             await PullAsync(cri, paths, pod.Image, progress, cancellationToken);
@@ -85,17 +85,17 @@ public static class UpgradeRehearsal
         var name = kubeadm?.Name ?? node!.Name;
         var source = SnapshotMemberSelector.Choose(await etcd.ObserveQuorumAsync(cancellationToken), name)!;
         var files = new DrillFiles(paths, DrillPurpose.Rehearsal);
-        var (pods, firewall, gate) = (new DrillPods(paths, files, cri, time), new DrillFirewall(paths, time), new Lock());
+        var (pods, firewall, gate) = (new DrillPodRunner(paths, files, cri, time), new DrillFirewall(paths, time), new Lock());
         var snapshot = Path.Combine(files.Directory, "snapshot.db");
         var drill = new Drill(paths, (name, "127.0.0.1"), cri, time, NullLogger.Instance, DrillPurpose.Rehearsal);
         var observed = await drill.WithinAsync((3 * source.Status!.DbSize) + SecondLogs, RunBothAsync, cancellationToken);
         var report = RehearsalComparison.Of(control.Version, version, observed[0], observed[1]);
         return report with { NotRehearsed = [.. report.NotRehearsed, .. NotRehearsed(candidate)] };
 
-        async Task<CopyObservation[]> RunBothAsync(DrillPorts first)
+        async Task<ClusterCopyObservation[]> RunBothAsync(DrillPorts first)
         {
             var meminfo = await File.ReadAllLinesAsync(paths.At("proc/meminfo"), cancellationToken);
-            var memory = CopyMemory.Plan(source.Status!.DbSizeInUse, meminfo);
+            var memory = RehearsalMemoryPlan.Plan(source.Status!.DbSizeInUse, meminfo);
             var second = DrillPorts.Choose(port => port > first.ApiServer && Drill.IsFree(port), DrillPurpose.Rehearsal)
                 ?? throw new IOException($"it needs three more free loopback ports above {first.ApiServer}");
             await firewall.ApplyAsync([first, second], cancellationToken);
@@ -115,11 +115,11 @@ public static class UpgradeRehearsal
             return await Task.WhenAll(present, RunCopyAsync("candidate", candidate, second, memory));
         }
 
-        Task<CopyObservation> RunCopyAsync(string role, CopySettings settings, DrillPorts ports, CopyMemory memory)
+        Task<ClusterCopyObservation> RunCopyAsync(string role, ClusterCopySettings settings, DrillPorts ports, RehearsalMemoryPlan memory)
         {
             var token = $"{role}-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
-            var copy = new CopyPods(settings, token, files, ports, firewall.Marker, memory.BytesPerCopy);
-            return new RehearsalCopy(copy, pods, paths, time, Report).RunAsync(snapshot, cancellationToken);
+            var copy = new ClusterCopyPodBuilder(settings, token, files, ports, firewall.Marker, memory.BytesPerCopy);
+            return new ClusterCopyRunner(copy, pods, paths, time, Report).RunAsync(snapshot, cancellationToken);
 
             void Report(string text)
             {
@@ -135,9 +135,9 @@ public static class UpgradeRehearsal
     private static void IssueCertificates(DrillFiles files, TimeProvider time)
     {
         var settings = new PkiSettings { Endpoint = $"127.0.0.1:{ComponentPorts.FirstOfDrills}" };
-        var signers = SignerSet.Create(settings, time);
+        var signers = ClusterKeySet.Create(settings, time);
         var node = new NodeIdentity("rehearsal", "127.0.0.1", NodeRole.ControlPlane, signers.ClusterId, settings.Endpoint);
-        NodeCredentials.EnsureControlPlane(signers, settings, node, files.Node, time);
+        NodeCredentialWriter.EnsureControlPlane(signers, settings, node, files.Node, time);
     }
 
     private static async Task PullAsync(
@@ -167,10 +167,12 @@ public static class UpgradeRehearsal
         }
     }
 
-    private static IEnumerable<string> NotRehearsed(CopySettings candidate) =>
+    private static IEnumerable<string> NotRehearsed(ClusterCopySettings candidate) =>
         [
             "audit, authentication and authorization webhooks, OIDC issuers, cloud providers and volumes",
             "the controllers for node lifecycle, taint eviction, pod garbage collection, CronJobs and finished Jobs",
-            .. CopyPods.DroppedFlags.Where(candidate.Pods[ComponentNames.ApiServer].Flags.Contains).Select(flag => $"the flag --{flag}"),
+            .. ClusterCopyPodBuilder
+                .DroppedFlags.Where(candidate.Pods[ComponentNames.ApiServer].Flags.Contains)
+                .Select(flag => $"the flag --{flag}"),
         ];
 }

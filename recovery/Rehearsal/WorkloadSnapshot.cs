@@ -27,7 +27,7 @@ internal sealed class WorkloadSnapshot
 
     public void Add(ApiObject obj)
     {
-        if (obj.IsBeingDeleted || obj.Name.Name == CopyObserver.Canary)
+        if (obj.IsBeingDeleted || obj.Name.Name == ClusterCopyObserver.Canary)
             return;
         switch (obj.Kind.Id)
         {

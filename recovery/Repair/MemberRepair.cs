@@ -17,7 +17,7 @@ namespace Cpctl.Recovery.Repair;
 /// can be rerun after any interruption.
 /// </summary>
 /// <param name="report">Prints one line for each action that was taken, or would be in a dry run.</param>
-public sealed class MemberRepair(NodeServices services, Func<string, Task> report)
+public sealed class MemberRepair(NodeCommandDependencies services, Func<string, Task> report)
 {
     /// <summary>The phase name under which the journal records every step of a repair.</summary>
     private const string Phase = "repair";
@@ -54,7 +54,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
         }
 
         using var only = NodeOperationLock.Take(services.Paths);
-        using var journal = new Journal(services.Paths.RepairJournal, services.Time);
+        using var journal = new PhaseJournal(services.Paths.RepairJournal, services.Time);
         var removed = await RepairAsync(etcd, first, given, journal, cancellationToken);
         if (removed.Count == 0 || !wait)
             return;
@@ -65,14 +65,14 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
 
     private async Task<List<EtcdMemberListEntry>> RepairAsync(
         NodeEtcdAccess etcd,
-        ClusterView first,
+        EtcdClusterView first,
         string? given,
-        Journal journal,
+        PhaseJournal journal,
         CancellationToken cancellationToken
     )
     {
         var repair = new DivergedMemberRepair(etcd.Pool);
-        var observer = new ClusterObserver(etcd.Pool);
+        var observer = new EtcdClusterObserver(etcd.Pool);
         List<EtcdMemberListEntry> removed = [];
         var view = first;
         long? failingSince = null;
@@ -127,14 +127,14 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
     /// </summary>
     private Task WithGrantAsync(
         NodeEtcdAccess etcd,
-        ClusterView view,
+        EtcdClusterView view,
         MemberRepairStep step,
         Func<Task> execute,
         CancellationToken cancellationToken
     ) =>
         step is MemberRepairStep.Remove remove && view.Find(remove.MemberId) is { } wrong
             ? new DisruptionLockRunner(
-                new EtcdGateStore(etcd.Pool),
+                new EtcdDisruptionGateStore(etcd.Pool),
                 [.. view.ClientUrls.Except(wrong.Info.ClientUrls)],
                 services.Time,
                 report
@@ -149,7 +149,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
 
     private async Task RejoinedAsync(
         NodeEtcdAccess etcd,
-        ClusterView first,
+        EtcdClusterView first,
         List<EtcdMemberListEntry> removed,
         CancellationToken cancellationToken
     )
@@ -157,7 +157,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
         await report(
             $"waiting for {string.Join(", ", removed.Select(member => member.Name))}: its agent archives the old data and joins again"
         );
-        var observer = new ClusterObserver(etcd.Pool);
+        var observer = new EtcdClusterObserver(etcd.Pool);
         var since = services.Time.GetTimestamp();
         string? problem = null;
         while (services.Time.GetElapsedTime(since) < Rejoining)
@@ -194,11 +194,11 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
         );
     }
 
-    private void CheckIdentity(ClusterView view)
+    private void CheckIdentity(EtcdClusterView view)
     {
         if (
             MemberIdentity.TryLoad(services.Paths.MembershipFile) is { } identity
-            && MemberId.TryParse(identity.ClusterId, out var cluster)
+            && EtcdIdFormatter.TryParse(identity.ClusterId, out var cluster)
             && cluster != view.ClusterId
         )
         {
@@ -206,7 +206,7 @@ public sealed class MemberRepair(NodeServices services, Func<string, Task> repor
                 ExitCode.Refused,
                 "another etcd cluster answers; nothing was changed",
                 $"this node's member belongs to cluster {identity.ClusterId}, "
-                    + $"and {MemberId.ToText(view.ClusterId)} answers at its addresses",
+                    + $"and {EtcdIdFormatter.ToText(view.ClusterId)} answers at its addresses",
                 "Run the command on a node of the cluster that you want to repair; "
                     + "`cpctl etcd members` shows to which cluster a node belongs."
             );

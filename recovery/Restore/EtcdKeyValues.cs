@@ -26,7 +26,7 @@ internal sealed record EtcdKeyValues(long Revision, IReadOnlyDictionary<string, 
         EtcdMemberClient etcd,
         IEnumerable<string> folders,
         int pageSize,
-        Action<EtcdValue> visit,
+        Action<EtcdKeyValue> visit,
         CancellationToken cancellationToken
     )
     {
@@ -34,7 +34,7 @@ internal sealed record EtcdKeyValues(long Revision, IReadOnlyDictionary<string, 
         foreach (var folder in folders)
         {
             string? last = null;
-            EtcdPage page;
+            EtcdRangePage page;
             do
             {
                 page = await etcd.RangeAsync(folder, last, pageSize, revision, cancellationToken);

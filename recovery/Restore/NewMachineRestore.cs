@@ -18,7 +18,7 @@ namespace Cpctl.Recovery.Restore;
 /// <summary><c>cpctl restore</c>: makes this machine the first node of the cluster in a backup. Resumes an unfinished restore.</summary>
 public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog dialog)
 {
-    private readonly NodeServices _services = access.Services;
+    private readonly NodeCommandDependencies _services = access.Services;
 
     /// <returns>The message for the user.</returns>
     /// <exception cref="CpctlException">Exit code 1: a phase failed; 2: bad input; 3: refused; 4: the store does not answer.</exception>
@@ -37,7 +37,7 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
     private async Task<string> RestoreAsync(RestoreArguments arguments, CancellationToken cancellationToken)
     {
         // Read the --patch file first, so that a mistake in it is reported before the bundle's download, which may take minutes.
-        var patch = arguments.Patch is { } file ? await ConfigFile.ReadPatchAsync(file, cancellationToken) : null;
+        var patch = arguments.Patch is { } file ? await ClusterConfigFileLoader.ReadPatchAsync(file, cancellationToken) : null;
         using var cri = new CriClient(_services.Paths.RuntimeSocket, _services.Time);
         using var only = _services.Host.IsRoot ? NodeOperationLock.Take(_services.Paths) : null;
         if (arguments.Plain is { } given)
@@ -45,7 +45,7 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
         var begun = arguments.At is null ? null : SavedBootstrapSettings.TryLoad(_services.Paths)?.Restored?.Backup;
         var source = PointInTimeReader.ResumedSource(new(arguments.File, arguments.At, arguments.Identities), begun);
         using var bundle = await OpenedBackup.OpenBundleAsync(access, source, cancellationToken);
-        if (BackupOriginRule.Objection(bundle.Origin, arguments.AuthorityPin) is { } objection)
+        if (BackupOriginVerifier.Objection(bundle.Origin, arguments.AuthorityPin) is { } objection)
             throw objection;
         if (arguments is { Yes: true, AuthorityPin: null, DryRun: false })
             dialog.Warn(Unverified(bundle.Origin));
@@ -55,7 +55,7 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
         )
         {
             RefuseTakeOver(arguments);
-            var snapshot = await ForeignSnapshot.OfBundleAsync(arguments.File, bundle, kubeadm, cancellationToken);
+            var snapshot = await ExternalClusterSnapshot.OfBundleAsync(arguments.File, bundle, kubeadm, cancellationToken);
 
             // With --yes, no restore plan is shown, so print its notes on what the restored cluster lacks as warnings.
             foreach (var note in arguments is { Yes: true, DryRun: false } ? snapshot.Notes : [])
@@ -70,12 +70,12 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
         await BackupRestoreCheck.WarnOfNewerAsync(access, arguments.File, backup, dialog, cancellationToken);
         var old =
             arguments.TakeOver && SavedBootstrapSettings.TryLoad(_services.Paths) is null
-                ? await OldCluster.ReadAsync(backup, _services.Time, cancellationToken)
+                ? await RunningSourceClusterState.ReadAsync(backup, _services.Time, cancellationToken)
                 : null;
         var request = await new RestoreRequestResolver(_services.Host, cri, _services.Paths, patch)
         {
             ReadFloor = spec =>
-                RevisionFloorReader.ReadAsync(access, arguments.File, backup, spec, own: null, dialog.Warn, cancellationToken),
+                EtcdRevisionFloorReader.ReadAsync(access, arguments.File, backup, spec, own: null, dialog.Warn, cancellationToken),
         }.ResolveAsync(arguments, backup.Display, backup.Facts, bundle.Signers.Generation, old, cancellationToken);
         var compared = await BackupErrorTranslator.ExplainAsync(arguments.File, () =>
             Task.FromResult(SecurityObjectHashes.Read(bundle.Snapshot, cancellationToken))
@@ -88,13 +88,13 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
     /// The warning that nothing has verified which cluster the backup comes from. It is shown for --yes without --ca-cert-hash, where the
     /// user does not review the backup's CA and this machine has no CA to compare it with.
     /// </summary>
-    private static string Unverified(BundleOrigin origin) =>
+    private static string Unverified(BundleCaIdentity origin) =>
         $"nothing shows that this backup is of your cluster: its authority is {origin.Pin}. "
         + $"Compare that with your notes; in scripts, add --ca-cert-hash {origin.Pin}.";
 
     private async Task<string> RunPlainAsync(
         RestoreArguments arguments,
-        ForeignRestoreArguments given,
+        ExternalClusterRestoreArguments given,
         CriClient cri,
         CancellationToken cancellationToken
     )
@@ -102,9 +102,9 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
         // First refuse a machine that is already a cluster node, because errors about the supplied files would be misleading there.
         if (SavedBootstrapSettings.TryLoad(_services.Paths) is null)
             RestoreRequestResolver.RefuseMember(_services.Paths, isBundle: false);
-        var config = await ConfigFile.ReadForeignClusterAsync(given.Config, cancellationToken);
+        var config = await ClusterConfigFileLoader.ReadForeignClusterAsync(given.Config, cancellationToken);
         using var local = await LocalBundle.OpenAsync(access, arguments.File, cancellationToken);
-        using var snapshot = await ForeignSnapshot.OpenAsync(local.Path, given, config.Spec, _services.Time, cancellationToken);
+        using var snapshot = await ExternalClusterSnapshot.OpenAsync(local.Path, given, config.Spec, _services.Time, cancellationToken);
         return await RunForeignAsync(arguments, config, snapshot, cri, cancellationToken);
     }
 
@@ -124,13 +124,13 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
     private async Task<string> RunForeignAsync(
         RestoreArguments arguments,
         ControlPlane config,
-        ForeignSnapshot snapshot,
+        ExternalClusterSnapshot snapshot,
         CriClient cri,
         CancellationToken cancellationToken
     )
     {
         RestoreQuotaCheck.Require(snapshot.Live, config.Spec.Etcd, arguments.Plain is null ? "with --patch" : "in the file of --config");
-        var request = await new ForeignRestoreResolver(_services.Host, cri, _services.Paths).ResolveAsync(
+        var request = await new ExternalClusterRestoreResolver(_services.Host, cri, _services.Paths).ResolveAsync(
             arguments,
             snapshot.Display,
             config,
@@ -141,15 +141,15 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
 
     private async Task<string> RunAsync(
         RestoreArguments arguments,
-        BootstrapRequestResolver.Resolved request,
-        IRestoredCluster cluster,
+        BootstrapRequestResolver.ResolvedBootstrapRequest request,
+        IClusterRestoreSource cluster,
         string revivedAccess,
         CriClient cri,
         CancellationToken cancellationToken
     )
     {
         request = request with { Ignored = arguments.Ignored };
-        revivedAccess = $"{RelaxAdmissionPhase.PlanOnNewMachine}\n{revivedAccess}";
+        revivedAccess = $"{FailOpenWebhooksPhase.PlanOnNewMachine}\n{revivedAccess}";
         var sequence = new RestoreSequence(_services, cri);
         if (arguments.DryRun)
         {

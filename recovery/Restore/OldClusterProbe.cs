@@ -21,7 +21,7 @@ internal static class OldClusterProbe
     /// <exception cref="CpctlException">Exit code 3: an old etcd member answers.</exception>
     public static async Task RefuseRunningAsync(
         IEnumerable<EtcdMemberListEntry> members,
-        AuthorityKeyRing authorities,
+        CaKeyRing authorities,
         bool canYield,
         CancellationToken cancellationToken
     )
@@ -49,7 +49,7 @@ internal static class OldClusterProbe
     /// <summary>Returns the URLs at which the cluster's etcd responds.</summary>
     public static async Task<IReadOnlyList<Uri>> RespondingUrlsAsync(
         IEnumerable<string> clientUrls,
-        AuthorityKeyRing authorities,
+        CaKeyRing authorities,
         CancellationToken cancellationToken
     )
     {
@@ -62,7 +62,7 @@ internal static class OldClusterProbe
         ];
     }
 
-    private static async Task<bool> AnswersAsync(Uri url, AuthorityKeyRing authorities, CancellationToken cancellationToken)
+    private static async Task<bool> AnswersAsync(Uri url, CaKeyRing authorities, CancellationToken cancellationToken)
     {
         try
         {
@@ -75,6 +75,6 @@ internal static class OldClusterProbe
         }
     }
 
-    internal static bool IsOf(X509Certificate2 certificate, AuthorityKeyRing authorities) =>
+    internal static bool IsOf(X509Certificate2 certificate, CaKeyRing authorities) =>
         TrustAnchors.FromPem(authorities.Bundle).Signed(certificate);
 }

@@ -21,21 +21,21 @@ using Cpctl.StaticPods.RevisionStorage;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>The verified, open bundle to restore, and the facts read from its snapshot.</summary>
-internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot Facts) : IRestoredCluster
+internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot Facts) : IClusterRestoreSource
 {
     public string Display => Bundle.Display;
 
     public IReadOnlyList<EtcdMemberListEntry> Members => MembersOf(Bundle.Report.Snapshot!.Database.Members, Facts);
 
-    public AuthorityKeyRing EtcdAuthorities => Bundle.Signers.Etcd;
+    public CaKeyRing EtcdAuthorities => Bundle.Signers.Etcd;
 
     public IReadOnlyList<string> KmsEndpoints => Bundle.Signers.Encryption.KmsEndpoints;
 
     public void SaveSigners(NodePaths paths) => Bundle.Signers.Save(paths);
 
-    public DockerConfigCredentials? RegistryCredentials => StoredSecrets.RegistryCredentials(Facts, Bundle.Signers.Encryption);
+    public DockerConfigCredentials? RegistryCredentials => BackupSecretReader.RegistryCredentials(Facts, Bundle.Signers.Encryption);
 
-    public string Plan(BootstrapRequestResolver.Resolved request) => RestorePlanText.Of(request, this);
+    public string Plan(BootstrapRequestResolver.ResolvedBootstrapRequest request) => RestorePlanText.Of(request, this);
 
     public IReadOnlyList<RevisionFile> SourcedFiles { get; private init; } = [];
 
@@ -44,8 +44,15 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
 
     public void Build(RestoredSpec spec, string directory, RestoredMember member, CancellationToken cancellationToken)
     {
-        var bump = new RevisionBump(RestoredDirBuilder.Bump, Above: spec.HighestEtcdRevision);
-        RestoredDirBuilder.Build(Bundle.Snapshot, directory, member, bump, new RestoreEtcdKeyEditor(Facts, spec).Edit, cancellationToken);
+        var bump = new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump, Above: spec.HighestEtcdRevision);
+        RestoredDataDirectoryBuilder.Build(
+            Bundle.Snapshot,
+            directory,
+            member,
+            bump,
+            new RestoreEtcdKeyEditor(Facts, spec).Edit,
+            cancellationToken
+        );
     }
 
     /// <exception cref="CpctlException">
@@ -119,7 +126,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
     private static OpenedBackup Read(OpenedBundle bundle, CancellationToken cancellationToken)
     {
         var deletions = new List<string>();
-        var facts = ControlPlaneInSnapshot.Read(bundle.Snapshot, OngoingDeletions.Collect(bundle, deletions), cancellationToken);
+        var facts = ControlPlaneInSnapshot.Read(bundle.Snapshot, TerminatingObjectFinder.Collect(bundle, deletions), cancellationToken);
         var backup = new OpenedBackup(bundle, facts);
         return backup with { SourcedFiles = backup.Sourced(cancellationToken), Warnings = deletions };
     }
@@ -136,7 +143,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
     /// </summary>
     private Revision? NewestRevision(CancellationToken cancellationToken) =>
         Bundle.Signers.Encryption.KmsEndpoints.Count == 0
-            ? StoredSecrets.Revision(Bundle.Snapshot, Facts.LatestRevision, Bundle.Signers.Encryption, cancellationToken)
+            ? BackupSecretReader.Revision(Bundle.Snapshot, Facts.LatestRevision, Bundle.Signers.Encryption, cancellationToken)
         : Bundle.File(BundleLayout.PublishedRevision) is { } published ? RevisionJson.Read(published)
         : null;
 

@@ -13,7 +13,7 @@ namespace Cpctl.Recovery.Restore;
 /// The phase of a restore that writes the backup's keys and etcd data to this machine before anything starts. Bootstrap's temporary etcd
 /// then starts on that data and serves the old cluster's objects.
 /// </summary>
-internal sealed class RestoreDataPhase(Installation installation, IRestoredCluster cluster) : IPhase
+internal sealed class RestoreDataPhase(InstallContext installation, IClusterRestoreSource cluster) : IPhase
 {
     private const string Step = "files";
 
@@ -33,7 +33,7 @@ internal sealed class RestoreDataPhase(Installation installation, IRestoredClust
         var directory = installation.Paths.BootstrapEtcdDataDirectory;
 
         // Build the data unless it exists. It is renamed into place only when complete, and etcd starts only after this step.
-        if (!new DataDirectory(directory).HasLog)
+        if (!new DataDirectoryValidator(directory).HasLog)
         {
             progress.Report("etcd's data");
             var member = new RestoredMember(

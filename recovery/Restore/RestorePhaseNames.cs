@@ -16,21 +16,21 @@ internal static class RestorePhaseNames
 
     private static readonly string[] Before =
     [
-        PhaseNames.Preflight,
+        BootstrapPhaseNames.Preflight,
         Data,
-        PhaseNames.Certificates,
-        PhaseNames.Kubelet,
-        PhaseNames.Etcd,
-        PhaseNames.ApiServer,
+        BootstrapPhaseNames.Certificates,
+        BootstrapPhaseNames.Kubelet,
+        BootstrapPhaseNames.Etcd,
+        BootstrapPhaseNames.ApiServer,
         Admission,
-        PhaseNames.Objects,
+        BootstrapPhaseNames.Objects,
         Operator,
-        PhaseNames.Agent,
-        PhaseNames.Revision,
-        PhaseNames.HandOver,
+        BootstrapPhaseNames.Agent,
+        BootstrapPhaseNames.Revision,
+        BootstrapPhaseNames.HandOver,
     ];
 
     /// <param name="takesOver">Whether the restore takes over a running cluster.</param>
     public static IReadOnlyList<string> Of(bool takesOver) =>
-        takesOver ? [.. Before, TakeOver, Rejoin, PhaseNames.Done] : [.. Before, PhaseNames.Done];
+        takesOver ? [.. Before, TakeOver, Rejoin, BootstrapPhaseNames.Done] : [.. Before, BootstrapPhaseNames.Done];
 }

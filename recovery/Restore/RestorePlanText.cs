@@ -11,7 +11,7 @@ namespace Cpctl.Recovery.Restore;
 /// <summary>Formats the plan of <c>cpctl restore</c> for the user.</summary>
 internal static class RestorePlanText
 {
-    public static string Of(BootstrapRequestResolver.Resolved request, OpenedBackup backup)
+    public static string Of(BootstrapRequestResolver.ResolvedBootstrapRequest request, OpenedBackup backup)
     {
         var (record, facts) = (request.Record, backup.Facts);
         var spec = record.ControlPlane.Spec;
@@ -19,7 +19,7 @@ internal static class RestorePlanText
         var revision = backup.Bundle.Revision;
         var workers = facts.Workers.ToLookup(worker => RestoredSpec.Replaces((record.NodeName, record.NodeIp), worker));
         var highest = Math.Max(revision, record.Restored!.HighestEtcdRevision);
-        return TerminalLine.Of(
+        return EscapedTerminalLine.Of(
             $"""
             restore would {(request.IsResumed ? "go on to make" : "make")} this machine node {record.NodeName} ({record.Addresses}), {(
                 record.Restored!.TakenOver is null ? "the only" : "the first"
@@ -31,13 +31,13 @@ internal static class RestorePlanText
                 old == spec.ControlPlaneEndpoint ? ", as it was: it must lead to this machine" : $", before {old}"
             )}
               etcd        epoch {record.Restored.Epoch}; revision {revision} becomes {highest
-                + RestoredDirBuilder.Bump}, and earlier revisions count as compacted
+                + RestoredDataDirectoryBuilder.Bump}, and earlier revisions count as compacted
               revision    {record.Restored.LastRevision + 1} of the control plane
               image       {spec.Images.Cpctl}
               {TakenOut(record.Restored.TakenOver, facts)}{Off(record.Restored.TakenOver)}
               workers     {Names([.. workers[false]])}{Replaced([.. workers[true]])}{Backups(spec.Backup)}{Patched(record)}
             Not restored: addresses of API servers, leases and objects with a lease (Events), unfinished requests to nodes, alarms.{new IndentedText(
-                ForeignPlanText.LeftOut(backup.Bundle.Report.Snapshot?.Database.Modes ?? []),
+                ExternalClusterRestorePlanText.LeftOut(backup.Bundle.Report.Snapshot?.Database.Modes ?? []),
                 0
             )}
             """
@@ -55,7 +55,7 @@ internal static class RestorePlanText
     private static string Trial(ControlPlaneSpec spec) =>
         spec.TrialVersion() is { } version ? $", emulated by {version} until `cpctl upgrade commit` or `cpctl upgrade undo`" : "";
 
-    private static string TakenOut(TakenOver? old, ControlPlaneInSnapshot facts) =>
+    private static string TakenOut(ReplacedCluster? old, ControlPlaneInSnapshot facts) =>
         old is null
             ? $"taken out   {Names(facts.ControlPlaneNodes)}: to add a node again, run `cpctl reset` and `cpctl join` on it"
             : $"taken over  {string.Join(", ", old.Running)}: they serve until this machine does, then archive their etcd data and join; "
@@ -65,17 +65,17 @@ internal static class RestorePlanText
         new(
             workers.Count == 0
                 ? ""
-                : TerminalLine.Of(
+                : EscapedTerminalLine.Of(
                     $"\nreplaced    the worker {Names(workers)}, which has this name or address. If it is another machine, reset it"
                 ),
             2
         );
 
-    private static IndentedText Off(TakenOver? old) =>
+    private static IndentedText Off(ReplacedCluster? old) =>
         new(
             old is null or { Off.Count: 0 }
                 ? ""
-                : TerminalLine.Of($"\noff         {string.Join(", ", old.Off)}: they do the same when they boot"),
+                : EscapedTerminalLine.Of($"\noff         {string.Join(", ", old.Off)}: they do the same when they boot"),
             2
         );
 

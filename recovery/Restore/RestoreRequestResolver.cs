@@ -18,10 +18,10 @@ namespace Cpctl.Recovery.Restore;
 /// Decides the cluster configuration and the node identity with which a backup is restored. They come from the backup, from this machine,
 /// and from the saved settings of an interrupted restore.
 /// </summary>
-internal sealed class RestoreRequestResolver(IHost host, ICri cri, NodePaths paths, SpecPatch? patch = null)
+internal sealed class RestoreRequestResolver(IHost host, ICriClient cri, NodePaths paths, SpecPatch? patch = null)
 {
     /// <summary>Reads the highest epoch and revision at the backup destinations, including those in the restored cluster's spec.</summary>
-    public Func<BackupSpec?, Task<RevisionFloor>> ReadFloor { get; init; } = _ => Task.FromResult(RevisionFloor.None);
+    public Func<BackupSpec?, Task<EtcdRevisionFloor>> ReadFloor { get; init; } = _ => Task.FromResult(EtcdRevisionFloor.None);
 
     /// <param name="backup">A description that uniquely identifies the backup.</param>
     /// <param name="generation">The generation of the backup's CAs and keys.</param>
@@ -29,26 +29,26 @@ internal sealed class RestoreRequestResolver(IHost host, ICri cri, NodePaths pat
     /// <exception cref="CpctlException">
     /// Exit code 2: bad input. Exit code 3: this node has another unfinished command, or the old cluster can't be taken over.
     /// </exception>
-    public async Task<BootstrapRequestResolver.Resolved> ResolveAsync(
+    public async Task<BootstrapRequestResolver.ResolvedBootstrapRequest> ResolveAsync(
         RestoreArguments arguments,
         string backup,
         ControlPlaneInSnapshot facts,
         long generation,
-        OldCluster? old,
+        RunningSourceClusterState? old,
         CancellationToken cancellationToken
     )
     {
-        var node = NodeNaming.From(arguments.NodeName, arguments.NodeIp, host);
+        var node = NodeNameAndAddress.From(arguments.NodeName, arguments.NodeIp, host);
         if (SavedBootstrapSettings.TryLoad(paths) is { } begun && BootstrapJournal.Finished(paths) is null)
         {
             RefuseOther(begun, node, backup);
             RefuseOtherPatch(begun.Restored!.Patch);
-            return new BootstrapRequestResolver.Resolved(begun, IsResumed: true, AlreadyDone: null);
+            return new BootstrapRequestResolver.ResolvedBootstrapRequest(begun, IsResumed: true, AlreadyDone: null);
         }
 
         RefuseMember(paths, isBundle: true);
 
-        if (old is not null && TakeOverRule.Objection(facts, generation, old.Facts, node.Name, node.Ip) is { } objection)
+        if (old is not null && NodeTakeOverPreconditions.Objection(facts, generation, old.Facts, node.Name, node.Ip) is { } objection)
             throw objection;
         var spec = OnThisMachine(patch is null ? facts.ControlPlane.Spec : RestorePatch.Apply(patch, facts), facts, node);
         RestoreQuotaCheck.Require(facts.Live, spec.Etcd, "with --patch");
@@ -72,11 +72,11 @@ internal sealed class RestoreRequestResolver(IHost host, ICri cri, NodePaths pat
         {
             SecondIp = node.In(spec, host).SecondIp,
         };
-        return new BootstrapRequestResolver.Resolved(record, IsResumed: false, AlreadyDone: null);
+        return new BootstrapRequestResolver.ResolvedBootstrapRequest(record, IsResumed: false, AlreadyDone: null);
     }
 
     /// <summary>Adapts the spec's API endpoint and virtual IP to this machine, unless --patch sets them.</summary>
-    private ControlPlaneSpec OnThisMachine(ControlPlaneSpec spec, ControlPlaneInSnapshot facts, NodeNaming node)
+    private ControlPlaneSpec OnThisMachine(ControlPlaneSpec spec, ControlPlaneInSnapshot facts, NodeNameAndAddress node)
     {
         var isAddressPatched = IsPatched("virtualIP");
         if (!isAddressPatched && !HasVirtualAddress(spec))
@@ -94,7 +94,7 @@ internal sealed class RestoreRequestResolver(IHost host, ICri cri, NodePaths pat
                 : node;
         return spec with
         {
-            ControlPlaneEndpoint = RestoredEndpoint.Choose(
+            ControlPlaneEndpoint = RestoredEndpointResolver.Choose(
                 spec.ControlPlaneEndpoint,
                 [.. facts.ControlPlaneNodes.Select(old => old.Spec.Ip), .. lost],
                 holder.Endpoint(ComponentPorts.ApiServer)
@@ -150,11 +150,17 @@ internal sealed class RestoreRequestResolver(IHost host, ICri cri, NodePaths pat
         {
             // Avoid the image of a legacy release: its agent does not recognize this program's temporary etcd, and would never replace it.
             if (LegacyOperatorCheck.Manages(restored))
-                return await CpctlImage.FindOtherAsync(cri, BuildInfo.Version, ReleasedImage.OfThisProgram, old, cancellationToken);
+                return await CpctlImageSelector.FindOtherAsync(
+                    cri,
+                    BuildInfo.Version,
+                    ReleasedCpctlImageLocator.OfThisProgram,
+                    old,
+                    cancellationToken
+                );
             var images = await cri.ListImagesAsync(cancellationToken);
             return old is not null && images.Any(image => image.Tags.Contains(old, StringComparer.Ordinal))
                 ? old
-                : await CpctlImage.FindAsync(cri, BuildInfo.Version, ReleasedImage.OfThisProgram, cancellationToken);
+                : await CpctlImageSelector.FindAsync(cri, BuildInfo.Version, ReleasedCpctlImageLocator.OfThisProgram, cancellationToken);
         }
         catch (CpctlException e) when (LegacyOperatorCheck.Manages(restored))
         {
@@ -173,7 +179,7 @@ internal sealed class RestoreRequestResolver(IHost host, ICri cri, NodePaths pat
         }
     }
 
-    internal static void RefuseOther(SavedBootstrapSettings begun, NodeNaming node, string backup)
+    internal static void RefuseOther(SavedBootstrapSettings begun, NodeNameAndAddress node, string backup)
     {
         var other =
             begun.Restored is not { } restored ? "an installation of a new cluster"

@@ -16,12 +16,12 @@ namespace Cpctl.Recovery.Restore;
 /// Runs the phases that restore a backup on a bare machine as a single-node cluster. They are the phases of bootstrap, run with the
 /// backup's keys and data.
 /// </summary>
-internal sealed class RestoreSequence(NodeServices services, ICri cri)
+internal sealed class RestoreSequence(NodeCommandDependencies services, ICriClient cri)
 {
     /// <returns>The message for the user.</returns>
     public async Task<string> RunAsync(
-        BootstrapRequestResolver.Resolved request,
-        IRestoredCluster cluster,
+        BootstrapRequestResolver.ResolvedBootstrapRequest request,
+        IClusterRestoreSource cluster,
         IPhaseProgress progress,
         CancellationToken cancellationToken
     )
@@ -29,13 +29,13 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
         using var journal = await InstallPreflightPhase.PassAsync(request.Record, services, progress, () =>
             CheckAsync(request, cluster, progress.Warn, cancellationToken)
         );
-        using var installation = new Installation(request.Record, journal, services.Paths, services.Host, cri, services.Time)
+        using var installation = new InstallContext(request.Record, journal, services.Paths, services.Host, cri, services.Time)
         {
             SourcedFiles = cluster.SourcedFiles,
         };
-        var slots = new ApiServerSlots(services.Paths, services.Time);
+        var slots = new ApiServerPortSwitch(services.Paths, services.Time);
         var guard = new SharedEndpointGuard(installation, slots);
-        var objects = new ObjectsPhase(installation, guard);
+        var objects = new CreateApiObjectsPhase(installation, guard);
         await using var holder = BootstrapVirtualIPHolder.Begin(installation, progress.Warn);
         using var pool = new EtcdClientPool(EtcdCredentialFiles.Agent(services.Paths));
         await using var etcd = new EtcdPhase(installation);
@@ -46,14 +46,14 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
                 new KubeletPhase(installation),
                 etcd,
                 new ApiServerPhase(installation, slots),
-                new RelaxAdmissionPhase(services.Paths, services.Time, isNewMachine: true),
+                new FailOpenWebhooksPhase(services.Paths, services.Time, isNewMachine: true),
                 objects,
                 new StartOperatorPhase(installation),
-                new AgentPhase(installation),
-                new RevisionPhase(installation),
+                new WaitForAgentPhase(installation),
+                new WaitForFirstRevisionPhase(installation),
                 new EtcdHandOverPhase(installation),
                 .. TakingOver(installation, cluster, pool),
-                new DonePhase(installation, guard),
+                new VerifyInstallPhase(installation, guard),
             ],
             cancellationToken
         );
@@ -68,12 +68,12 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
         return NextStepsMessage.Text(installation, objects.Token);
     }
 
-    private static IEnumerable<IPhase> TakingOver(Installation installation, IRestoredCluster cluster, EtcdClientPool pool) =>
+    private static IEnumerable<IPhase> TakingOver(InstallContext installation, IClusterRestoreSource cluster, EtcdClientPool pool) =>
         installation.Record.Restored?.TakenOver is not { } old
             ? []
             :
             [
-                new TakeOverPhase(installation, (OpenedBackup)cluster, old, pool),
+                new TakeOverNodesPhase(installation, (OpenedBackup)cluster, old, pool),
                 new RejoinPhase(pool, installation.Record.NodeIp, old.Running, installation.Time),
             ];
 
@@ -81,8 +81,8 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
     /// <param name="warn">Receives problems that do not block the restore.</param>
     /// <exception cref="Cpctl.Api.Contract.CpctlException">Exit code 1 or 3: a check failed, or the old cluster still runs.</exception>
     public async Task CheckAsync(
-        BootstrapRequestResolver.Resolved request,
-        IRestoredCluster cluster,
+        BootstrapRequestResolver.ResolvedBootstrapRequest request,
+        IClusterRestoreSource cluster,
         Action<string> warn,
         CancellationToken cancellationToken
     )
@@ -90,7 +90,7 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
         var report = await PreflightRunner
             .Standard(services.Host, cri, services.Time)
             .RunAsync(
-                InstallPreflightInput.Subject(request, services.Paths) with
+                InstallPreflightInputBuilder.Subject(request, services.Paths) with
                 {
                     KmsEndpoints = cluster.KmsEndpoints,
                 },

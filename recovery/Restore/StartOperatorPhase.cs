@@ -5,7 +5,7 @@ using Cpctl.NodeLocal.Phases;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>The phase of a restore that starts the operator, once the API objects are those of the restored cluster.</summary>
-internal sealed class StartOperatorPhase(Installation installation) : IPhase
+internal sealed class StartOperatorPhase(InstallContext installation) : IPhase
 {
     private const string Step = "files";
 

@@ -10,9 +10,11 @@ namespace Cpctl.Recovery.Retention;
 /// longer keep.
 /// </summary>
 /// <param name="report">Receives the name of each expired bundle and the outcome of its deletion.</param>
-public sealed class BackupPruneCommand(BackupOpenDependencies access, Func<string, Deletion, Task> report)
+public sealed class BackupPruneCommand(BackupOpenDependencies access, Func<string, FileDeletionResult, Task> report)
 {
-    /// <summary>The advice shown when a versioned bucket keeps the content of deleted backups (<see cref="Deletion.Hidden"/>).</summary>
+    /// <summary>
+    /// The advice shown when a versioned bucket keeps the content of deleted backups (<see cref="FileDeletionResult.Hidden"/>).
+    /// </summary>
     public const string HiddenRemedy =
         "Grant s3:ListBucketVersions and s3:DeleteObjectVersion, or let a lifecycle rule of the bucket expire noncurrent versions.";
 
@@ -43,7 +45,7 @@ public sealed class BackupPruneCommand(BackupOpenDependencies access, Func<strin
             // Several clusters may share a destination, including a cluster and one restored from it. If the user names a location, each
             // cluster's bundles are pruned separately and its newest stays. Otherwise only this cluster's bundles are pruned.
             var all = await store.ListAsync(cancellationToken);
-            var own = SignerSet.TryLoad(access.Services.Paths);
+            var own = ClusterKeySet.TryLoad(access.Services.Paths);
             var now = access.Services.Time.GetUtcNow();
             var window = keepFor ?? (rules is null ? BundleStorePruner.WindowOf(spec) : TimeSpan.MaxValue);
             var (removed, segments) = (0, 0);
@@ -61,7 +63,7 @@ public sealed class BackupPruneCommand(BackupOpenDependencies access, Func<strin
                 segments += pruned.Segments;
                 foreach (var (name, outcome) in pruned.Bundles)
                 {
-                    removed += outcome == Deletion.Locked ? 0 : 1;
+                    removed += outcome == FileDeletionResult.Locked ? 0 : 1;
                     await report(name, outcome);
                 }
             }

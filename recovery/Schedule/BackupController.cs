@@ -11,7 +11,7 @@ namespace Cpctl.Recovery.Schedule;
 /// Runs scheduled and requested backups, one at a time and each on one node's agent, and reports their status. Runs in the leading
 /// operator. All state is in API objects, so the next leading operator continues where this one stopped.
 /// </summary>
-public sealed class BackupController : ControlPlaneController
+public sealed class BackupController : ControlPlaneControllerBase
 {
     /// <summary>The number of failed scheduled backups that are kept for inspection.</summary>
     private const int KeptFailures = 10;
@@ -89,7 +89,7 @@ public sealed class BackupController : ControlPlaneController
         var spec = controlPlane.Spec.Backup;
         var (schedule, drills) = (Schedule(spec?.Schedule, spec), Schedule(spec?.Drill?.Schedule, spec));
         var status = BackupStatusBuilder.Of(controlPlane, schedule, drills, history, now);
-        status?.Writer = ContinuousBackupPlan.Writer(controlPlane, _nodes.List(), history, now);
+        status?.Writer = ContinuousBackupPlanner.Writer(controlPlane, _nodes.List(), history, now);
         status?.Holders = BackupStatusBuilder.Holders(history.LastVerified?.Status, _nodes.List());
         await _reporter.ReportAsync(controlPlane, status, cancellationToken);
         if (_upgrades.TakeWarning(history) is { } warning)

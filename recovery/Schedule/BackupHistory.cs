@@ -10,7 +10,7 @@ internal sealed class BackupHistory
     /// <param name="now">The operator's clock.</param>
     public BackupHistory(IEnumerable<EtcdBackup> backups, DateTimeOffset now)
     {
-        var counted = backups.Select(seen => (Seen: seen, Corrected: BackupClockSkew.Correct(seen, now))).ToList();
+        var counted = backups.Select(seen => (Seen: seen, Corrected: BackupClockSkewCorrector.Correct(seen, now))).ToList();
         Corrected = [.. counted.Where(pair => !ReferenceEquals(pair.Seen, pair.Corrected))];
         _newestFirst =
         [

@@ -58,7 +58,7 @@ internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger 
 
         NextBackupTiming Timing(BackupHistory known) =>
             new(
-                ContinuousBackupPlan.BundleDueAt(controlPlane, known, now) <= now ? Rfc3339.WholeSecond(now) : null,
+                ContinuousBackupPlanner.BundleDueAt(controlPlane, known, now) <= now ? Rfc3339.WholeSecond(now) : null,
                 known.Incomplete + 1,
                 null
             );
@@ -68,7 +68,7 @@ internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger 
     /// <param name="awaited">The prefix of the backup that the rollout waits for; null for none.</param>
     /// <returns>When to reconcile again; null if neither backup is pending.</returns>
     public async Task<TimeSpan?> CreateForUpgradeAsync(
-        UpgradeBackupPlan plan,
+        UpgradeBackupPlanner plan,
         string? awaited,
         BackupHistory history,
         DateTimeOffset now,
@@ -87,7 +87,7 @@ internal sealed partial class BackupScheduler(IKubernetesClient client, ILogger 
         return TimeSpan.FromSeconds(1);
 
         NextBackupTiming Timing(BackupHistory known) =>
-            awaited is null ? plan.TimingAfter(prefix, known, now) : UpgradeBackupPlan.TimingBefore(known.AttemptsOf(awaited), now);
+            awaited is null ? plan.TimingAfter(prefix, known, now) : UpgradeBackupPlanner.TimingBefore(known.AttemptsOf(awaited), now);
     }
 
     private async Task<bool> CreateAsync(

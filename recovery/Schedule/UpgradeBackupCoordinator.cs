@@ -32,7 +32,7 @@ public sealed class UpgradeBackupCoordinator(
     internal RolloutDecisionStore Progress => progress;
 
     /// <summary>The name prefix of the EtcdBackup that the rollout is waiting for; null for none.</summary>
-    internal string? Awaited => (progress.Step as RolloutStep.Wait)?.Backup;
+    internal string? Awaited => (progress.Step as RolloutStep.RevisionRolloutWaiting)?.Backup;
 
     public static UpgradeBackupCoordinator Of(
         RevisionStore revisions,
@@ -52,7 +52,9 @@ public sealed class UpgradeBackupCoordinator(
             StartClock();
             return IsOver(prefix, new BackupHistory(backups(), time.GetUtcNow()))
                 ? null
-                : new RolloutStep.Wait($"the rollout waits for the backup {prefix}, for at most {LongestWait.TotalMinutes:0} minutes")
+                : new RolloutStep.RevisionRolloutWaiting(
+                    $"the rollout waits for the backup {prefix}, for at most {LongestWait.TotalMinutes:0} minutes"
+                )
                 {
                     Backup = prefix,
                 };
@@ -60,12 +62,12 @@ public sealed class UpgradeBackupCoordinator(
     }
 
     /// <returns>Null if backups are off or paused. A restore pauses them, because the old cluster may still use the destination.</returns>
-    internal UpgradeBackupPlan? Plan(ControlPlane controlPlane) =>
+    internal UpgradeBackupPlanner? Plan(ControlPlane controlPlane) =>
         controlPlane.Spec.Backup is null || PauseAnnotation.IsBackupPaused(controlPlane)
             ? null
             : new(
                 [.. revisions().Select(one => (one.Number, ReleaseOf(one)))],
-                RolloutNodeList.Read(nodes(), controlPlane, time.GetUtcNow())
+                RolloutNodeStateBuilder.Read(nodes(), controlPlane, time.GetUtcNow())
             )
             {
                 RotatedAt = controlPlane.Status?.Rotated?.Values.Max(end => (DateTimeOffset?)end),
@@ -95,8 +97,8 @@ public sealed class UpgradeBackupCoordinator(
     /// </summary>
     private static string ReleaseOf(Revision revision)
     {
-        var settings = NodeSettings.Of(revision);
-        return $"{settings.Version} {settings.BinaryVersion} {settings.EtcdVersion} {Images.OfAgent(revision)}";
+        var settings = AgentAppliedSettings.Of(revision);
+        return $"{settings.Version} {settings.BinaryVersion} {settings.EtcdVersion} {ComponentImages.OfAgent(revision)}";
     }
 
     private void StartClock()
@@ -106,6 +108,6 @@ public sealed class UpgradeBackupCoordinator(
     }
 
     private bool IsOver(string prefix, BackupHistory history) =>
-        UpgradeBackupPlan.HasEnded(history.AttemptsOf(prefix))
+        UpgradeBackupPlanner.HasEnded(history.AttemptsOf(prefix))
         || (_awaited.Prefix == prefix && time.GetElapsedTime(_awaited.Since) >= LongestWait);
 }

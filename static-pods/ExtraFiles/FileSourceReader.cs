@@ -13,7 +13,11 @@ public static class FileSourceReader
 {
     /// <summary>Fetches the files and reports their problems. No request is made if the spec names no object.</summary>
     /// <exception cref="KubernetesApiException">The API server refuses a request.</exception>
-    public static async Task<SourcedFiles> ReadAsync(IKubernetesClient client, ControlPlaneSpec spec, CancellationToken cancellationToken)
+    public static async Task<SecretAndConfigMapFiles> ReadAsync(
+        IKubernetesClient client,
+        ControlPlaneSpec spec,
+        CancellationToken cancellationToken
+    )
     {
         var objects = new Dictionary<ExtraFilesSource, IReadOnlyDictionary<string, byte[]>?>();
         foreach (var source in In(spec))
@@ -25,12 +29,12 @@ public static class FileSourceReader
                 );
         }
 
-        return SourcedFiles.Of(spec, objects);
+        return SecretAndConfigMapFiles.Of(spec, objects);
     }
 
     /// <summary>Reads the files from the given objects, for a cluster that has no API yet.</summary>
-    public static SourcedFiles Of(ControlPlaneSpec spec, IReadOnlyList<Secret> secrets, IReadOnlyList<ConfigMap> configMaps) =>
-        SourcedFiles.Of(
+    public static SecretAndConfigMapFiles Of(ControlPlaneSpec spec, IReadOnlyList<Secret> secrets, IReadOnlyList<ConfigMap> configMaps) =>
+        SecretAndConfigMapFiles.Of(
             spec,
             In(spec)
                 .ToDictionary(
@@ -45,14 +49,14 @@ public static class FileSourceReader
     /// <summary>The files in a revision that came from Secrets and ConfigMaps; used while no API serves those objects.</summary>
     public static IReadOnlyList<RevisionFile> OfRevision(Revision revision, ControlPlaneSpec spec)
     {
-        var components = ComponentExtras
+        var components = ComponentExtrasRenderer
             .Of(spec)
             .Where(one => one.Spec.ExtraFilesFrom.Count > 0)
             .ToDictionary(one => one.Component, one => one.Spec, StringComparer.Ordinal);
         return
         [
             .. revision.Content.Files.Where(file =>
-                ComponentExtras.IsFile(file.Path)
+                ComponentExtrasRenderer.IsFile(file.Path)
                 && components.TryGetValue(file.Component, out var component)
                 && !component.ExtraFiles.ContainsKey(Path.GetFileName(file.Path))
             ),
@@ -61,7 +65,7 @@ public static class FileSourceReader
 
     /// <summary>The components that get files from Secrets or ConfigMaps, each with its field in the spec.</summary>
     public static IReadOnlyList<(string Component, string Field)> UsedBy(ControlPlaneSpec spec) =>
-        [.. ComponentExtras.Of(spec).Where(one => one.Spec.ExtraFilesFrom.Count > 0).Select(one => (one.Component, one.Field))];
+        [.. ComponentExtrasRenderer.Of(spec).Where(one => one.Spec.ExtraFilesFrom.Count > 0).Select(one => (one.Component, one.Field))];
 
     /// <summary>
     /// The distinct Secrets and ConfigMaps from which the spec takes files. An entry that names both a Secret and a ConfigMap, or neither,
@@ -69,7 +73,7 @@ public static class FileSourceReader
     /// </summary>
     internal static IReadOnlyList<ExtraFilesSource> In(ControlPlaneSpec spec) =>
         [
-            .. ComponentExtras
+            .. ComponentExtrasRenderer
                 .Of(spec)
                 .SelectMany(one => one.Spec.ExtraFilesFrom)
                 .Where(source => (source.Secret is null) != (source.ConfigMap is null))

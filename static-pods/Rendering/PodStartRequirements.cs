@@ -23,7 +23,7 @@ public sealed record PodStartRequirements(IReadOnlyList<string> Images, int User
     {
         try
         {
-            var spec = Yaml.Read(manifest)?["spec"] ?? throw new InvalidDataException("a manifest has no spec");
+            var spec = YamlJsonConverter.Read(manifest)?["spec"] ?? throw new InvalidDataException("a manifest has no spec");
             var containers = new[] { "initContainers", "containers" }.SelectMany(list => spec[list] as JsonArray ?? []).ToList();
             return new(
                 [
@@ -46,7 +46,7 @@ public sealed record PodStartRequirements(IReadOnlyList<string> Images, int User
                 [
                     .. (spec["volumes"] as JsonArray ?? [])
                         .Where(volume =>
-                            volume?["name"]?.ToString().StartsWith(ComponentExtras.VolumePrefix, StringComparison.Ordinal) == true
+                            volume?["name"]?.ToString().StartsWith(ComponentExtrasRenderer.VolumePrefix, StringComparison.Ordinal) == true
                         )
                         .Select(volume => new HostPath($"{volume!["hostPath"]?["path"]}", $"{volume["hostPath"]?["type"]}"))
                         .Where(path => path.Type is not ("" or "DirectoryOrCreate")),

@@ -18,13 +18,13 @@ namespace Cpctl.StaticPods.Revisions;
 /// that cluster activity can't start a cascade of revisions: the spec, the Secrets and ConfigMaps that it names, node pool settings, fixed
 /// cluster facts, rotated keys, and whether a requested API endpoint works.
 /// </summary>
-public sealed partial class RevisionController : ControlPlaneController
+public sealed partial class RevisionController : ControlPlaneControllerBase
 {
     private readonly IKubernetesClient _client;
     private readonly SpecInputCaches _caches;
     private readonly SpecRevisionComparison _ofSpec;
     private readonly RevisionSecretRepair _authenticity;
-    private readonly Func<SignerSet?> _signers;
+    private readonly Func<ClusterKeySet?> _signers;
     private readonly RevisionDebounce _burst;
 
     /// <summary>Whether the last reconciliation rejected the spec.</summary>
@@ -43,7 +43,7 @@ public sealed partial class RevisionController : ControlPlaneController
         SpecInputCaches caches,
         SpecRevisionComparison ofSpec,
         RevisionsOnDisk disk,
-        Func<SignerSet?> signers,
+        Func<ClusterKeySet?> signers,
         TimeProvider time,
         ILogger<RevisionController> logger
     )
@@ -85,7 +85,11 @@ public sealed partial class RevisionController : ControlPlaneController
             return ReconcileResult.After(wait);
 
         var files = await FileSourceReader.ReadAsync(_client, controlPlane.Spec, cancellationToken);
-        IReadOnlyList<ConfigProblem> problems = [.. SpecRules.CheckInCluster(controlPlane.Spec, _caches), .. files.Problems];
+        IReadOnlyList<ConfigProblem> problems =
+        [
+            .. ControlPlaneSpecValidator.CheckInCluster(controlPlane.Spec, _caches),
+            .. files.Problems,
+        ];
         _isRefused = problems.Count > 0;
         if (_isRefused)
         {
@@ -96,12 +100,12 @@ public sealed partial class RevisionController : ControlPlaneController
         var latest = _caches.Revisions.Latest();
         _isMoving = _ofSpec.MoveOf(controlPlane, latest) is not null;
         var content = _ofSpec.Render(controlPlane, latest, files.Files);
-        var isNewest = latest is not null && latest.Number >= RevisionNumbers.HighestReferenced(controlPlane, _caches.Nodes.List());
+        var isNewest = latest is not null && latest.Number >= UsedRevisionNumbers.HighestReferenced(controlPlane, _caches.Nodes.List());
         var isCurrent = isNewest && latest!.Content.Hash == content.Hash;
         if (isNewest && !isCurrent && AgentUpgradeBarrier.Holds(controlPlane, latest!, content, _caches.Nodes.List(), Time.GetUtcNow()))
             return ReconcileResult.After(TimeSpan.FromSeconds(5));
 
-        if (latest is not null && TrialRule.Holds(controlPlane, NodeSettings.Of(latest)))
+        if (latest is not null && UpgradeTrialVersionRule.Holds(controlPlane, AgentAppliedSettings.Of(latest)))
             return ReconcileResult.After(TimeSpan.FromSeconds(1));
 
         var made = isCurrent ? null : await CreateAsync(controlPlane, latest, content, cancellationToken);
@@ -186,7 +190,7 @@ public sealed partial class RevisionController : ControlPlaneController
     private async Task<bool> RestoreDeletedAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         var isBehind = false;
-        foreach (var number in RevisionNumbers.Missing(_caches.Revisions.Numbers(), controlPlane, _caches.Nodes.List()))
+        foreach (var number in UsedRevisionNumbers.Missing(_caches.Revisions.Numbers(), controlPlane, _caches.Nodes.List()))
         {
             if (_authenticity.OnDisk(number) is { } revision)
             {
@@ -196,7 +200,7 @@ public sealed partial class RevisionController : ControlPlaneController
                 else
                     await _authenticity.RepairUncachedAsync(controlPlane, number, cancellationToken);
             }
-            else if (number == RevisionNumbers.HighestReferenced(controlPlane, _caches.Nodes.List()))
+            else if (number == UsedRevisionNumbers.HighestReferenced(controlPlane, _caches.Nodes.List()))
             {
                 // The newest revision is neither cached nor on disk. Ask the API server, in case only the cache misses its Secret.
                 isBehind |= await _authenticity.RepairUncachedAsync(controlPlane, number, cancellationToken);
@@ -234,8 +238,10 @@ public sealed partial class RevisionController : ControlPlaneController
         var revision = Revision.After(
             latest,
             content,
-            RevisionNumbers.Highest(_caches.Revisions.Numbers(), controlPlane, nodes),
-            RolloutNodeList.Read(nodes, controlPlane, Time.GetUtcNow()).Any(node => node.IsBusy) ? [] : _caches.Revisions.Running(nodes)
+            UsedRevisionNumbers.Highest(_caches.Revisions.Numbers(), controlPlane, nodes),
+            RolloutNodeStateBuilder.Read(nodes, controlPlane, Time.GetUtcNow()).Any(node => node.IsBusy)
+                ? []
+                : _caches.Revisions.Running(nodes)
         );
         if (!await TryCreateAsync(revision, cancellationToken))
         {

@@ -15,7 +15,7 @@ public static class AutoUpdateThrottle
     /// </summary>
     private const string Cancel = "to take it back, set spec.updates.automatic to None";
 
-    public static UpdateObstacle Held => new() { Reason = ConditionReasons.UpdatesHeld, Message = "spec.updates.hold is true" };
+    public static UpdateBlocker Held => new() { Reason = ConditionReasons.UpdatesHeld, Message = "spec.updates.hold is true" };
 
     /// <param name="controlPlane">Must carry the effective spec.</param>
     /// <param name="done">How many control-plane nodes have successfully applied the latest revision.</param>
@@ -23,8 +23,8 @@ public static class AutoUpdateThrottle
     public static RolloutStep? ForRollout(ControlPlane controlPlane, int done, DateTimeOffset now) =>
         UnderWay(controlPlane) is not { CompletedAt: null } target ? null
         : Pause(controlPlane.Spec, now) is { } pause
-            ? new RolloutStep.Paused($"{Waits(target, pause.Message)} ({Cancel})", IsByUpdate: true)
-        : target.Verified is not { } verified || done > verified ? new RolloutStep.Wait(Verifies(target))
+            ? new RolloutStep.RevisionRolloutPaused($"{Waits(target, pause.Message)} ({Cancel})", IsByUpdate: true)
+        : target.Verified is not { } verified || done > verified ? new RolloutStep.RevisionRolloutWaiting(Verifies(target))
         : null;
 
     /// <returns>Why no further kubelet may change, as a clause; null when one may.</returns>
@@ -62,15 +62,15 @@ public static class AutoUpdateThrottle
             : null;
 
     /// <summary>Why updates may not change nodes now; null if they may.</summary>
-    public static UpdateObstacle? Pause(ControlPlaneSpec spec, DateTimeOffset now) =>
+    public static UpdateBlocker? Pause(ControlPlaneSpec spec, DateTimeOffset now) =>
         spec.Updates is not { } updates ? null
         : updates.Hold ? Held
         : updates.Windows.Count == 0 ? null
-        : !UpdateWindows.AreValid(spec) ? OutsideWindow("spec.updates is invalid")
-        : UpdateWindows.OpenUntil(updates.Windows, now) is not null ? null
-        : OutsideWindow(UpdateWindows.Next(updates.Windows, now));
+        : !MaintenanceWindowEvaluator.AreValid(spec) ? OutsideWindow("spec.updates is invalid")
+        : MaintenanceWindowEvaluator.OpenUntil(updates.Windows, now) is not null ? null
+        : OutsideWindow(MaintenanceWindowEvaluator.Next(updates.Windows, now));
 
-    private static UpdateObstacle OutsideWindow(string message) => new() { Reason = ConditionReasons.OutsideWindow, Message = message };
+    private static UpdateBlocker OutsideWindow(string message) => new() { Reason = ConditionReasons.OutsideWindow, Message = message };
 
     private static string Waits(UpdateTarget target, string why) => $"the update to {target.Name} waits: {why}";
 

@@ -2,7 +2,7 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.StaticPods.Rollouts;
 
-/// <summary>A node as input to <see cref="BatchRolloutPlan"/>. Settings are identified by their ids; null means none.</summary>
+/// <summary>A node as input to <see cref="BatchRolloutPlanner"/>. Settings are identified by their ids; null means none.</summary>
 /// <param name="IsControlPlane">Whether the node gets the change as part of a control-plane revision, one node at a time.</param>
 /// <param name="Given">The settings that the operator has assigned to the node.</param>
 /// <param name="Runs">The settings that the node has applied and verified; also null during a change.</param>
@@ -49,20 +49,20 @@ public abstract record BatchRolloutStep(string Reason)
     /// </summary>
     internal IReadOnlyList<BatchRolloutNode> Subjects { get; init; } = [];
 
-    public sealed record Settled() : BatchRolloutStep("every node has the settings");
+    public sealed record RolloutComplete() : BatchRolloutStep("every node has the settings");
 
     /// <summary>Assign the settings to these nodes.</summary>
-    public sealed record Give(IReadOnlyList<string> Nodes)
-        : BatchRolloutStep($"{NameList.Of(Nodes)} {(Nodes.Count == 1 ? "changes" : "change")} to the new settings");
+    public sealed record AssignSettingsToNodes(IReadOnlyList<string> Nodes)
+        : BatchRolloutStep($"{NameListFormatter.Of(Nodes)} {(Nodes.Count == 1 ? "changes" : "change")} to the new settings");
 
     /// <summary>The rollout waits, and assigns the settings to no further node yet.</summary>
-    public sealed record Wait(string Reason) : BatchRolloutStep(Reason);
+    public sealed record RolloutWaiting(string Reason) : BatchRolloutStep(Reason);
 
     /// <summary>No node changes until a user resumes the rollout.</summary>
-    public sealed record Paused(string Reason) : BatchRolloutStep(Reason);
+    public sealed record RolloutPaused(string Reason) : BatchRolloutStep(Reason);
 
     /// <summary>The settings failed; no node changes until a user corrects them or asks for a retry.</summary>
-    public sealed record Stopped(string Reason) : BatchRolloutStep(Reason)
+    public sealed record RolloutFailed(string Reason) : BatchRolloutStep(Reason)
     {
         /// <summary>
         /// Whether the rollout stopped because a failed canary node has left the cluster or its pool. The reason then includes the remedy.

@@ -8,14 +8,14 @@ public sealed class BatchRolloutTracker
 {
     private const int MostNodesNamed = 100;
 
-    private readonly ConcurrentDictionary<BatchRolloutSource, IReadOnlyList<BatchRolloutSummary>> _lines = new();
+    private readonly ConcurrentDictionary<BatchRolloutControllerKind, IReadOnlyList<BatchRolloutSummary>> _lines = new();
     private readonly List<Action> _subscribers = [];
 
     /// <summary>
     /// The entries of status.rollouts; null until every controller has reported, because a partial list would look complete.
     /// </summary>
     public IReadOnlyList<BatchRolloutSummary>? Lines =>
-        _lines.Count < Enum.GetValues<BatchRolloutSource>().Length
+        _lines.Count < Enum.GetValues<BatchRolloutControllerKind>().Length
             ? null
             : [.. _lines.OrderBy(one => one.Key).SelectMany(one => one.Value)];
 
@@ -36,9 +36,9 @@ public sealed class BatchRolloutTracker
             Name = name,
             Phase = step switch
             {
-                BatchRolloutStep.Settled => BatchRolloutSummary.Complete,
-                BatchRolloutStep.Stopped => BatchRolloutSummary.Failed,
-                BatchRolloutStep.Paused => BatchRolloutSummary.Paused,
+                BatchRolloutStep.RolloutComplete => BatchRolloutSummary.Complete,
+                BatchRolloutStep.RolloutFailed => BatchRolloutSummary.Failed,
+                BatchRolloutStep.RolloutPaused => BatchRolloutSummary.Paused,
                 _ => BatchRolloutSummary.RollingOut,
             },
             Message = step.Reason,
@@ -48,7 +48,7 @@ public sealed class BatchRolloutTracker
             ObservedGeneration = controlPlane.Metadata.Generation,
         };
 
-    public void Publish(BatchRolloutSource source, IReadOnlyList<BatchRolloutSummary> lines)
+    public void Publish(BatchRolloutControllerKind source, IReadOnlyList<BatchRolloutSummary> lines)
     {
         _lines[source] = lines;
         _subscribers.ForEach(notify => notify());
@@ -59,7 +59,7 @@ public sealed class BatchRolloutTracker
 }
 
 /// <summary>The controllers that report batched rollouts.</summary>
-public enum BatchRolloutSource
+public enum BatchRolloutControllerKind
 {
     /// <summary>The controller that rolls out the settings of workers and node pools.</summary>
     Nodes,

@@ -44,7 +44,8 @@ public sealed record CanaryTracker(
     public CanaryNodeRecord? Failed => Departed().FirstOrDefault();
 
     /// <summary>The step that stops the rollout because of the canary in <see cref="Failed"/>; null if there is no such canary.</summary>
-    public BatchRolloutStep.Stopped? Stop => Failed is { } failed ? new($"the change {Describe(failed)}") { HasNodeLeft = true } : null;
+    public BatchRolloutStep.RolloutFailed? Stop =>
+        Failed is { } failed ? new($"the change {Describe(failed)}") { HasNodeLeft = true } : null;
 
     private IEnumerable<CanaryNodeRecord> Current =>
         Stored.Where(canary => canary.Change == Change && canary.Id == (Id ?? "") && canary.Retry == RolloutRetry.LastOf(Cluster));

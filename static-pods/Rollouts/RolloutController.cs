@@ -18,10 +18,10 @@ namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
 /// Assigns revisions to control-plane nodes and approves their restarts, reboots and machine configurations, as
-/// <see cref="DisruptionPlan"/> decides. Publishes in the status which operation may disrupt a node and which wait. Runs in the leading
-/// operator.
+/// <see cref="NodeDisruptionPlanner"/> decides. Publishes in the status which operation may disrupt a node and which wait. Runs in the
+/// leading operator.
 /// </summary>
-public sealed partial class RolloutController : ControlPlaneController
+public sealed partial class RolloutController : ControlPlaneControllerBase
 {
     /// <summary>The poll interval: etcd's health and expiring heartbeats produce no watch events.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(3);
@@ -38,7 +38,7 @@ public sealed partial class RolloutController : ControlPlaneController
     private readonly IKubernetesClient _client;
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly RevisionStore _revisions;
-    private readonly GateClient _gate;
+    private readonly DisruptionGateClient _gate;
     private readonly RolloutDecisionStore _progress;
 
     public RolloutController(
@@ -54,7 +54,7 @@ public sealed partial class RolloutController : ControlPlaneController
         _client = client;
         _nodes = caches.Nodes;
         _revisions = caches.Revisions;
-        _gate = new GateClient(gate, time);
+        _gate = new DisruptionGateClient(gate, time);
         _progress = progress;
         Follow(caches.ControlPlanes);
         Follow(caches.Nodes, change => change.Object.Spec.Role != NodeRoles.Worker);
@@ -91,23 +91,23 @@ public sealed partial class RolloutController : ControlPlaneController
 
         // Skip the disruption safety checks during the first install: nothing can be disrupted before any node runs a revision.
         var reading = state.Nodes.All(node => node is { IsNew: true, Request: null })
-            ? GateRecordReadResult.Empty
+            ? DisruptionGateReadResult.Empty
             : await _gate.ReadAsync(endpoints, cancellationToken);
         var gate = state.Gate with { Record = reading.Record };
-        var usesGate = reading.Problem is not null || DisruptionPlan.IsNeeded(state with { Gate = gate });
+        var usesGate = reading.Problem is not null || NodeDisruptionPlanner.IsNeeded(state with { Gate = gate });
         if (usesGate)
         {
             var inputs = DisruptionApiInputs.Of(controlPlane, nodes, Time.GetUtcNow());
             gate = await _gate.ObserveAsync(reading, endpoints, inputs, cancellationToken);
         }
 
-        var turn = DisruptionPlan.Next(state with { Gate = gate });
+        var turn = NodeDisruptionPlanner.Next(state with { Gate = gate });
         if (turn.ChangesNodes)
         {
             // The cache may not reflect this controller's last write, so decide again from live objects before acting.
             nodes = await ListNodesAsync(cancellationToken);
             state = State(controlPlane, nodes);
-            turn = DisruptionPlan.Next(state with { Gate = gate });
+            turn = NodeDisruptionPlanner.Next(state with { Gate = gate });
         }
 
         if (turn.Withdrawn is { } silent)
@@ -115,17 +115,17 @@ public sealed partial class RolloutController : ControlPlaneController
 
         var problem = usesGate ? await _gate.WriteAsync(reading, gate, turn.Record, cancellationToken) : null;
         var step =
-            turn.Step is RolloutStep.SetTarget { Claim: { } claim } && (!usesGate || problem is not null)
-                ? new RolloutStep.Wait($"{claim.Node} waits for {claim.Reason}: {problem ?? "it is next"}")
+            turn.Step is RolloutStep.SetNodeTargetRevision { Claim: { } claim } && (!usesGate || problem is not null)
+                ? new RolloutStep.RevisionRolloutWaiting($"{claim.Node} waits for {claim.Reason}: {problem ?? "it is next"}")
                 : turn.Step;
-        var canaries = state.Trial!.Next(step is RolloutStep.SetTarget { Claim: not null } next ? [next.Node] : []);
+        var canaries = state.Trial!.Next(step is RolloutStep.SetNodeTargetRevision { Claim: not null } next ? [next.Node] : []);
         await CanaryTracker.StoreAsync(_client, "revisionCanaries", controlPlane.Status?.RevisionCanaries, canaries, cancellationToken);
-        if (step is RolloutStep.SetTarget target)
+        if (step is RolloutStep.SetNodeTargetRevision target)
             await SetTargetAsync(Named(target.Node), target, cancellationToken);
 
         Report(step);
         if (problem is not null)
-            Attempt.Fail(problem);
+            TrackedWorkAttempt.Fail(problem);
         if (problem is not null || (!usesGate && !turn.Record.IsEmpty))
             return ReconcileResult.After(RetryInterval);
 
@@ -136,7 +136,7 @@ public sealed partial class RolloutController : ControlPlaneController
         }
 
         await PublishAsync(controlPlane, turn.Record.ToStatus(), cancellationToken);
-        return turn is { Step: RolloutStep.Settled or RolloutStep.Paused, Record.IsEmpty: true }
+        return turn is { Step: RolloutStep.RevisionRolloutComplete or RolloutStep.RevisionRolloutPaused, Record.IsEmpty: true }
             ? ReconcileResult.Done
             : ReconcileResult.After(PollInterval);
 
@@ -159,15 +159,15 @@ public sealed partial class RolloutController : ControlPlaneController
             ),
         ];
 
-    private RolloutPlanInputs State(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> current)
+    private RolloutPlannerInputs State(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> current)
     {
         var latest = _revisions.Latest()?.Number ?? 0;
         var verifyTimeout = GoDuration.TryParse(controlPlane.Spec.Rollout.VerifyTimeout, out var given) ? given : HoldMargin;
-        var state = new RolloutPlanInputs
+        var state = new RolloutPlannerInputs
         {
-            Nodes = RolloutNodeList.Read(current, controlPlane, Time.GetUtcNow()),
+            Nodes = RolloutNodeStateBuilder.Read(current, controlPlane, Time.GetUtcNow()),
             Latest = latest,
-            HighestReferenced = RevisionNumbers.HighestReferenced(controlPlane, current),
+            HighestReferenced = UsedRevisionNumbers.HighestReferenced(controlPlane, current),
             EtcdHashes = EtcdHashes(),
             KubeletMinor = (number, node) =>
                 KubeletBinary.In(NodeKubeletFiles.Of(_revisions.Find(number)?.Content.Files ?? [], node))?.Version.Minor,
@@ -178,17 +178,22 @@ public sealed partial class RolloutController : ControlPlaneController
         {
             Trial = RevisionCanaryFactory.Of(state, controlPlane, current, _revisions.Find, Time.GetUtcNow()),
             UpdateDelay = AutoUpdateThrottle.ForRollout(controlPlane, state.Done, Time.GetUtcNow())
-                ?? RehearsalHold.ForRollout(controlPlane, state, VersionOf, current, Time.GetUtcNow())
+                ?? UpgradeRehearsalGate.ForRollout(controlPlane, state, VersionOf, current, Time.GetUtcNow())
                 ?? BackupDelay?.Invoke(controlPlane),
             LatestEtcd = state.Outdated.Any(state.RestartsEtcd) ? _revisions.EtcdOf(latest) : null,
         };
 
-        string? VersionOf(long number) => _revisions.Find(number) is { } revision ? NodeSettings.Of(revision).BinaryVersion : null;
+        string? VersionOf(long number) => _revisions.Find(number) is { } revision ? AgentAppliedSettings.Of(revision).BinaryVersion : null;
     }
 
     /// <summary>Sets spec.allowedRestart, without which no agent carries out a restart, a reboot or a machine configuration.</summary>
     private Task<ControlPlaneNode> AllowAsync(ControlPlaneNode node, string? id, CancellationToken cancellationToken) =>
-        NodePatch.SendAsync(_client, node, NodePatch.Of("allowedRestart", id, ApiJson.Default.String), cancellationToken);
+        ControlPlaneNodeSpecPatch.SendAsync(
+            _client,
+            node,
+            ControlPlaneNodeSpecPatch.Of("allowedRestart", id, ApiJson.Default.String),
+            cancellationToken
+        );
 
     private async Task PublishAsync(ControlPlane controlPlane, DisruptionGateStatus? gate, CancellationToken cancellationToken)
     {
@@ -226,7 +231,7 @@ public sealed partial class RolloutController : ControlPlaneController
                 .Distinct(StringComparer.OrdinalIgnoreCase),
         ];
 
-    private async Task SetTargetAsync(ControlPlaneNode node, RolloutStep.SetTarget target, CancellationToken cancellationToken)
+    private async Task SetTargetAsync(ControlPlaneNode node, RolloutStep.SetNodeTargetRevision target, CancellationToken cancellationToken)
     {
         var patch = new JsonObject
         {
@@ -234,7 +239,7 @@ public sealed partial class RolloutController : ControlPlaneController
             {
                 // The patch fails if the object has changed since it was read.
                 ["resourceVersion"] = node.Metadata.ResourceVersion,
-                ["annotations"] = new JsonObject { [RolloutNodeList.TargetSetAt] = Rfc3339.Seconds(Time.GetUtcNow()) },
+                ["annotations"] = new JsonObject { [RolloutNodeStateBuilder.TargetSetAt] = Rfc3339.Seconds(Time.GetUtcNow()) },
             },
             ["spec"] = new JsonObject { ["targetRevision"] = target.Revision },
         };
@@ -244,7 +249,7 @@ public sealed partial class RolloutController : ControlPlaneController
 
     private void Report(RolloutStep step)
     {
-        if (step != _progress.Step && step is not RolloutStep.SetTarget)
+        if (step != _progress.Step && step is not RolloutStep.SetNodeTargetRevision)
             LogStep(Logger, step.Reason);
 
         _progress.Step = step;
@@ -260,8 +265,8 @@ public sealed partial class RolloutController : ControlPlaneController
     private static partial void LogStep(ILogger logger, string reason);
 }
 
-/// <summary>Queries the etcd members directly, as <see cref="ClusterObserver.ObserveAsync"/> does.</summary>
-public delegate Task<ClusterView> ObserveEtcd(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken);
+/// <summary>Queries the etcd members directly, as <see cref="EtcdClusterObserver.ObserveAsync"/> does.</summary>
+public delegate Task<EtcdClusterView> ObserveEtcd(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken);
 
 public sealed record RolloutCaches(
     Informer<ControlPlane> ControlPlanes,

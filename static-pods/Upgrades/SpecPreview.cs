@@ -18,7 +18,7 @@ public sealed record SpecPreview(
     IReadOnlyList<string> Restarts,
     IReadOnlyList<string> Nodes,
     IReadOnlyList<string> Changes,
-    IReadOnlyList<Finding> Findings,
+    IReadOnlyList<CheckFinding> Findings,
     IReadOnlyList<FileDiff> Files
 )
 {
@@ -60,7 +60,7 @@ public sealed record SpecPreview(
                 ),
             ],
             nodes,
-            [.. RevisionChanges.Between(before, after), .. rotation],
+            [.. RevisionChangeSummarizer.Between(before, after), .. rotation],
             plan.ChangesAnything ? plan.Findings : [],
             RevisionDiff.Between(before, after).Files
         ).With([.. SpecSideEffectsPreview.Of(present, facts, Facts)]);

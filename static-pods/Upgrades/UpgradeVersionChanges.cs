@@ -8,7 +8,7 @@ internal static class UpgradeVersionChanges
 {
     public static IReadOnlyList<VersionChange> Of(UpgradePlanInputs facts)
     {
-        UpgradeNode[] servers = [.. facts.Nodes.Where(node => node.IsControlPlane)];
+        NodeStateBeforeUpgrade[] servers = [.. facts.Nodes.Where(node => node.IsControlPlane)];
         string[] names = [.. servers.Select(node => node.Name)];
         var kubernetes = Distinct(servers.Select(node => node.Kubernetes), ReleaseVersion.TryParse);
         return
@@ -18,7 +18,7 @@ internal static class UpgradeVersionChanges
             new(ComponentNames.ControllerManager, kubernetes, facts.Wanted.Version, names),
             new(ComponentNames.Scheduler, kubernetes, facts.Wanted.Version, names),
             .. facts
-                .Nodes.GroupBy(node => KubeletVersionForecast.Next(node, facts.Wanted), StringComparer.Ordinal)
+                .Nodes.GroupBy(node => KubeletVersionPredictor.Next(node, facts.Wanted), StringComparer.Ordinal)
                 .Select(nodes => new VersionChange(
                     ComponentNames.Kubelet,
                     Distinct(nodes.Select(node => node.Kubelet), ReleaseVersion.TryParse),

@@ -25,7 +25,7 @@ internal static class ComponentFlagTable
         All.Where(flag => flag.Program == program && flag.IsIn(minor)).Select(flag => flag.Name);
 
     private static Dictionary<(string Program, string Name), ComponentFlag> Read() =>
-        EmbeddedTable.Rows(Resource).Select(Parse).ToDictionary(flag => (flag.Program, flag.Name));
+        EmbeddedTextTable.Rows(Resource).Select(Parse).ToDictionary(flag => (flag.Program, flag.Name));
 
     private static ComponentFlag Parse(string[] fields) =>
         new(fields[0], fields[1], Minor(fields[2]), fields[3] == "-" ? null : Minor(fields[3]));

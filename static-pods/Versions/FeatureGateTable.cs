@@ -22,7 +22,7 @@ internal static class FeatureGateTable
     public static FeatureGate? Find(string name) => Gates.Value.GetValueOrDefault(name);
 
     private static Dictionary<string, FeatureGate> Read() =>
-        EmbeddedTable.Rows(Resource).Select(Parse).ToDictionary(gate => gate.Name, StringComparer.Ordinal);
+        EmbeddedTextTable.Rows(Resource).Select(Parse).ToDictionary(gate => gate.Name, StringComparer.Ordinal);
 
     private static FeatureGate Parse(string[] fields)
     {

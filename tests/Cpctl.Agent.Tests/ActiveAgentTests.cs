@@ -22,17 +22,17 @@ public sealed class ActiveAgentTests : IDisposable
     private static readonly string[] OnEveryNode =
     [
         "RegistryCredentialsWatch",
-        "ServersFileWriter",
+        "ApiServerListFileWriter",
         "ApiEndpointMonitor",
-        "MachineServiceBridge",
-        "MachineServiceWatch",
-        "HostRepairWatch",
+        "MachineServiceCoordinator",
+        "MachineServiceHealthMonitor",
+        "HostRepairServiceMonitor",
         "PodNetworkController",
     ];
 
     private readonly FakeTimeProvider _time = new();
     private readonly TemporaryNode _node = new();
-    private readonly LocalEndpoint _endpoint;
+    private readonly LocalApiProxy _endpoint;
     private int _dutiesAsked;
 
     public ActiveAgentTests() => _endpoint = new(0, () => [], (_, _) => Task.FromResult(true), _time, NullLogger.Instance);
@@ -50,7 +50,7 @@ public sealed class ActiveAgentTests : IDisposable
 
         Assert.Equal(OnEveryNode, agent.Duties.Select(duty => duty.GetType().Name));
         Assert.Equal(0, _dutiesAsked);
-        Assert.Equal(["Promotion"], agent.Role.Watches.Select(watch => watch.Target!.GetType().Name));
+        Assert.Equal(["WorkerPromoter"], agent.Role.Watches.Select(watch => watch.Target!.GetType().Name));
         Assert.Null(agent.Role.ControlPlane);
     }
 
@@ -59,13 +59,21 @@ public sealed class ActiveAgentTests : IDisposable
     {
         using var agent = Compose(NodeRole.ControlPlane);
 
-        string[] duties = [.. OnEveryNode, "PeerApiServerMonitor", "OperatorWatch", "ArchivePruner", "VirtualIPController", "ScrapeServer"];
-        string[] watches = ["AddressWatch", "OperatorLeaseWatchdog", "ServiceRouteWatch", "Demotion"];
+        string[] duties =
+        [
+            .. OnEveryNode,
+            "PeerApiServerMonitor",
+            "OperatorLivenessMonitor",
+            "ArchivePruner",
+            "VirtualIPController",
+            "MetricsServer",
+        ];
+        string[] watches = ["NodeAddressChangeMonitor", "OperatorLeaseWatchdog", "KubernetesServiceRouteUpdater", "NodeDemoter"];
         Assert.Equal(duties, agent.Duties.Select(duty => duty.GetType().Name));
         Assert.Equal(1, _dutiesAsked);
         Assert.Equal(watches, agent.Role.Watches.Select(watch => watch.Target!.GetType().Name));
-        Assert.IsType<NodeEtcd>(agent.Role.ControlPlane!.Etcd);
-        Assert.IsType<ApiServerSlots>(agent.Role.ControlPlane.Slots);
+        Assert.IsType<NodeEtcdMember>(agent.Role.ControlPlane!.Etcd);
+        Assert.IsType<ApiServerPortSwitch>(agent.Role.ControlPlane.Slots);
         Assert.IsType<EtcdFailover>(agent.Role.ControlPlane.Failover);
     }
 

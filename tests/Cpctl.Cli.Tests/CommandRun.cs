@@ -14,7 +14,7 @@ internal sealed record CommandRun(int ExitCode, string Output, string Error)
         await using var output = new StringWriter();
         await using var error = new StringWriter();
         var services = new CliServices(new CliConsole(input, output, error, false, false, false), TimeProvider.System, host, node.Paths);
-        var code = await CommandLine.RunAsync(arguments, services, TestContext.Current.CancellationToken);
+        var code = await CommandLineRunner.RunAsync(arguments, services, TestContext.Current.CancellationToken);
         return new CommandRun(code, output.ToString(), error.ToString());
     }
 }

@@ -45,7 +45,7 @@ public sealed class DryRunTests : IDisposable
             .Commands(CommandTree.Build(CliServices.OfProcess()))
             .Select(entry => entry.Command)
             .Where(command => command.Action is not null)
-            .ToLookup(command => command.Options.Any(option => option.Name == "--dry-run"), CommandPath.Of);
+            .ToLookup(command => command.Options.Any(option => option.Name == "--dry-run"), CommandNameFormatter.Of);
 
         Assert.Equal(Writes.Split(',', StringSplitOptions.TrimEntries), hasDryRun[true].Order(StringComparer.Ordinal));
         Assert.Equal(Reads.Split(',', StringSplitOptions.TrimEntries), hasDryRun[false].Order(StringComparer.Ordinal));
@@ -63,7 +63,7 @@ public sealed class DryRunTests : IDisposable
         {
             requests.Enqueue(request);
             var answer = request.EndsWith("/cluster-info", StringComparison.Ordinal)
-                ? ClusterInfo.Of("c", "api.invalid:6443", signer.AuthorityPem, Guid.Empty).ToJsonString()
+                ? ClusterInfoConfigMap.Of("c", "api.invalid:6443", signer.AuthorityPem, Guid.Empty).ToJsonString()
                 : """{"metadata": {"name": "x"}, "spec": {"controlPlaneEndpoint": "api.invalid:6443"}}""";
             return (200, Encoding.UTF8.GetBytes(answer));
         });

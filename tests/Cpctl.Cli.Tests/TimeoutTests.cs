@@ -64,8 +64,8 @@ public sealed class TimeoutTests : IDisposable
         var run = await RunAsync(
             async (services, token) =>
             {
-                using var journal = new Journal(_node.Paths.BootstrapJournal, TimeProvider.System);
-                await ProgressDisplay.RunAsync(
+                using var journal = new PhaseJournal(_node.Paths.BootstrapJournal, TimeProvider.System);
+                await ProgressDisplaySelector.RunAsync(
                     services.Console,
                     services.Time,
                     ["objects"],
@@ -77,7 +77,7 @@ public sealed class TimeoutTests : IDisposable
         );
 
         AssertExpected(run, "error: the phase objects (roles) timed out", why);
-        Assert.Contains(why, Journal.Read(_node.Paths.BootstrapJournal)[^1].Detail, StringComparison.Ordinal);
+        Assert.Contains(why, PhaseJournal.Read(_node.Paths.BootstrapJournal)[^1].Detail, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -121,7 +121,7 @@ public sealed class TimeoutTests : IDisposable
         var services = new CliServices(console, TimeProvider.System, new FakeHost(), _node.Paths);
         var command = new Command("slow");
         command.SetAction((_, token) => work(services, token));
-        return new CommandRun(await CommandLine.RunAsync(command.Parse([]), services, cancellationToken), "", error.ToString());
+        return new CommandRun(await CommandLineRunner.RunAsync(command.Parse([]), services, cancellationToken), "", error.ToString());
     }
 
     private async Task WaitAsync(string wait, CancellationToken cancellationToken)
@@ -171,10 +171,10 @@ public sealed class TimeoutTests : IDisposable
 
     private static async Task AskEtcdAsync(Uri url, CancellationToken cancellationToken)
     {
-        var authorities = SignerSet.Create(new PkiSettings { Endpoint = url.Authority }, TimeProvider.System).Etcd;
+        var authorities = ClusterKeySet.Create(new PkiSettings { Endpoint = url.Authority }, TimeProvider.System).Etcd;
         var (certificate, key) = ShortLivedClientCert.Sign(
             authorities.Active,
-            AuthorityKind.Etcd,
+            CaKind.Etcd,
             "test",
             organization: null,
             ShortLivedClientCert.Usual,

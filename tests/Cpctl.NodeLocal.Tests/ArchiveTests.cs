@@ -7,10 +7,10 @@ namespace Cpctl.NodeLocal.Tests;
 public sealed class ArchiveTests : IDisposable
 {
     private readonly TempDirectory _temp = new();
-    private readonly Archive _archive;
+    private readonly NodeFileArchiver _archive;
 
     public ArchiveTests() =>
-        _archive = new Archive(_temp.At("archive"), new FakeTimeProvider(new DateTimeOffset(2030, 1, 2, 3, 4, 5, TimeSpan.Zero)));
+        _archive = new NodeFileArchiver(_temp.At("archive"), new FakeTimeProvider(new DateTimeOffset(2030, 1, 2, 3, 4, 5, TimeSpan.Zero)));
 
     public void Dispose()
     {
@@ -53,7 +53,7 @@ public sealed class ArchiveTests : IDisposable
     {
         MakeTree(_temp.At("etcd"));
 
-        Archive.CopyThenRemove(_temp.At("etcd"), _temp.At("copy"));
+        NodeFileArchiver.CopyThenRemove(_temp.At("etcd"), _temp.At("copy"));
 
         AssertTree(_temp.At("copy"));
         Assert.False(Directory.Exists(_temp.At("etcd")));
@@ -73,7 +73,7 @@ public sealed class ArchiveTests : IDisposable
             File.CreateSymbolicLink(Path.Combine(pki, $"{name}.crt"), $"..{name}/{name}.crt");
         }
 
-        Archive.CopyThenRemove(pki, _temp.At("copy"));
+        NodeFileArchiver.CopyThenRemove(pki, _temp.At("copy"));
 
         Assert.False(Directory.Exists(pki));
         Assert.Equal("b", File.ReadAllText(Path.Combine(_temp.At("copy"), "b.crt")));
@@ -86,7 +86,7 @@ public sealed class ArchiveTests : IDisposable
         Directory.CreateDirectory(_temp.At("copy.partial/member"));
         File.WriteAllText(_temp.At("copy.partial/member/db"), "in the way");
 
-        Assert.Throws<IOException>(() => Archive.CopyThenRemove(_temp.At("etcd"), _temp.At("copy")));
+        Assert.Throws<IOException>(() => NodeFileArchiver.CopyThenRemove(_temp.At("etcd"), _temp.At("copy")));
 
         AssertTree(_temp.At("etcd"));
         Assert.False(Path.Exists(_temp.At("copy")));
@@ -109,7 +109,7 @@ public sealed class ArchiveTests : IDisposable
         Directory.CreateDirectory(_temp.At("copy")); // an existing target fails the rename, even for root
         File.WriteAllText(_temp.At("copy/somebodys"), "");
 
-        Assert.ThrowsAny<Exception>(() => Archive.CopyThenRemove(_temp.At("etcd"), _temp.At("copy")));
+        Assert.ThrowsAny<Exception>(() => NodeFileArchiver.CopyThenRemove(_temp.At("etcd"), _temp.At("copy")));
 
         Assert.False(Path.Exists(_temp.At("copy.partial")));
         Assert.True(File.Exists(_temp.At("etcd/member/db")));
@@ -119,7 +119,7 @@ public sealed class ArchiveTests : IDisposable
     public void Move_FromAnotherFileSystemWithoutRoom_SaysSoWithTheNumbersAndLeavesAllAsItIs()
     {
         MakeTree(Other);
-        var archive = new Archive(_temp.At("archive"), TimeProvider.System) { Free = _ => 16_000_001 };
+        var archive = new NodeFileArchiver(_temp.At("archive"), TimeProvider.System) { Free = _ => 16_000_001 };
 
         var error = Assert.Throws<IOException>(() => archive.Move(Other, "etcd"));
 
@@ -145,7 +145,7 @@ public sealed class ArchiveTests : IDisposable
     {
         MakeTree(Other);
         var (archive, database) = (
-            new Archive(_temp.At("archive"), TimeProvider.System) { Free = _ => 0 },
+            new NodeFileArchiver(_temp.At("archive"), TimeProvider.System) { Free = _ => 0 },
             new FileInfo(Path.Combine(Other, "member/db"))
         );
         var written = database.LastWriteTimeUtc;

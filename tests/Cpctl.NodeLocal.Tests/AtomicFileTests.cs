@@ -154,9 +154,9 @@ public sealed class AtomicFileTests : IDisposable
     [Fact]
     public void Point_Link_ChangesTargetInOneStep()
     {
-        Assert.True(AtomicLink.Point(_temp.At("link"), "one"));
-        Assert.False(AtomicLink.Point(_temp.At("link"), "one"));
-        Assert.True(AtomicLink.Point(_temp.At("link"), "two"));
+        Assert.True(AtomicSymlink.Point(_temp.At("link"), "one"));
+        Assert.False(AtomicSymlink.Point(_temp.At("link"), "one"));
+        Assert.True(AtomicSymlink.Point(_temp.At("link"), "two"));
 
         Assert.Equal("two", new FileInfo(_temp.At("link")).LinkTarget);
         Assert.Single(Directory.GetFileSystemEntries(_temp.Path));

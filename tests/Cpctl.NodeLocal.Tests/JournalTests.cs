@@ -17,7 +17,7 @@ public sealed class JournalTests : IDisposable
     [Fact]
     public void Append_ThenRead_GivesTheEntries()
     {
-        using (var journal = new Journal(File1, _time))
+        using (var journal = new PhaseJournal(File1, _time))
         {
             journal.Append("pki", null, PhaseJournalState.Started);
             journal.Append("pki", "leaves", PhaseJournalState.Done, "14 issued");
@@ -28,7 +28,7 @@ public sealed class JournalTests : IDisposable
                 new PhaseJournalEntry(_time.GetUtcNow(), "pki", null, PhaseJournalState.Started, null),
                 new PhaseJournalEntry(_time.GetUtcNow(), "pki", "leaves", PhaseJournalState.Done, "14 issued"),
             ],
-            Journal.Read(File1)
+            PhaseJournal.Read(File1)
         );
         Assert.Equal(FileModes.Secret, File.GetUnixFileMode(File1));
         Assert.StartsWith("{\"time\":\"2030-01-02T03:04:05+00:00\",\"phase\":\"pki\",\"state\":\"started\"}", File.ReadAllText(File1));
@@ -37,7 +37,7 @@ public sealed class JournalTests : IDisposable
     [Fact]
     public void Read_WithTheLastLineTornAnywhere_GivesTheWholeOnesAndWritingGoesOn()
     {
-        using (var journal = new Journal(File1, _time))
+        using (var journal = new PhaseJournal(File1, _time))
         {
             journal.Append("first", null, PhaseJournalState.Done);
             journal.Append("zweite Phase äöü", "step", PhaseJournalState.Failed, "exit 1: \"quoted\"");
@@ -48,13 +48,13 @@ public sealed class JournalTests : IDisposable
         for (var length = firstLine; length <= whole.Length; length++)
         {
             File.WriteAllBytes(File1, whole[..length]);
-            using (var journal = new Journal(File1, _time))
+            using (var journal = new PhaseJournal(File1, _time))
             {
                 Assert.True(journal.IsDone("first"));
                 journal.Append("third", null, PhaseJournalState.Started);
             }
 
-            var phases = Journal.Read(File1).Select(entry => entry.Phase).ToList();
+            var phases = PhaseJournal.Read(File1).Select(entry => entry.Phase).ToList();
             Assert.Equal("first", phases[0]);
             Assert.Equal("third", phases[^1]);
 
@@ -66,22 +66,22 @@ public sealed class JournalTests : IDisposable
     [Fact]
     public void Append_AfterAWriteOfThisProcessThatWasTornAnywhere_MergesNothing()
     {
-        using (var journal = new Journal(File1, _time))
+        using (var journal = new PhaseJournal(File1, _time))
             journal.Append("first", null, PhaseJournalState.Done);
         var line = File.ReadAllText(File1);
         for (var length = 1; length < line.Length; length++)
         {
             File.Delete(File1);
-            using (var journal = new Journal(File1, _time))
+            using (var journal = new PhaseJournal(File1, _time))
             {
                 journal.Append("first", null, PhaseJournalState.Done);
                 File.AppendAllText(File1, line[..length]); // a partial line, as after a full disk
                 journal.Append("second", null, PhaseJournalState.Done);
             }
 
-            var phases = Journal.Read(File1).Select(entry => entry.Phase);
+            var phases = PhaseJournal.Read(File1).Select(entry => entry.Phase);
             Assert.Equal(length == line.Length - 1 ? ["first", "first", "second"] : ["first", "second"], phases);
-            using var again = new Journal(File1, _time);
+            using var again = new PhaseJournal(File1, _time);
             Assert.Equal(length == line.Length - 1 ? 0 : 1, again.Torn);
         }
     }
@@ -95,7 +95,7 @@ public sealed class JournalTests : IDisposable
             "{\"time\":\"2030-01-02T03:04:05Z\",\"pha{\"time\":\"2030-01-02T03:04:06Z\",\"phase\":\"b\",\"state\":\"done\"}\n"
         );
 
-        using var journal = new Journal(File1, _time);
+        using var journal = new PhaseJournal(File1, _time);
 
         Assert.Equal(("b", 1), (Assert.Single(journal.Entries).Phase, journal.Torn));
     }
@@ -105,7 +105,7 @@ public sealed class JournalTests : IDisposable
     public void Append_Bounded_BeginsAnewAndKeepsTheNewest()
     {
         const int limit = 10_000;
-        using (var journal = new Journal(File1, _time, limit))
+        using (var journal = new PhaseJournal(File1, _time, limit))
         {
             for (var i = 0; i < 5000; i++)
                 journal.Append("step", $"{i}", PhaseJournalState.Done);
@@ -116,7 +116,10 @@ public sealed class JournalTests : IDisposable
         Assert.InRange(new FileInfo(File1).Length, 1, limit);
         Assert.InRange(new FileInfo(File1 + ".1").Length, 1, limit);
         Assert.Equal(FileModes.Secret, File.GetUnixFileMode(File1));
-        var read = Journal.Read(File1).Select(entry => int.Parse(entry.Step!, System.Globalization.CultureInfo.InvariantCulture)).ToList();
+        var read = PhaseJournal
+            .Read(File1)
+            .Select(entry => int.Parse(entry.Step!, System.Globalization.CultureInfo.InvariantCulture))
+            .ToList();
         Assert.Equal(Enumerable.Range(read[0], read.Count), read);
         Assert.Equal(4999, read[^1]);
     }
@@ -126,22 +129,22 @@ public sealed class JournalTests : IDisposable
     [InlineData(false)]
     public void Open_KilledWhileItBeganAnew_LosesNothing(bool isAway)
     {
-        using (var journal = new Journal(File1, _time, 1 << 20))
+        using (var journal = new PhaseJournal(File1, _time, 1 << 20))
             journal.Append("first", null, PhaseJournalState.Done);
         File.WriteAllText(File1 + ".new", "");
         if (isAway)
             File.Move(File1, File1 + ".1");
 
-        using (var journal = new Journal(File1, _time, 1 << 20))
+        using (var journal = new PhaseJournal(File1, _time, 1 << 20))
             journal.Append("second", null, PhaseJournalState.Done);
 
-        Assert.Equal(["first", "second"], Journal.Read(File1).Select(entry => entry.Phase));
+        Assert.Equal(["first", "second"], PhaseJournal.Read(File1).Select(entry => entry.Phase));
     }
 
     [Fact]
     public void IsDone_GoesByTheLatestWord()
     {
-        using var journal = new Journal(File1, _time);
+        using var journal = new PhaseJournal(File1, _time);
         journal.Append("etcd", null, PhaseJournalState.Done);
         Assert.True(journal.IsDone("etcd"));
         Assert.False(journal.IsDone("etcd", "step"));
@@ -162,9 +165,9 @@ public sealed class JournalTests : IDisposable
             Encoding.UTF8
         );
 
-        Assert.Equal("a", Assert.Single(Journal.Read(File1)).Phase);
+        Assert.Equal("a", Assert.Single(PhaseJournal.Read(File1)).Phase);
     }
 
     [Fact]
-    public void Read_WithoutAFile_IsEmpty() => Assert.Empty(Journal.Read(_temp.At("nothing")));
+    public void Read_WithoutAFile_IsEmpty() => Assert.Empty(PhaseJournal.Read(_temp.At("nothing")));
 }

@@ -21,8 +21,8 @@ namespace Cpctl.TestSupport;
 /// <summary>A cluster of objects, and this feature's controllers, each run once over what the objects are at that moment.</summary>
 internal sealed class FakeCluster
 {
-    private NodeClocks? _clocks;
-    private OperatorState? _operatorState;
+    private NodeClockOffsetTracker? _clocks;
+    private OperatorProblemTracker? _operatorState;
     private SpecRevisionComparison? _ofSpec;
 
     public FakeCluster(ControlPlaneSpec spec) =>
@@ -40,31 +40,31 @@ internal sealed class FakeCluster
     public FakeTimeProvider Time { get; } = new(new DateTimeOffset(2026, 1, 1, 12, 0, 0, TimeSpan.Zero));
 
     /// <summary>The operator's record of the nodes' clocks, which outlives a single controller run.</summary>
-    public NodeClocks Clocks => _clocks ??= new NodeClocks(Time);
+    public NodeClockOffsetTracker Clocks => _clocks ??= new NodeClockOffsetTracker(Time);
 
     /// <summary>The disk of the node whose operator leads; empty by default.</summary>
     public NodePaths Disk { get; init; } = new("/nonexistent");
 
     /// <summary>The CA and signing keys on the leading operator's disk; none by default.</summary>
-    public SignerSet? Signers { get; set; }
+    public ClusterKeySet? Signers { get; set; }
 
     /// <summary>What the operator knows beside the spec.</summary>
     public ClusterRenderInputs Facts { get; init; } = TestSpecs.Facts;
 
     public SpecRevisionComparison OfSpec => _ofSpec ??= new(Facts, ListNodes, Time);
 
-    public OperatorState OperatorState => _operatorState ??= new OperatorState("cp1", Time);
+    public OperatorProblemTracker OperatorState => _operatorState ??= new OperatorProblemTracker("cp1", Time);
 
     public RolloutDecisionStore Progress { get; } = new();
 
-    public ManifestsReport? Manifests { get; set; }
+    public ManifestReconcileResult? Manifests { get; set; }
 
     /// <summary>The delay after which the status controller last asked to run again.</summary>
     public TimeSpan? StatusRequeue { get; private set; }
 
     public FakeGateStore Gate { get; } = new();
 
-    public ClusterView Etcd
+    public EtcdClusterView Etcd
     {
         get => Gate.View;
         set => Gate.View = value;
@@ -194,7 +194,7 @@ internal sealed class FakeCluster
                 Progress,
                 [
                     new ManifestsAppliedRule(() => Manifests),
-                    new NodePoolsRule(caches.Pools.List, caches.Nodes.List),
+                    new NodePoolsConditionRule(caches.Pools.List, caches.Nodes.List),
                     new UpdateAvailableRule(),
                     new UpdateBlockedRule(),
                 ],

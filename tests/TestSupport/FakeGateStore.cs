@@ -13,7 +13,7 @@ internal sealed class FakeGateStore : IDisruptionGateStore
 
     public FakeTimeProvider Time { get; } = new();
 
-    public ClusterView View { get; set; } = ClusterView.Unknown("nobody answered");
+    public EtcdClusterView View { get; set; } = EtcdClusterView.Unknown("nobody answered");
 
     public bool RefusesWrites { get; set; }
 
@@ -26,18 +26,18 @@ internal sealed class FakeGateStore : IDisruptionGateStore
         set => (field, _revision) = (value, _revision + 1);
     }
 
-    public DisruptionGateRecord Record
+    public DisruptionGateState Record
     {
-        get => Bytes is null ? new() : JsonSerializer.Deserialize(Bytes, DisruptionGateJson.Default.DisruptionGateRecord)!;
-        set => Bytes = JsonSerializer.SerializeToUtf8Bytes(value, DisruptionGateJson.Default.DisruptionGateRecord);
+        get => Bytes is null ? new() : JsonSerializer.Deserialize(Bytes, DisruptionGateJson.Default.DisruptionGateState)!;
+        set => Bytes = JsonSerializer.SerializeToUtf8Bytes(value, DisruptionGateJson.Default.DisruptionGateState);
     }
 
     public void Grant(DisruptionRequest claim) =>
-        Record = new() { ClusterId = MemberId.ToText(View.ClusterId), Holder = DisruptionTicket.Of(claim, default) };
+        Record = new() { ClusterId = EtcdIdFormatter.ToText(View.ClusterId), Holder = DisruptionQueueEntry.Of(claim, default) };
 
-    public Task<EtcdValue?> ReadAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
+    public Task<EtcdKeyValue?> ReadAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
         View.IsLinearizable
-            ? Task.FromResult(Bytes is null ? null : new EtcdValue(EtcdGateStore.Key, Bytes, 1, _revision, 1))
+            ? Task.FromResult(Bytes is null ? null : new EtcdKeyValue(EtcdDisruptionGateStore.Key, Bytes, 1, _revision, 1))
             : throw new IOException("no quorum");
 
     public Task<bool> SwapAsync(byte[] record, long revision, CancellationToken cancellationToken)
@@ -51,7 +51,7 @@ internal sealed class FakeGateStore : IDisruptionGateStore
         return Task.FromResult(isCurrent);
     }
 
-    public Task<ClusterView> ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken)
+    public Task<EtcdClusterView> ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken)
     {
         var (view, after) = (View, AfterObservation);
         AfterObservation = null;

@@ -7,7 +7,7 @@ namespace Cpctl.Updates.Automatic;
 /// <summary>Fetches the release index hourly and after each spec change, and retries sooner after a failure.</summary>
 /// <param name="read">Fetches the index; throws <see cref="InvalidDataException"/> if that fails.</param>
 internal sealed partial class ReleaseIndexPoller(
-    Func<UpdatesSpec, CancellationToken, Task<SignedIndex>> read,
+    Func<UpdatesSpec, CancellationToken, Task<SignedReleaseIndex>> read,
     TimeProvider time,
     ILogger logger
 )
@@ -25,7 +25,7 @@ internal sealed partial class ReleaseIndexPoller(
         var now = time.GetUtcNow();
         if (_last is { } last && _generation == controlPlane.Metadata.Generation && !IsDue(last, seen, now))
         {
-            return last.Index is { } known && SignedIndex.Expiry(known, now) is { } expired
+            return last.Index is { } known && SignedReleaseIndex.Expiry(known, now) is { } expired
                 ? last with
                 {
                     Index = null,

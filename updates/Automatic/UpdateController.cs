@@ -11,10 +11,10 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Updates.Automatic;
 
 /// <summary>
-/// Chooses the release to install and verifies the cluster during the update, as <see cref="UpdateDecision"/> decides. It only writes
+/// Chooses the release to install and verifies the cluster during the update, as <see cref="AutoUpdatePlanner"/> decides. It only writes
 /// status.updates; other controllers roll the versions out, as after a spec change. Runs in the leading operator.
 /// </summary>
-public sealed partial class UpdateController : ControlPlaneController
+public sealed partial class UpdateController : ControlPlaneControllerBase
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
@@ -37,11 +37,11 @@ public sealed partial class UpdateController : ControlPlaneController
 
     private readonly UpdateCaches _caches;
     private readonly RolloutDecisionStore _progress;
-    private readonly UpdateDependencies _sources;
+    private readonly UpdateControllerDependencies _sources;
     private readonly ReleaseIndexPoller _index;
     private readonly UpdateVerifier _verifier;
     private readonly UpdateReporter _reporter;
-    private ((string Release, DateTimeOffset Look, int Kubelets) Of, long At, IReadOnlyList<UpdateObstacle> Objections)? _plan;
+    private ((string Release, DateTimeOffset Look, int Kubelets) Of, long At, IReadOnlyList<UpdateBlocker> Objections)? _plan;
 
     /// <summary>Creates the controller. The caller runs the caches.</summary>
     public UpdateController(
@@ -49,7 +49,7 @@ public sealed partial class UpdateController : ControlPlaneController
         EventRecorder recorder,
         UpdateCaches caches,
         RolloutDecisionStore progress,
-        UpdateDependencies sources,
+        UpdateControllerDependencies sources,
         TimeProvider time,
         ILogger<UpdateController> logger
     )
@@ -94,7 +94,7 @@ public sealed partial class UpdateController : ControlPlaneController
             return ReconcileResult.Done;
         }
 
-        if (!UpdateWindows.AreValid(controlPlane.Spec))
+        if (!MaintenanceWindowEvaluator.AreValid(controlPlane.Spec))
             return ReconcileResult.Done;
 
         var known = Known(controlPlane.Status?.Updates, updates, Time.GetUtcNow());
@@ -102,7 +102,7 @@ public sealed partial class UpdateController : ControlPlaneController
         if (check.Index is { } index)
             known = known with { Sequence = index.Sequence, LastLookAt = Rfc3339.WholeSecond(check.At) };
         var situation = Situation(controlPlane, known, check);
-        var step = RunningUpdateDecision.DueVerification(situation) is { } changed ? VerificationStep.Of(known.Target!, changed) : null;
+        var step = InProgressUpdatePlanner.DueVerification(situation) is { } changed ? VerificationStep.Of(known.Target!, changed) : null;
         var next = await DecideAsync(
             situation with
             {
@@ -139,12 +139,12 @@ public sealed partial class UpdateController : ControlPlaneController
                 Failed = status?.Failed ?? [],
             };
 
-    private UpdateDecisionInput Situation(ControlPlane controlPlane, UpdatesStatus known, IndexFetchResult check)
+    private AutoUpdatePlannerInputs Situation(ControlPlane controlPlane, UpdatesStatus known, IndexFetchResult check)
     {
         var (all, now) = (_caches.Nodes.List(), Time.GetUtcNow());
-        var nodes = RolloutNodeList.Read(all, controlPlane, now);
+        var nodes = RolloutNodeStateBuilder.Read(all, controlPlane, now);
         var workers = WorkerSettingsRollout.Of(controlPlane, _caches.Pools.List(), all, _caches.KubeNodes.List(), now);
-        var situation = new UpdateDecisionInput
+        var situation = new AutoUpdatePlannerInputs
         {
             ControlPlane = controlPlane,
             Status = known,
@@ -157,29 +157,33 @@ public sealed partial class UpdateController : ControlPlaneController
             Nodes = nodes.Count,
             Now = now,
         };
-        return situation with { Rehearsal = UpdateDecision.Rehearsal(situation, all) };
+        return situation with { Rehearsal = AutoUpdatePlanner.Rehearsal(situation, all) };
     }
 
     /// <summary>
     /// Computes the next status.updates. Cached pre-upgrade checks may explain why a release is blocked, but the checks always run again
     /// before an update starts.
     /// </summary>
-    private async Task<UpdatesStatus> DecideAsync(UpdateDecisionInput situation, DateTimeOffset check, CancellationToken cancellationToken)
+    private async Task<UpdatesStatus> DecideAsync(
+        AutoUpdatePlannerInputs situation,
+        DateTimeOffset check,
+        CancellationToken cancellationToken
+    )
     {
-        if (situation.Release is not { } release || !UpdateDecision.MayChoose(situation))
-            return UpdateDecision.Next(situation);
+        if (situation.Release is not { } release || !AutoUpdatePlanner.MayChoose(situation))
+            return AutoUpdatePlanner.Next(situation);
 
         var of = (release.Name, check, situation.Kubelets.Changed);
         if (_plan is { } earlier && earlier.Of == of && Time.GetElapsedTime(earlier.At) < PlanLifetime)
         {
-            var waiting = UpdateDecision.Next(situation with { Objections = earlier.Objections });
+            var waiting = AutoUpdatePlanner.Next(situation with { Objections = earlier.Objections });
             if (waiting.Target is not { CompletedAt: null })
                 return waiting;
         }
 
         var plan = await _sources.Plan(UpdateTargetBuilder.Of(release, situation.ControlPlane, situation.Now), cancellationToken);
-        _plan = (of, Time.GetTimestamp(), UpdateObstacles.Of(plan));
-        return UpdateDecision.Next(situation with { Objections = _plan.Value.Objections });
+        _plan = (of, Time.GetTimestamp(), UpdateBlockerFinder.Of(plan));
+        return AutoUpdatePlanner.Next(situation with { Objections = _plan.Value.Objections });
     }
 
     private async Task VerifyAsync(UpdateTarget target, VerificationStep step, CancellationToken cancellationToken)

@@ -31,7 +31,7 @@ internal sealed class UpdateReporter(IKubernetesClient client, EventRecorder rec
             },
             cancellationToken
         );
-        foreach (var progress in UpdateEvents.Of(before, status))
+        foreach (var progress in UpdateEventBuilder.Of(before, status))
             await recorder.RecordAsync(controlPlane, progress.Severity, progress.Reason, progress.Message, cancellationToken);
         return true;
     }

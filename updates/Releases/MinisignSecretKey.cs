@@ -27,9 +27,9 @@ internal sealed class MinisignSecretKey
 
     private readonly byte[] _seed;
 
-    private MinisignSecretKey(byte[] seed, MinisignKey key) => (_seed, Public) = (seed, key);
+    private MinisignSecretKey(byte[] seed, MinisignPublicKey key) => (_seed, Public) = (seed, key);
 
-    public MinisignKey Public { get; }
+    public MinisignPublicKey Public { get; }
 
     /// <param name="text">The content of the key file.</param>
     /// <param name="password">Called only if the key is encrypted.</param>
@@ -57,7 +57,7 @@ internal sealed class MinisignSecretKey
         var derived = new byte[Ed25519.PublicKeySize];
         Ed25519.GeneratePublicKey(seed, 0, derived, 0);
         return derived.AsSpan().SequenceEqual(stated)
-            ? new(seed, new MinisignKey(BinaryPrimitives.ReadUInt64LittleEndian(secret), stated))
+            ? new(seed, new MinisignPublicKey(BinaryPrimitives.ReadUInt64LittleEndian(secret), stated))
             : throw new InvalidDataException(hasPassword ? "the password is wrong" : "it is damaged");
     }
 

@@ -9,7 +9,7 @@ namespace Cpctl.Updates.Releases;
 /// A signature file of minisign. Its second line signs the file itself (Ed) or the file's BLAKE2b-512 hash (ED), and its fourth line signs
 /// that signature together with the trusted comment.
 /// </summary>
-/// <param name="KeyId">As <see cref="MinisignKey.Id"/>.</param>
+/// <param name="KeyId">As <see cref="MinisignPublicKey.Id"/>.</param>
 /// <param name="IsOfHash">The file's hash was signed.</param>
 /// <param name="Signature">64 bytes.</param>
 /// <param name="TrustedComment">What the signer said about the file.</param>
@@ -23,8 +23,8 @@ internal sealed record MinisignSignature(ulong KeyId, bool IsOfHash, byte[] Sign
 
     public string Text =>
         $"""
-            untrusted comment: signature from minisign key {MinisignKey.NameOf(KeyId)}
-            {Convert.ToBase64String([.. IsOfHash ? "ED"u8 : "Ed"u8, .. MinisignKey.BytesOf(KeyId), .. Signature])}
+            untrusted comment: signature from minisign key {MinisignPublicKey.NameOf(KeyId)}
+            {Convert.ToBase64String([.. IsOfHash ? "ED"u8 : "Ed"u8, .. MinisignPublicKey.BytesOf(KeyId), .. Signature])}
             {CommentPrefix}{TrustedComment}
             {Convert.ToBase64String(GlobalSignature)}
 
@@ -69,11 +69,11 @@ internal sealed record MinisignSignature(ulong KeyId, bool IsOfHash, byte[] Sign
 
     /// <summary>Finds the signing key and verifies both signatures.</summary>
     /// <exception cref="InvalidDataException">None of the keys signed this content with this comment.</exception>
-    public MinisignKey Verify(byte[] content, IReadOnlyList<MinisignKey> keys)
+    public MinisignPublicKey Verify(byte[] content, IReadOnlyList<MinisignPublicKey> keys)
     {
         var key = keys.FirstOrDefault(key => key.Id == KeyId)
             ?? throw new InvalidDataException(
-                $"it is signed with key {MinisignKey.NameOf(KeyId)}, "
+                $"it is signed with key {MinisignPublicKey.NameOf(KeyId)}, "
                     + $"and the public keys are {string.Join(", ", keys.Select(key => key.Name))}"
             );
         if (!IsSigned(key, Signature, IsOfHash ? Hash(content) : content))
@@ -83,7 +83,7 @@ internal sealed record MinisignSignature(ulong KeyId, bool IsOfHash, byte[] Sign
         return key;
     }
 
-    private static bool IsSigned(MinisignKey key, byte[] signature, byte[] content) =>
+    private static bool IsSigned(MinisignPublicKey key, byte[] signature, byte[] content) =>
         Ed25519.Verify(signature, 0, key.Key, 0, content, 0, content.Length);
 
     private static byte[] Hash(byte[] content)

@@ -17,7 +17,7 @@ namespace Cpctl.Updates.Releases;
 /// <param name="trust">The trusted CAs; null for the system's.</param>
 /// <param name="credentials">The registry credentials; null for none.</param>
 /// <param name="proxies">The rules that choose each request's proxy.</param>
-internal sealed class ReleaseHttpClient(TrustAnchors? trust, DockerConfigCredentials? credentials, ProxyRules proxies, TimeProvider time)
+internal sealed class ReleaseHttpClient(TrustAnchors? trust, DockerConfigCredentials? credentials, ProxySelector proxies, TimeProvider time)
     : IDisposable
 {
     /// <summary>How long a request may wait for the server without receiving anything.</summary>
@@ -26,7 +26,7 @@ internal sealed class ReleaseHttpClient(TrustAnchors? trust, DockerConfigCredent
     private const int MostRedirects = 10;
 
     private readonly HttpClient _http = new(
-        Network.Current.Handler(
+        NetworkConnector.Current.Handler(
             proxies.Apply(
                 new SocketsHttpHandler
                 {
@@ -44,19 +44,19 @@ internal sealed class ReleaseHttpClient(TrustAnchors? trust, DockerConfigCredent
         DefaultRequestHeaders = { { "User-Agent", "cpctl" } },
     };
 
-    private readonly CredentialSource _credentials = new(credentials, time);
+    private readonly RegistryCredentialProvider _credentials = new(credentials, time);
 
     public void Dispose() => _http.Dispose();
 
     /// <param name="address">As spec.updates.source.</param>
     /// <param name="push">Whether the index is going to be written.</param>
     /// <exception cref="CpctlException">The address is invalid (exit code 2).</exception>
-    public IIndexLocation IndexAt(string address, bool push = false)
+    public IReleaseIndexLocation IndexAt(string address, bool push = false)
     {
         if (Uri.TryCreate(address, UriKind.Absolute, out var url) && url.Scheme is "http" or "https")
-            return new HttpIndexLocation(this, address);
+            return new HttpReleaseIndexLocation(this, address);
         return OciArtifactAddress.TryParse(address) is { } artifact
-            ? new RegistryIndexLocation(Registry(artifact.Registry, push), artifact)
+            ? new RegistryReleaseIndexLocation(Registry(artifact.Registry, push), artifact)
             : throw new CpctlException(
                 ExitCode.BadInput,
                 $"{address} is not a valid address",
@@ -158,7 +158,7 @@ internal sealed class ReleaseHttpClient(TrustAnchors? trust, DockerConfigCredent
     /// <exception cref="HttpRequestException">The status is an error, or the body is larger than <paramref name="largest"/>.</exception>
     public static async Task<byte[]> BodyAsync(HttpResponseMessage response, int largest, CancellationToken cancellationToken)
     {
-        await HttpErrorResponse.ThrowIfFailedAsync(response, cancellationToken);
+        await HttpErrorTranslator.ThrowIfFailedAsync(response, cancellationToken);
         await response.Content.LoadIntoBufferAsync(largest, cancellationToken);
         return await response.Content.ReadAsByteArrayAsync(cancellationToken);
     }

@@ -19,14 +19,14 @@ public sealed class ReleaseIndexFetcher(IKubernetesClient client, TimeProvider t
     public TimeSpan Limit { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <exception cref="InvalidDataException">The index can't be fetched; the message says why.</exception>
-    public async Task<SignedIndex> ReadAsync(UpdatesSpec updates, CancellationToken cancellationToken)
+    public async Task<SignedReleaseIndex> ReadAsync(UpdatesSpec updates, CancellationToken cancellationToken)
     {
         var credentials = OciArtifactAddress.HasOciScheme(updates.Source) ? await CredentialsAsync(cancellationToken) : null;
         using var limit = new TimeoutToken(Limit, cancellationToken);
         try
         {
             var trust = updates.CaBundle is { Length: > 0 } authorities ? TrustAnchors.FromPem(authorities) : null;
-            using var remote = new ReleaseHttpClient(trust, credentials, ProxyRules.None, time);
+            using var remote = new ReleaseHttpClient(trust, credentials, ProxySelector.None, time);
             return await remote.IndexAt(updates.Source).ReadAsync(limit.Token)
                 ?? throw new InvalidDataException(Failure("the server has no such index"));
         }

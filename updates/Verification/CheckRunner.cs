@@ -12,10 +12,10 @@ internal sealed class CheckRunner(TimeProvider time, TimeSpan limit)
     public TimeSpan Limit => limit;
 
     /// <summary>Runs one check. A failed API request becomes the check's problem.</summary>
-    public async Task<CheckResult> CheckAsync(string name, Func<Task<CheckVerdict>> check)
+    public async Task<CheckResult> CheckAsync(string name, Func<Task<CheckFindings>> check)
     {
         var started = time.GetTimestamp();
-        CheckVerdict verdict;
+        CheckFindings verdict;
         try
         {
             verdict = await check();
@@ -23,7 +23,7 @@ internal sealed class CheckRunner(TimeProvider time, TimeSpan limit)
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
             const string Remedy = "Check the control plane: `cpctl status`.";
-            verdict = CheckVerdict.Of("", new Finding(Severity.Unchecked, null, ApiRejectionClassifier.Explain(e), Remedy));
+            verdict = CheckFindings.Of("", new CheckFinding(FindingSeverity.Unchecked, null, ApiRejectionClassifier.Explain(e), Remedy));
         }
 
         return new CheckResult(name, verdict.Outcome, time.GetElapsedTime(started), verdict.Detail, verdict.Problems);
@@ -43,7 +43,7 @@ internal sealed class CheckRunner(TimeProvider time, TimeSpan limit)
                 if (await probe() is var seen && (isOver || isEnough(seen)))
                     return seen;
             }
-            catch (Exception e) when (!isOver && TransientApiFailure.Is(e))
+            catch (Exception e) when (!isOver && TransientApiErrorClassifier.Is(e))
             {
                 // Ignore the error and retry until the timeout: an API server may be restarting, or a kubelet may have just started.
             }

@@ -41,7 +41,7 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
 
         var images = await PrepareAsync(cancellationToken);
         var nodes = await api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
-        var space = await TestNamespace.CreateAsync(api, time, cancellationToken);
+        var space = await VerificationNamespace.CreateAsync(api, time, cancellationToken);
         using var run = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         CheckResult cleaned;
         try
@@ -63,14 +63,14 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
     public async Task<string> DryRunAsync(CancellationToken cancellationToken)
     {
         var images = await PrepareAsync(cancellationToken);
-        await TestNamespace.CreateAsync(api, time, cancellationToken);
+        await VerificationNamespace.CreateAsync(api, time, cancellationToken);
         return images.Any;
     }
 
-    private async Task<AgentImages> PrepareAsync(CancellationToken cancellationToken)
+    private async Task<AgentImageFinder> PrepareAsync(CancellationToken cancellationToken)
     {
         await RequiredRbacRule.RequireAllAsync(api, cancellationToken);
-        return new AgentImages(
+        return new AgentImageFinder(
             await api.ListAllAsync(ResourceTypes.Pods, StaticPod.Agent.Namespace, $"component={ComponentNames.Agent}", cancellationToken)
         );
     }
@@ -78,15 +78,15 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
     private async IAsyncEnumerable<CheckResult> CheckAsync(
         string ns,
         IReadOnlyList<KubeNode> nodes,
-        AgentImages images,
+        AgentImageFinder images,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var manifests = new TestManifests(ns);
+        var manifests = new VerificationManifests(ns);
 
         // Use a dedicated service account. "default" exists only once the controller manager has created it, and a broken controller
         // manager should fail only one check.
-        await api.CreateAsync(TestResourceTypes.ServiceAccounts, manifests.ServiceAccount, cancellationToken);
+        await api.CreateAsync(VerificationResourceTypes.ServiceAccounts, manifests.ServiceAccount, cancellationToken);
         var controlPlane = new ControlPlaneChecks(api, _runner, manifests, ns, images);
         var each = new NodeChecks(api, _runner, manifests, ns, images);
         Task<CheckResult>[] first =
@@ -100,7 +100,7 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
         foreach (var check in first)
             yield return await check;
 
-        var services = new ServiceChecks(api, new PodProbes(exec, ns, time), manifests, each.Running);
+        var services = new ServiceChecks(api, new TestPodNetworkProber(exec, ns, time), manifests, each.Running);
         Task<CheckResult>[] inPods =
         [
             _runner.CheckAsync("logs", () => each.LogsAsync(cancellationToken)),

@@ -57,7 +57,7 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
     {
         await api.TryCreateAsync(ResourceTypes.Namespaces, new Namespace { Metadata = new() { Name = Name } }, cancellationToken);
         var owner = new Namespace { Metadata = new() { Uid = Guid.Empty.ToString() } };
-        await api.TryCreateAsync(TestResourceTypes.ClusterRoleBindings, Binding(owner), cancellationToken);
+        await api.TryCreateAsync(VerificationResourceTypes.ClusterRoleBindings, Binding(owner), cancellationToken);
         return await ImageAsync(image, cancellationToken);
     }
 
@@ -98,15 +98,15 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
         }
 
         await api.TryCreateAsync(
-            TestResourceTypes.ServiceAccounts,
-            TestResourceTypes.New(TestResourceTypes.ServiceAccounts, Name, Name, null),
+            VerificationResourceTypes.ServiceAccounts,
+            VerificationResourceTypes.New(VerificationResourceTypes.ServiceAccounts, Name, Name, null),
             cancellationToken
         );
-        await api.TryCreateAsync(TestResourceTypes.ClusterRoleBindings, Binding(space), cancellationToken);
+        await api.TryCreateAsync(VerificationResourceTypes.ClusterRoleBindings, Binding(space), cancellationToken);
         if (
             !await api.TryCreateAsync(
-                TestResourceTypes.Pods,
-                TestResourceTypes.New(TestResourceTypes.Pods, Name, Name, PodSpec(image, focus)),
+                VerificationResourceTypes.Pods,
+                VerificationResourceTypes.New(VerificationResourceTypes.Pods, Name, Name, PodSpec(image, focus)),
                 cancellationToken
             )
         )
@@ -118,9 +118,14 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
     /// <summary>
     /// Builds the suite's ClusterRoleBinding. The namespace owns it, so deleting the namespace in any way revokes the permission.
     /// </summary>
-    private static TestObject Binding(Namespace space)
+    private static VerificationObject Binding(Namespace space)
     {
-        var binding = TestResourceTypes.New(TestResourceTypes.ClusterRoleBindings, null, $"{Name}-{space.Metadata.Uid}", null);
+        var binding = VerificationResourceTypes.New(
+            VerificationResourceTypes.ClusterRoleBindings,
+            null,
+            $"{Name}-{space.Metadata.Uid}",
+            null
+        );
         binding.Metadata.OwnerReferences =
         [
             new()

@@ -6,17 +6,23 @@ using Cpctl.KubeClient;
 namespace Cpctl.Updates.Verification;
 
 /// <summary>Checks of API server, controller manager and scheduler.</summary>
-internal sealed class ControlPlaneChecks(IKubernetesClient api, CheckRunner runner, TestManifests manifests, string ns, AgentImages images)
+internal sealed class ControlPlaneChecks(
+    IKubernetesClient api,
+    CheckRunner runner,
+    VerificationManifests manifests,
+    string ns,
+    AgentImageFinder images
+)
 {
     private const string Scheduled = "scheduled";
     private const string Deployed = "deployed";
     private const string Content = "content";
 
     /// <summary>Writes a Secret and reads it: the API server encrypts and decrypts it, etcd stores it.</summary>
-    public async Task<CheckVerdict> SecretsAsync(CancellationToken cancellationToken)
+    public async Task<CheckFindings> SecretsAsync(CancellationToken cancellationToken)
     {
         var content = SHA256.HashData(System.Text.Encoding.UTF8.GetBytes(ns));
-        var meta = new ObjectMeta { Namespace = ns, Name = TestManifests.Name };
+        var meta = new ObjectMeta { Namespace = ns, Name = VerificationManifests.Name };
         await api.CreateAsync(
             ResourceTypes.Secrets,
             new Secret
@@ -26,12 +32,12 @@ internal sealed class ControlPlaneChecks(IKubernetesClient api, CheckRunner runn
             },
             cancellationToken
         );
-        var read = await api.GetAsync(ResourceTypes.Secrets, ns, TestManifests.Name, cancellationToken);
+        var read = await api.GetAsync(ResourceTypes.Secrets, ns, VerificationManifests.Name, cancellationToken);
         return read.Data?.GetValueOrDefault(Content)?.SequenceEqual(content) == true
-            ? CheckVerdict.Of("written and read")
-            : CheckVerdict.Of(
+            ? CheckFindings.Of("written and read")
+            : CheckFindings.Of(
                 "",
-                Finding.Error(
+                CheckFinding.Error(
                     "a Secret is read with other content than was written",
                     "Check that every node has the same encryption keys: `cpctl certs list`."
                 )
@@ -39,11 +45,11 @@ internal sealed class ControlPlaneChecks(IKubernetesClient api, CheckRunner runn
     }
 
     /// <summary>Creates a ConfigMap and waits until a watch from an earlier resource version delivers it.</summary>
-    public async Task<CheckVerdict> WatchAsync(CancellationToken cancellationToken)
+    public async Task<CheckFindings> WatchAsync(CancellationToken cancellationToken)
     {
-        var selector = $"metadata.name={TestManifests.Name}";
+        var selector = $"metadata.name={VerificationManifests.Name}";
         var before = await api.ListAsync(ResourceTypes.ConfigMaps, ns, new ListOptions { FieldSelector = selector }, cancellationToken);
-        var meta = new ObjectMeta { Namespace = ns, Name = TestManifests.Name };
+        var meta = new ObjectMeta { Namespace = ns, Name = VerificationManifests.Name };
         var created = await api.CreateAsync(ResourceTypes.ConfigMaps, new ConfigMap { Metadata = meta }, cancellationToken);
         var options = new WatchOptions
         {
@@ -54,34 +60,34 @@ internal sealed class ControlPlaneChecks(IKubernetesClient api, CheckRunner runn
         await foreach (var change in api.WatchAsync(ResourceTypes.ConfigMaps, ns, options, cancellationToken))
         {
             if (change.Type == WatchEventType.Added && change.Object.Metadata.Uid == created.Metadata.Uid)
-                return CheckVerdict.Of("delivers a new object");
+                return CheckFindings.Of("delivers a new object");
         }
 
-        return CheckVerdict.Of(
+        return CheckFindings.Of(
             "",
-            Finding.Error("a watch does not deliver a new ConfigMap", "Check kube-apiserver and etcd: `cpctl status`.")
+            CheckFinding.Error("a watch does not deliver a new ConfigMap", "Check kube-apiserver and etcd: `cpctl status`.")
         );
     }
 
     /// <summary>Creates a Deployment and waits until the controllers have created its ReplicaSet and pod.</summary>
-    public async Task<CheckVerdict> ControllersAsync(CancellationToken cancellationToken)
+    public async Task<CheckFindings> ControllersAsync(CancellationToken cancellationToken)
     {
-        await api.CreateAsync(TestResourceTypes.Deployments, manifests.Deployment(Deployed, images.Any), cancellationToken);
+        await api.CreateAsync(VerificationResourceTypes.Deployments, manifests.Deployment(Deployed, images.Any), cancellationToken);
         var pods = await runner.UntilAsync(
             () => api.ListAllAsync(ResourceTypes.Pods, ns, $"app={Deployed}", cancellationToken),
             seen => seen.Count > 0,
             cancellationToken
         );
         if (pods.Count > 0)
-            return CheckVerdict.Of("a Deployment gets its pod");
+            return CheckFindings.Of("a Deployment gets its pod");
 
         var events = await api.ListAllAsync(ResourceTypes.Events, ns, null, cancellationToken);
         var refusal = events.FirstOrDefault(one => one.InvolvedObject.Kind is "ReplicaSet" or "Deployment" && one.Type == "Warning");
-        return CheckVerdict.Of(
+        return CheckFindings.Of(
             "",
             refusal is null
-                ? Finding.Error("a Deployment gets no pod", "Check kube-controller-manager: `cpctl status`.")
-                : Finding.Error(
+                ? CheckFinding.Error("a Deployment gets no pod", "Check kube-controller-manager: `cpctl status`.")
+                : CheckFinding.Error(
                     $"a Deployment gets no pod: {refusal.Message}",
                     "Change what refuses the pod, such as a quota or an admission webhook."
                 )
@@ -89,16 +95,16 @@ internal sealed class ControlPlaneChecks(IKubernetesClient api, CheckRunner runn
     }
 
     /// <summary>Creates a pod that the scheduler has to assign to a node, where it runs.</summary>
-    public async Task<CheckVerdict> SchedulerAsync(CancellationToken cancellationToken)
+    public async Task<CheckFindings> SchedulerAsync(CancellationToken cancellationToken)
     {
-        await api.CreateAsync(TestResourceTypes.Pods, manifests.ScheduledPod(Scheduled, images.Any), cancellationToken);
+        await api.CreateAsync(VerificationResourceTypes.Pods, manifests.ScheduledPod(Scheduled, images.Any), cancellationToken);
         var pod = await runner.UntilAsync(
             () => api.GetAsync(ResourceTypes.Pods, ns, Scheduled, cancellationToken),
             seen => seen.Status?.Phase is "Running" or "Failed",
             cancellationToken
         );
         return pod.Status?.Phase == "Running"
-            ? CheckVerdict.Of($"a pod runs on {pod.Spec?.NodeName}")
-            : CheckVerdict.Of("", PodDiagnosis.Of(pod, await api.ListAllAsync(ResourceTypes.Events, ns, null, cancellationToken)));
+            ? CheckFindings.Of($"a pod runs on {pod.Spec?.NodeName}")
+            : CheckFindings.Of("", PodDiagnosis.Of(pod, await api.ListAllAsync(ResourceTypes.Events, ns, null, cancellationToken)));
     }
 }

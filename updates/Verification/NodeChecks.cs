@@ -5,7 +5,13 @@ using Cpctl.KubeClient;
 namespace Cpctl.Updates.Verification;
 
 /// <summary>Checks each node's kubelet and runtime: a pod starts, and the API server gets its logs.</summary>
-internal sealed class NodeChecks(IKubernetesClient api, CheckRunner runner, TestManifests manifests, string ns, AgentImages images)
+internal sealed class NodeChecks(
+    IKubernetesClient api,
+    CheckRunner runner,
+    VerificationManifests manifests,
+    string ns,
+    AgentImageFinder images
+)
 {
     private const string Prefix = "node-";
     private const int PodsAtOnce = 20;
@@ -13,12 +19,12 @@ internal sealed class NodeChecks(IKubernetesClient api, CheckRunner runner, Test
     /// <summary>The test pods that <see cref="StartAsync"/> has started.</summary>
     public NodeTestPods Running { get; private set; } = new([]);
 
-    public async Task<CheckVerdict> StartAsync(IReadOnlyList<KubeNode> nodes, CancellationToken cancellationToken)
+    public async Task<CheckFindings> StartAsync(IReadOnlyList<KubeNode> nodes, CancellationToken cancellationToken)
     {
         var ready = nodes.Where(node => PodDiagnosis.OfNode(node) is null).Select(node => node.Metadata.Name!).Index();
         var wanted = ready.Select(node => manifests.PodOn(node.Item, $"{Prefix}{node.Index}", images.On(node.Item)));
         foreach (var batch in wanted.Chunk(PodsAtOnce))
-            await Task.WhenAll(batch.Select(pod => api.CreateAsync(TestResourceTypes.Pods, pod, cancellationToken)));
+            await Task.WhenAll(batch.Select(pod => api.CreateAsync(VerificationResourceTypes.Pods, pod, cancellationToken)));
         var pods = await runner.UntilAsync(
             () => ListAsync(cancellationToken),
             seen => seen.All(pod => IsRunning(pod) || pod.Status?.Phase == "Failed"),
@@ -26,7 +32,7 @@ internal sealed class NodeChecks(IKubernetesClient api, CheckRunner runner, Test
         );
         var running = pods.Where(IsRunning).Select(pod => new NodeTestPod(pod.Spec!.NodeName!, pod.Metadata.Name!, pod.Status!.PodIP!));
         Running = new([.. running.OrderBy(pod => pod.Node, StringComparer.Ordinal)]);
-        var problems = nodes.Select(PodDiagnosis.OfNode).OfType<Finding>().ToList();
+        var problems = nodes.Select(PodDiagnosis.OfNode).OfType<CheckFinding>().ToList();
         if (pods.Count > Running.Count)
         {
             // Fetch the Nodes again for the diagnosis: a stopped kubelet makes its Node NotReady only after a delay.
@@ -38,10 +44,10 @@ internal sealed class NodeChecks(IKubernetesClient api, CheckRunner runner, Test
             );
         }
 
-        return CheckVerdict.Of(Detail(Running.Count, nodes), [.. problems.OrderBy(problem => problem.About, StringComparer.Ordinal)]);
+        return CheckFindings.Of(Detail(Running.Count, nodes), [.. problems.OrderBy(problem => problem.About, StringComparer.Ordinal)]);
     }
 
-    public Task<CheckVerdict> LogsAsync(CancellationToken cancellationToken) =>
+    public Task<CheckFindings> LogsAsync(CancellationToken cancellationToken) =>
         Running.CheckAsync(async pod =>
         {
             var log = await runner.UntilAsync(
@@ -54,7 +60,7 @@ internal sealed class NodeChecks(IKubernetesClient api, CheckRunner runner, Test
                 :
                 [
                     new(
-                        Severity.Error,
+                        FindingSeverity.Error,
                         pod.Node,
                         "the pod's log lacks what the pod has written",
                         $"Check the container runtime on {pod.Node}: `journalctl -u kubelet`."

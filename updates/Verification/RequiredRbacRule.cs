@@ -26,9 +26,9 @@ internal sealed record RequiredRbacRule(string Group, string Resource, IReadOnly
         new("", "events", ["list"]),
         new("", "serviceaccounts", ["create"]),
         new("", "secrets", ["create"]),
-        new("", "secrets", ["get"], [TestManifests.Name]),
+        new("", "secrets", ["get"], [VerificationManifests.Name]),
         new("", "configmaps", ["create"]),
-        new("", "configmaps", ["list", "watch"], [TestManifests.Name]),
+        new("", "configmaps", ["list", "watch"], [VerificationManifests.Name]),
         new("", "services", ["create"]),
         new("", "services", ["get"], [ServiceChecks.ApiService, ServiceChecks.DnsService]),
         new("apps", "deployments", ["create"]),
@@ -53,8 +53,8 @@ internal sealed record RequiredRbacRule(string Group, string Resource, IReadOnly
                 .Select(async question =>
                 {
                     var review = await api.CreateAsync(
-                        TestResourceTypes.AccessReviews,
-                        TestResourceTypes.New(TestResourceTypes.AccessReviews, null, null, question),
+                        VerificationResourceTypes.AccessReviews,
+                        VerificationResourceTypes.New(VerificationResourceTypes.AccessReviews, null, null, question),
                         cancellationToken
                     );
                     return (Question: question["resourceAttributes"]!, Allowed: (bool?)review.Status?["allowed"] == true);
@@ -99,12 +99,12 @@ internal sealed record RequiredRbacRule(string Group, string Resource, IReadOnly
     {
         var rule = new JsonObject
         {
-            ["apiGroups"] = JsonTree.Strings([Group]),
-            ["resources"] = JsonTree.Strings([Resource]),
-            ["verbs"] = JsonTree.Strings(Verbs),
+            ["apiGroups"] = JsonNodeBuilder.Strings([Group]),
+            ["resources"] = JsonNodeBuilder.Strings([Resource]),
+            ["verbs"] = JsonNodeBuilder.Strings(Verbs),
         };
         if (Names is not null)
-            rule["resourceNames"] = JsonTree.Strings(Names);
+            rule["resourceNames"] = JsonNodeBuilder.Strings(Names);
 
         return rule;
     }

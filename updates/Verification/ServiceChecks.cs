@@ -5,7 +5,7 @@ using Cpctl.KubeClient;
 namespace Cpctl.Updates.Verification;
 
 /// <summary>Checks that test pods can reach each other, Services and DNS.</summary>
-internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, TestManifests manifests, NodeTestPods pods)
+internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber probes, VerificationManifests manifests, NodeTestPods pods)
 {
     public const string ApiService = "kubernetes";
     public const string DnsService = "kube-dns";
@@ -23,40 +23,40 @@ internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, Tes
     private static readonly TimeSpan NewLimit = TimeSpan.FromSeconds(30);
 
     /// <summary>Tests exec by running a probe in every pod against that pod's own address.</summary>
-    public Task<CheckVerdict> ExecAsync(CancellationToken cancellationToken) =>
+    public Task<CheckFindings> ExecAsync(CancellationToken cancellationToken) =>
         TryAsync(AddressOf, ExistingLimit, (pod, result) => NetworkProbeFindings.OfPeer(pod.Node, pod, result), cancellationToken);
 
-    public async Task<CheckVerdict> PodNetworkAsync(CancellationToken cancellationToken) =>
+    public async Task<CheckFindings> PodNetworkAsync(CancellationToken cancellationToken) =>
         pods.Count == 1
-            ? CheckVerdict.Skipped("only one node runs a test pod")
+            ? CheckFindings.Skipped("only one node runs a test pod")
             : await pods.CheckAsync(async pod =>
             {
                 var peers = pods.PeersOf(pod);
                 var results = await probes.TryAsync(pod, NewLimit, [.. peers.Select(AddressOf)], cancellationToken);
-                return peers.Zip(results, (peer, result) => NetworkProbeFindings.OfPeer(pod.Node, peer, result)).OfType<Finding>();
+                return peers.Zip(results, (peer, result) => NetworkProbeFindings.OfPeer(pod.Node, peer, result)).OfType<CheckFinding>();
             });
 
     /// <summary>
     /// Creates a Service and checks that the test pod on every node reaches it. Skipped if the cluster has no Service network.
     /// </summary>
-    public async Task<CheckVerdict> ServicesAsync(CancellationToken cancellationToken)
+    public async Task<CheckFindings> ServicesAsync(CancellationToken cancellationToken)
     {
         if (pods.Count > 0 && !await HasServiceNetworkAsync(cancellationToken))
         {
-            return CheckVerdict.Skipped(
+            return CheckFindings.Skipped(
                 "no Service network: the API's own Service answers on no node, and neither kube-proxy nor DNS is installed"
             );
         }
 
-        var service = await api.CreateAsync(TestResourceTypes.Services, manifests.Service, cancellationToken);
-        var target = ProbeTarget.Of(ProbeKind.Answer, AddressOf(service), TestManifests.ServicePort);
+        var service = await api.CreateAsync(VerificationResourceTypes.Services, manifests.Service, cancellationToken);
+        var target = ProbeTarget.Of(ProbeKind.Answer, AddressOf(service), VerificationManifests.ServicePort);
         return await TryAsync(_ => target, NewLimit, (pod, result) => NetworkProbeFindings.OfService(pod.Node, result), cancellationToken);
     }
 
-    public async Task<CheckVerdict> DnsAsync(CancellationToken cancellationToken)
+    public async Task<CheckFindings> DnsAsync(CancellationToken cancellationToken)
     {
-        if (await api.TryGetAsync(TestResourceTypes.Services, SystemNamespace, DnsService, cancellationToken) is null)
-            return CheckVerdict.Skipped($"no cluster DNS: there is no Service {SystemNamespace}/{DnsService}");
+        if (await api.TryGetAsync(VerificationResourceTypes.Services, SystemNamespace, DnsService, cancellationToken) is null)
+            return CheckFindings.Skipped($"no cluster DNS: there is no Service {SystemNamespace}/{DnsService}");
 
         var expected = await ApiAddressAsync(cancellationToken);
         var target = new ProbeTarget(ProbeKind.Resolve, ApiName);
@@ -75,7 +75,7 @@ internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, Tes
     private async Task<bool> HasServiceNetworkAsync(CancellationToken cancellationToken)
     {
         if (
-            await api.TryGetAsync(TestResourceTypes.Services, SystemNamespace, DnsService, cancellationToken) is not null
+            await api.TryGetAsync(VerificationResourceTypes.Services, SystemNamespace, DnsService, cancellationToken) is not null
             || (await api.ListAllAsync(ResourceTypes.Pods, SystemNamespace, "k8s-app=kube-proxy", cancellationToken)).Count > 0
         )
         {
@@ -93,22 +93,24 @@ internal sealed class ServiceChecks(IKubernetesClient api, PodProbes probes, Tes
     }
 
     /// <summary>Runs one network probe in every test pod, and judges the results.</summary>
-    private Task<CheckVerdict> TryAsync(
+    private Task<CheckFindings> TryAsync(
         Func<NodeTestPod, ProbeTarget> target,
         TimeSpan limit,
-        Func<NodeTestPod, ProbeResult, Finding?> judge,
+        Func<NodeTestPod, ProbeResult, CheckFinding?> judge,
         CancellationToken cancellationToken
     ) =>
         pods.CheckAsync(async pod =>
-            (await probes.TryAsync(pod, limit, [target(pod)], cancellationToken)).Select(result => judge(pod, result)).OfType<Finding>()
+            (await probes.TryAsync(pod, limit, [target(pod)], cancellationToken))
+                .Select(result => judge(pod, result))
+                .OfType<CheckFinding>()
         );
 
     private async Task<string> ApiAddressAsync(CancellationToken cancellationToken) =>
-        AddressOf(await api.GetAsync(TestResourceTypes.Services, "default", ApiService, cancellationToken));
+        AddressOf(await api.GetAsync(VerificationResourceTypes.Services, "default", ApiService, cancellationToken));
 
     private static ProbeTarget AddressOf(NodeTestPod pod) => ProbeTarget.Of(ProbeKind.Answer, pod.Ip, TestPodProgram.Port);
 
-    private static string AddressOf(TestObject service) =>
+    private static string AddressOf(VerificationObject service) =>
         (string?)service.Spec?["clusterIP"]
         ?? throw new KubernetesTransportException($"the Service {service.Metadata.Name} has no address", null);
 }

@@ -10,7 +10,7 @@ namespace Cpctl.Updates.Verification;
     RespectNullableAnnotations = true,
     GenerationMode = JsonSourceGenerationMode.Metadata
 )]
-[JsonSerializable(typeof(TestObject))]
-[JsonSerializable(typeof(ResourceList<TestObject>))]
+[JsonSerializable(typeof(VerificationObject))]
+[JsonSerializable(typeof(ResourceList<VerificationObject>))]
 [JsonSerializable(typeof(ProbeResult))]
 internal sealed partial class VerificationJson : JsonSerializerContext;

@@ -21,14 +21,14 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     public ApplyAndRecoverSteps(ClusterFile file, SshOptions ssh, bool isDryRun, TimeProvider time, IHostProgress progress)
     {
         (_file, _isDryRun, _time) = (file, isDryRun, time);
-        Fleet = new Fleet(file.Hosts.Hosts, ssh, time, progress);
-        Uploads = new Uploads(file.Hosts.Cpctl is { } cpctl ? file.Beside(cpctl) : null);
+        Fleet = new RemoteHostGroup(file.Hosts.Hosts, ssh, time, progress);
+        Uploads = new HostUploadFiles(file.Hosts.Cpctl is { } cpctl ? file.Beside(cpctl) : null);
         Setup = new HostSetup(file, Uploads, isDryRun, Warn);
     }
 
-    public Fleet Fleet { get; }
+    public RemoteHostGroup Fleet { get; }
 
-    public Uploads Uploads { get; }
+    public HostUploadFiles Uploads { get; }
 
     public HostSetup Setup { get; }
 
@@ -63,31 +63,32 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
     private bool HasChanged => !_isDryRun && (Changes.Count > 0 || Fleet.Hosts.Any(host => host.Changes.Count > 0));
 
-    private IEnumerable<AuthorityPin> KnownPins =>
-        AuthorityPin.ParseOrNull(GivenPin) is { } pin ? [pin] : KubeconfigFile.PinsOf(_file.Kubeconfig);
+    private IEnumerable<CaPublicKeyPin> KnownPins =>
+        CaPublicKeyPin.ParseOrNull(GivenPin) is { } pin ? [pin] : KubeconfigFile.PinsOf(_file.Kubeconfig);
 
     /// <summary>Connects to the hosts, checks that they can form one cluster, and installs this cpctl on the control-plane nodes.</summary>
     public async Task OpenAsync(CancellationToken cancellationToken)
     {
         await Fleet.OpenAsync(locks: !_isDryRun, cancellationToken);
-        NodeAddressChoice.Make(Fleet.Hosts, _file.Spec);
+        NodeAddressSelector.Make(Fleet.Hosts, _file.Spec);
 
         // Allow a changed API endpoint only if the nodes have a CA that the workstation knows. Otherwise they may be another cluster.
         var movesEndpoint =
-            FollowsFile && ControlPlaneNodes.SelectMany(host => host.Facts!.Authorities).Select(AuthorityPin.Of).Intersect(KnownPins).Any();
-        if (HostCompatibility.Objection(Fleet.Hosts, _file.Spec, movesEndpoint) is { } objection)
+            FollowsFile
+            && ControlPlaneNodes.SelectMany(host => host.Facts!.Authorities).Select(CaPublicKeyPin.Of).Intersect(KnownPins).Any();
+        if (HostCompatibilityChecker.Objection(Fleet.Hosts, _file.Spec, movesEndpoint) is { } objection)
             throw objection;
         HostCATrustRules.VerifyPromotions(Fleet.Hosts, KnownPins);
         foreach (var host in Fleet.Working)
         {
-            host.Variables = HostProxy.Variables(host, _file.Hosts.Proxy, _file.Spec);
-            if (HostCompatibility.Unfit(host) is { } unfit)
+            host.Variables = HostProxyResolver.Variables(host, _file.Hosts.Proxy, _file.Spec);
+            if (HostCompatibilityChecker.Unfit(host) is { } unfit)
                 host.Fail(unfit);
-            if (FollowsFile && HostCompatibility.AddressWarning(host) is { } warning)
+            if (FollowsFile && HostCompatibilityChecker.AddressWarning(host) is { } warning)
                 Warn(host, warning);
         }
 
-        await Fleet.EachAsync(ControlPlaneNodes, host => Setup.InstallCpctlAsync(host, cancellationToken), cancellationToken);
+        await RemoteHostGroup.EachAsync(ControlPlaneNodes, host => Setup.InstallCpctlAsync(host, cancellationToken), cancellationToken);
     }
 
     /// <summary>Checks the hosts, then sets up those that pass. For a new cluster, a control-plane host must pass first.</summary>
@@ -95,11 +96,11 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     public async Task PrepareAsync(IEnumerable<RemoteHost> hosts, string? configuration, CancellationToken cancellationToken)
     {
         var fresh = hosts.Where(_prepared.Add).ToList();
-        await Fleet.EachAsync(fresh, host => Setup.CheckAsync(host, For(host), cancellationToken), cancellationToken);
+        await RemoteHostGroup.EachAsync(fresh, host => Setup.CheckAsync(host, For(host), cancellationToken), cancellationToken);
         var isUseful = configuration is null || Fleet.Working.Any(host => host.IsControlPlane);
         var passed = fresh.Where(host => isUseful && host.Failure is null);
-        await Fleet.EachAsync(passed, host => Setup.PrepareAsync(host, For(host), cancellationToken), cancellationToken);
-        await Fleet.EachAsync(fresh, host => Setup.CleanUpAsync(host, cancellationToken), cancellationToken);
+        await RemoteHostGroup.EachAsync(passed, host => Setup.PrepareAsync(host, For(host), cancellationToken), cancellationToken);
+        await RemoteHostGroup.EachAsync(fresh, host => Setup.CleanUpAsync(host, cancellationToken), cancellationToken);
 
         string? For(RemoteHost host) => host.IsControlPlane ? configuration : null;
     }
@@ -108,7 +109,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     /// Builds the request that applies these objects and the cluster file's pools and zones. If a node's role differs from its role in the
     /// file, its pool is not changed.
     /// </summary>
-    public ClusterRequest Request(string? objects, bool isDryRun) =>
+    public WorkstationClusterRequest Request(string? objects, bool isDryRun) =>
         new(
             objects,
             [
@@ -124,18 +125,18 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     /// <param name="found">The cluster's state.</param>
     /// <param name="mayRemove">Whether a member that the file does not list may be removed.</param>
     public async Task RunAsync(
-        KubectlHost apiHost,
-        ClusterResponse found,
-        Func<Member, bool> mayRemove,
+        ApiAccessHost apiHost,
+        WorkstationClusterResponse found,
+        Func<ClusterNodeSummary, bool> mayRemove,
         CancellationToken cancellationToken
     )
     {
         Setup.Version = found.Version ?? Setup.Version;
-        MembershipChanges.RecognizeWiped(Fleet.Hosts, found.Namings());
-        var plan = MembershipChanges.Of(Fleet.Hosts, found.Members, mayRemove);
+        NodeMembershipPlan.RecognizeWiped(Fleet.Hosts, found.Namings());
+        var plan = NodeMembershipPlan.Of(Fleet.Hosts, found.Members, mayRemove);
         foreach (var (host, why) in plan.Blocked)
             host.Fail(why);
-        await Fleet.EachAsync(
+        await RemoteHostGroup.EachAsync(
             Fleet.Working.Where(host => host.IsNode),
             host => Setup.InstallCpctlAsync(host, cancellationToken),
             cancellationToken
@@ -145,7 +146,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         // With spec.controlPlane set, keep the roles: the operator promotes spare workers itself, so the file's roles may be outdated.
         var changesRoles = FollowsFile && !found.HasSpares && _file.Spec.ControlPlane is null;
         var following = found.Members.Where(member => changesRoles && member.FollowsRole).ToList();
-        var removed = await new MembershipChanger(this, apiHost, _isDryRun, _time).RunAsync(plan, following, cancellationToken);
+        var removed = await new NodeMembershipPlanApplier(this, apiHost, _isDryRun, _time).RunAsync(plan, following, cancellationToken);
         var staying = plan.Unlisted.Except(removed).ToLookup(member => member.WasListed);
         foreach (var member in staying[true])
         {
@@ -177,7 +178,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     }
 
     /// <summary>Runs a command's work and returns the outcome for every host, even if the work fails.</summary>
-    public async Task<ClusterRunReport> ReportAsync(Func<Task> work)
+    public async Task<ApplyOrRecoverReport> ReportAsync(Func<Task> work)
     {
         CpctlException[] end = [];
         try
@@ -191,7 +192,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
         foreach (var host in Fleet.Working)
             host.Rest(host.IsNode ? "done" : "not a node");
-        return new ClusterRunReport(
+        return new ApplyOrRecoverReport(
             [
                 .. Fleet.Hosts.Select(host => new HostApplyResult(
                     host.Label,
@@ -236,7 +237,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
     internal static string RoleOf(RemoteHost host) => host.IsControlPlane ? NodeRoles.ControlPlane : NodeRoles.Worker;
 
-    private async Task StoreKubeconfigAsync(KubectlHost apiHost, CancellationToken cancellationToken)
+    private async Task StoreKubeconfigAsync(ApiAccessHost apiHost, CancellationToken cancellationToken)
     {
         var (received, trusted) = (await apiHost.KubeconfigAsync(cancellationToken), HostCATrustRules.Authorities(Fleet.Hosts, KnownPins));
         var server = await KubeconfigFile.ChooseServerAsync(_file.Kubeconfig, received, [.. ControlPlaneNodes], Say, cancellationToken);
@@ -245,7 +246,12 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         void Say(string text) => Warn(apiHost.Host, text);
     }
 
-    private async Task VerifyAsync(KubectlHost apiHost, ClusterResponse answer, bool hasPruned, CancellationToken cancellationToken)
+    private async Task VerifyAsync(
+        ApiAccessHost apiHost,
+        WorkstationClusterResponse answer,
+        bool hasPruned,
+        CancellationToken cancellationToken
+    )
     {
         Notes.AddRange(answer.Members.Select(member => member.AddressProblem()).OfType<string>());
         if (answer.HasNoNetworkPlugin && !_file.HasManifests)
@@ -264,7 +270,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
             if (hasPruned)
                 await apiHost.WaitForDnsAsync(cancellationToken);
             await apiHost.VerifyAsync(ReconnectLimit, cancellationToken);
-            await apiHost.AskAsync(new ClusterRequest(null, [], IsDryRun: false, MarksVerified: true), cancellationToken);
+            await apiHost.AskAsync(new WorkstationClusterRequest(null, [], IsDryRun: false, MarksVerified: true), cancellationToken);
             Notes.Add("The cluster passed `cpctl verify`.");
         }
     }

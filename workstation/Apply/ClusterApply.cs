@@ -29,7 +29,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
     /// <summary>How long to follow the rollout; null not to wait for it.</summary>
     public TimeSpan? RolloutLimit { get; init; }
 
-    public async Task<ClusterRunReport> RunAsync(CancellationToken cancellationToken)
+    public async Task<ApplyOrRecoverReport> RunAsync(CancellationToken cancellationToken)
     {
         await file.ReadObjectsAsync(cancellationToken);
         using var run = new ApplyAndRecoverSteps(file, ssh, IsDryRun, time, progress) { Drains = Prunes, FollowsFile = true };
@@ -44,7 +44,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
             }
 
             var request = run.Request(file.Objects, isDryRun: true);
-            var (apiHost, found) = await KubectlHost.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
+            var (apiHost, found) = await ApiAccessHost.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
             apiHost.Fleet = IsDryRun ? null : run.Fleet;
             var spec = new ClusterSpecApplier(file, run, apiHost, IsDryRun, RolloutLimit, time);
             run.FollowRollout = spec.FollowAsync;
@@ -104,10 +104,14 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
         if (first is { Failure: null } && !IsDryRun)
         {
             if (key is not null && !File.Exists(file.RecoveryKey))
-                LocalFiles.Write(file.RecoveryKey, key.ToKeyFile(time.GetUtcNow()));
+                LocalSecretFileWriter.Write(file.RecoveryKey, key.ToKeyFile(time.GetUtcNow()));
             if (key is not null)
                 run.Notes.Add($"Backups are encrypted to {file.RecoveryKey}. Keep a copy elsewhere: without it, nobody can open them.");
-            await Fleet.EachAsync([first], host => BootstrapAsync(run, host, configuration, cancellationToken), cancellationToken);
+            await RemoteHostGroup.EachAsync(
+                [first],
+                host => BootstrapAsync(run, host, configuration, cancellationToken),
+                cancellationToken
+            );
         }
 
         if (first is not { Failure: null })
@@ -141,7 +145,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
         host.Rest($"node {host.Name}");
     }
 
-    private async Task FetchBackupAsync(ApplyAndRecoverSteps run, KubectlHost apiHost, CancellationToken cancellationToken)
+    private async Task FetchBackupAsync(ApplyAndRecoverSteps run, ApiAccessHost apiHost, CancellationToken cancellationToken)
     {
         var note = await new BackupDownloader(file.BackupFolder, time).RunAsync(
             async token => (apiHost.LastAnswer is { Backup.File: not null } last ? last : await apiHost.StateAsync(token)).Backup,

@@ -50,9 +50,9 @@ public sealed class ClusterFile
     /// <exception cref="CpctlException">The file is invalid (exit code 2). The message lists every problem.</exception>
     public static async Task<ClusterFile> ReadAsync(string path, CancellationToken cancellationToken)
     {
-        if (path == ConfigFile.StandardInput)
+        if (path == ClusterConfigFileLoader.StandardInput)
             throw Lacks(path, "name", "Give a file: the kubeconfig and the recovery key are written beside it.");
-        var changes = await ConfigFile.ReadChangesAsync(path, cancellationToken);
+        var changes = await ClusterConfigFileLoader.ReadChangesAsync(path, cancellationToken);
         if (changes.Hosts is null || changes.Cluster is null)
         {
             throw changes.Hosts is null
@@ -60,18 +60,18 @@ public sealed class ClusterFile
                 : Lacks(path, "ControlPlane", "Add it; `cpctl config init -` prints one.");
         }
 
-        var spec = (await ConfigFile.ReadAsync(path, cancellationToken)).Spec;
+        var spec = (await ClusterConfigFileLoader.ReadAsync(path, cancellationToken)).Spec;
         var hosts = HostsFile.Parse(changes.Hosts);
         var file = new ClusterFile(path, changes, spec, hosts);
         ConfigProblem[] problems =
         [
-            .. HostsRules.Check(hosts, spec, [.. changes.Pools.Keys]),
+            .. HostsSpecValidator.Check(hosts, spec, [.. changes.Pools.Keys]),
             .. file.MissingFiles(),
             .. file.BadManifests(),
         ];
         return problems.Length == 0
             ? file
-            : throw ConfigFile.Bad(path, [.. problems.Select(problem => problem with { Path = $"Hosts {problem.Path}" })]);
+            : throw ClusterConfigFileLoader.Bad(path, [.. problems.Select(problem => problem with { Path = $"Hosts {problem.Path}" })]);
     }
 
     /// <summary>
@@ -81,7 +81,7 @@ public sealed class ClusterFile
     /// <exception cref="CpctlException">Manifests are invalid (exit code 2, listing every problem), or a download failed (4).</exception>
     public async Task<string> ReadObjectsAsync(CancellationToken cancellationToken)
     {
-        var manifests = await ManifestFiles.ReadAsync(
+        var manifests = await ManifestFileLoader.ReadAsync(
             Hosts.Manifests ?? [],
             source => source.File ?? $"{source.Name}.yaml",
             source => source.ReadAsync(Beside, Spec.Version, Helm, cancellationToken)
@@ -101,14 +101,14 @@ public sealed class ClusterFile
         var spec = _written.DeepClone().AsObject();
         spec.Remove("manifests");
         if (recipient is not null)
-            spec["backup"] = StarterConfig.Backup([recipient]);
-        return Yaml.Write(ClusterConfigReader.Document(spec));
+            spec["backup"] = StarterConfigGenerator.Backup([recipient]);
+        return YamlJsonConverter.Write(ClusterConfigReader.Document(spec));
     }
 
     private static string Documents(KubectlManifestFile changes, IReadOnlyList<ConfigMap> manifests)
     {
         var spec = changes.Cluster!.DeepClone().AsObject();
-        foreach (var set in manifests.Select(ManifestFiles.SetOf))
+        foreach (var set in manifests.Select(ManifestFileLoader.SetOf))
         {
             var sets = (spec["manifests"] ??= new JsonArray()).AsArray();
             if (!sets.Any(other => other?["name"]?.ToString() == set.Name))
@@ -128,7 +128,7 @@ public sealed class ClusterFile
             .. changes.ConfigMaps,
             .. manifests.Select(map => JsonSerializer.SerializeToNode(map, ApiJson.Default.ConfigMap)),
         ];
-        return string.Join("---\n", objects.Select(Yaml.Write));
+        return string.Join("---\n", objects.Select(YamlJsonConverter.Write));
     }
 
     private static CpctlException Lacks(string path, string what, string remedy) =>

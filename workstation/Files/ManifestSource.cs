@@ -58,7 +58,7 @@ internal sealed record ManifestSource(
     private async Task<string> DownloadAsync(Uri url, CancellationToken cancellationToken)
     {
         var sockets = new SocketsHttpHandler { SslOptions = TrustAnchors.OfSystem().ClientOptions() };
-        using var http = new HttpClient(ProxyRules.OfProcess.Apply(sockets)) { MaxResponseContentBufferSize = LargestDownload };
+        using var http = new HttpClient(ProxySelector.OfProcess.Apply(sockets)) { MaxResponseContentBufferSize = LargestDownload };
         try
         {
             var content = await http.GetByteArrayAsync(url, cancellationToken);
@@ -101,8 +101,8 @@ internal sealed record ManifestSource(
         var objects = ManifestParser.Read($"chart {Chart}", text);
         foreach (var obj in objects)
             obj["metadata"]!["namespace"] ??= ns;
-        return $"{ManifestStorage.RenderedMark}{Convert.ToHexStringLower(SHA256.HashData(stable))}\n"
-            + string.Join("---\n", objects.Select(Yaml.Write));
+        return $"{ManifestConfigMapStore.RenderedMark}{Convert.ToHexStringLower(SHA256.HashData(stable))}\n"
+            + string.Join("---\n", objects.Select(YamlJsonConverter.Write));
 
         async Task<string> RunAsync()
         {

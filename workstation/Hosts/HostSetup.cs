@@ -8,7 +8,7 @@ using Cpctl.Workstation.Ssh;
 namespace Cpctl.Workstation.Hosts;
 
 /// <summary>Installs what a host lacks, and runs its preflight checks. In a dry run, it only records what it would change.</summary>
-internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun, Action<RemoteHost, string> warn)
+internal sealed class HostSetup(ClusterFile file, HostUploadFiles uploads, bool isDryRun, Action<RemoteHost, string> warn)
 {
     /// <summary>The staging folder for large files that are uploaded for a command. Only root can write there.</summary>
     public const string Inbox = "/var/cache/cpctl";
@@ -104,7 +104,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
 
     /// <summary>Sets the container runtime's proxy to the cluster file's, or else the host's. A change restarts the runtime.</summary>
     public Task SetProxyAsync(RemoteHost host, CancellationToken cancellationToken) =>
-        HostProxy.RuntimeChange(host, file.Hosts.Proxy) is { } script
+        HostProxyResolver.RuntimeChange(host, file.Hosts.Proxy) is { } script
             ? ChangeAsync(host, "proxy", script, cancellationToken)
             : Task.CompletedTask;
 
@@ -151,7 +151,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
 
     /// <summary>Returns the script that installs the kubelet at a path. Any <see cref="KubeletArchive"/> must be uploaded first.</summary>
     /// <param name="version">The version to download if the file names no kubelet.</param>
-    public RemoteScript KubeletScript(HostSurveyResult facts, string version, string target)
+    public RemoteScript KubeletScript(HostInspectionResult facts, string version, string target)
     {
         const string unpack =
             """tar -xOf "$1" host/kubelet >"$2.partial" && chmod 755 "$2.partial" && sync "$2.partial" && mv "$2.partial" "$2" """;
@@ -161,7 +161,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
             return new RemoteScript(unpack, archive, target);
         var program = file.Beside(file.Hosts.Kubelet!);
         var copy = uploads.Copy(program, target, "755");
-        return Uploads.RunsOn(program, facts.Architecture)
+        return HostUploadFiles.RunsOn(program, facts.Architecture)
             ? copy
             : throw new CpctlException(
                 ExitCode.BadInput,
@@ -199,7 +199,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
     }
 
     /// <summary>Whether a kubelet must be installed. If kubelets come as packages, preflight requires the package instead.</summary>
-    private bool NeedsKubelet(HostSurveyResult facts) =>
+    private bool NeedsKubelet(HostInspectionResult facts) =>
         (!facts.Has("has-kubelet") || IsTooNew(facts.OwnKubelet)) && file.Spec.Kubelet?.Source?.Type != KubeletSourceSpec.PackageType;
 
     private bool IsTooNew(string? kubelet) =>
@@ -208,7 +208,7 @@ internal sealed class HostSetup(ClusterFile file, Uploads uploads, bool isDryRun
         && own.IsNewerMinorThan(servers)
         && !Ignored.Contains("--ignore=kubelet", StringComparer.Ordinal);
 
-    private string? KubeletUrl(HostSurveyResult facts, string version) =>
+    private string? KubeletUrl(HostInspectionResult facts, string version) =>
         KubeletArchive is not null ? null
         : file.Hosts.Kubelet is null ? $"https://dl.k8s.io/release/{version}/bin/linux/{facts.Architecture}/kubelet"
         : file.KubeletUrl;

@@ -31,7 +31,7 @@ internal sealed class BackupSearch
         At = given.At is null ? null : NewestBackupFinder.Pin(given.At.Trim(), time);
         if (given.Identity is { } key)
             _ = AgeKeyReader.Read([key]);
-        if (given.AuthorityPin is { } pin && !AuthorityPin.TryParse(pin, out _))
+        if (given.AuthorityPin is { } pin && !CaPublicKeyPin.TryParse(pin, out _))
             throw Unusable("--ca-cert-hash", $"{pin} is not a pin", "Write sha256: and 64 hexadecimal digits.");
         if (given.Backup is not { } named || BundleStoreOpener.IsBucket(named))
             return;
@@ -84,13 +84,13 @@ internal sealed class BackupSearch
     /// <param name="hosts">The hosts that answer.</param>
     /// <param name="cluster">The id of the nodes' cluster; null if no node is left.</param>
     /// <exception cref="CpctlException">The backup that the user has named can't be used.</exception>
-    public async Task<IReadOnlyList<InventoryBackup>> FindAsync(
+    public async Task<IReadOnlyList<RecoveryBackupCandidate>> FindAsync(
         IReadOnlyList<RemoteHost> hosts,
         Guid? cluster,
         CancellationToken cancellationToken
     )
     {
-        var found = new List<InventoryBackup>();
+        var found = new List<RecoveryBackupCandidate>();
         if (_given.Backup is { } named)
             found.Add(await NamedAsync(named, hosts, cluster, cancellationToken) with { IsAsked = true });
 
@@ -102,8 +102,12 @@ internal sealed class BackupSearch
                 found.AddRange(await BucketAsync(bucket.Location(), at ?? NewestBackupFinder.Latest, hosts, cluster, cancellationToken));
         }
 
-        var onHosts = new ConcurrentDictionary<RemoteHost, List<InventoryBackup>>();
-        await Fleet.EachAsync(hosts, async one => onHosts[one] = await OnHostAsync(one, at, cluster, cancellationToken), cancellationToken);
+        var onHosts = new ConcurrentDictionary<RemoteHost, List<RecoveryBackupCandidate>>();
+        await RemoteHostGroup.EachAsync(
+            hosts,
+            async one => onHosts[one] = await OnHostAsync(one, at, cluster, cancellationToken),
+            cancellationToken
+        );
         found.AddRange(hosts.SelectMany(host => onHosts[host]));
         if (at is null || WantsNewest)
             found.AddRange(await CopiesAsync(cluster, cancellationToken));
@@ -113,12 +117,12 @@ internal sealed class BackupSearch
     /// <summary>
     /// Verifies backups, newest first by their listed time, until a valid one is at least as new as all the remaining ones.
     /// </summary>
-    internal static async Task<List<InventoryBackup>> OpenNewestAsync(
-        IEnumerable<InventoryBackup> listed,
-        Func<InventoryBackup, Task<InventoryBackup>> open
+    internal static async Task<List<RecoveryBackupCandidate>> OpenNewestAsync(
+        IEnumerable<RecoveryBackupCandidate> listed,
+        Func<RecoveryBackupCandidate, Task<RecoveryBackupCandidate>> open
     )
     {
-        var found = new List<InventoryBackup>();
+        var found = new List<RecoveryBackupCandidate>();
         foreach (var next in listed.OrderByDescending(backup => backup.LastWrite?.Time ?? DateTimeOffset.MaxValue))
         {
             var claimed = next.LastWrite?.Time;
@@ -142,7 +146,7 @@ internal sealed class BackupSearch
     private static CpctlException Unusable(string option, string why, string remedy) =>
         new(ExitCode.BadInput, $"{option} can't be used", why, remedy);
 
-    private async Task<InventoryBackup> NamedAsync(
+    private async Task<RecoveryBackupCandidate> NamedAsync(
         string named,
         IReadOnlyList<RemoteHost> hosts,
         Guid? cluster,
@@ -160,7 +164,7 @@ internal sealed class BackupSearch
         };
     }
 
-    private Task<InventoryBackup> OpenAsync(
+    private Task<RecoveryBackupCandidate> OpenAsync(
         BackupOpenDependencies? access,
         string location,
         string? at,
@@ -169,23 +173,28 @@ internal sealed class BackupSearch
     )
     {
         var source = new BackupSource(location, at, RequireKey().Identity is { } key ? [key] : []);
-        return BackupRestoreCheck.OpenAsync(access, source, AuthorityPin.ParseOrNull(Pin), cluster, token);
+        return BackupRestoreCheck.OpenAsync(access, source, CaPublicKeyPin.ParseOrNull(Pin), cluster, token);
     }
 
     /// <summary>Returns the newest valid bundle that <c>cpctl apply</c> has downloaded, and any newer ones that were rejected.</summary>
-    private Task<List<InventoryBackup>> CopiesAsync(Guid? cluster, CancellationToken cancellationToken) =>
+    private Task<List<RecoveryBackupCandidate>> CopiesAsync(Guid? cluster, CancellationToken cancellationToken) =>
         OpenNewestAsync(
             from path in Directory.Exists(_file.BackupFolder) ? Directory.GetFiles(_file.BackupFolder) : []
             where NewestBackupFinder.IsBundle(path)
-            select new InventoryBackup(path, null, new LastWrite(NewestBackupFinder.TimeInName(Path.GetFileName(path)))),
+            select new RecoveryBackupCandidate(path, null, new LastEtcdWrite(NewestBackupFinder.TimeInName(Path.GetFileName(path)))),
             copy => CanOpen ? OpenAsync(null, copy.Location, null, cluster, cancellationToken) : Task.FromResult(copy)
         );
 
-    private async Task<List<InventoryBackup>> OnHostAsync(RemoteHost host, string? at, Guid? cluster, CancellationToken cancellationToken)
+    private async Task<List<RecoveryBackupCandidate>> OnHostAsync(
+        RemoteHost host,
+        string? at,
+        Guid? cluster,
+        CancellationToken cancellationToken
+    )
     {
-        var found = new List<InventoryBackup>();
+        var found = new List<RecoveryBackupCandidate>();
         var directories = _file.Spec.Backup?.Destinations().Select(one => one.Directory).OfType<string>() ?? [];
-        foreach (var directory in directories.DefaultIfEmpty(StarterConfig.BackupFolder))
+        foreach (var directory in directories.DefaultIfEmpty(StarterConfigGenerator.BackupFolder))
         {
             try
             {
@@ -205,7 +214,7 @@ internal sealed class BackupSearch
 
         return found;
 
-        Task<InventoryBackup> VerifyAsync(InventoryBackup backup) =>
+        Task<RecoveryBackupCandidate> VerifyAsync(RecoveryBackupCandidate backup) =>
             new RemoteRestore(_file, RequireKey(), host, backup, _time).VerifyAsync(cluster, cancellationToken);
     }
 
@@ -213,7 +222,7 @@ internal sealed class BackupSearch
     /// Lists a bucket and verifies its backup, with this machine's access key or else with a host's IAM role. If both fail, the backup's
     /// time is unknown.
     /// </summary>
-    private async Task<IReadOnlyList<InventoryBackup>> BucketAsync(
+    private async Task<IReadOnlyList<RecoveryBackupCandidate>> BucketAsync(
         string location,
         string? at,
         IReadOnlyList<RemoteHost> hosts,
@@ -221,12 +230,12 @@ internal sealed class BackupSearch
         CancellationToken cancellationToken
     )
     {
-        var unlisted = new InventoryBackup(
+        var unlisted = new RecoveryBackupCandidate(
             location,
             at ?? (NewestBackupFinder.IsBundle(location) ? null : NewestBackupFinder.Latest),
             null
         );
-        List<Func<Task<IReadOnlyList<InventoryBackup>>>> attempts = [];
+        List<Func<Task<IReadOnlyList<RecoveryBackupCandidate>>>> attempts = [];
         if (NewestBackupFinder.HasAccessKey && Access is not null)
         {
             var store = RemoteRestore.StoreOf(_file, location);
@@ -262,7 +271,7 @@ internal sealed class BackupSearch
         Problems.Enqueue($"{location} can't be listed: {why}");
         return [unlisted];
 
-        void AddAttempt(Func<Task<IReadOnlyList<InventoryBackup>>> list, Func<Task<InventoryBackup>> open) =>
+        void AddAttempt(Func<Task<IReadOnlyList<RecoveryBackupCandidate>>> list, Func<Task<RecoveryBackupCandidate>> open) =>
             attempts.Add(async () =>
                 await list() is [var listed, ..] ? [await BackupRestoreCheck.VerifyAsync(listed, open, Problems.Enqueue)] : []
             );

@@ -62,13 +62,13 @@ public sealed class ClusterRecovery(
         return new RecoveryProposal([.. Hosts.Select(host => (host.Label, host.Name, StateOf(host)))], steps, rejected);
     }
 
-    public Task<ClusterRunReport> RunAsync(CancellationToken cancellationToken) =>
+    public Task<ApplyOrRecoverReport> RunAsync(CancellationToken cancellationToken) =>
         _run.ReportAsync(async () =>
         {
             if (_decision is not null)
                 await FollowAsync(_decision, cancellationToken);
             _run.Notes.AddRange(Hosts.SelectMany(host => host.PhaseWarnings.Select(warning => $"{host.Name}: {warning}")));
-            (KubectlHost KubectlHost, ClusterResponse Answer) found = default;
+            (ApiAccessHost KubectlHost, WorkstationClusterResponse Answer) found = default;
             await new Polling(time, TimeSpan.FromSeconds(1)).UntilAsync(
                 "the cluster's API",
                 ApiLimit,
@@ -94,7 +94,7 @@ public sealed class ClusterRecovery(
                     && host is { IsNode: true, IsControlPlane: false }
                     && answer.Members.All(member => member.Name != host.Name)
                 );
-                await Fleet.EachAsync(
+                await RemoteHostGroup.EachAsync(
                     forgotten.Union(distrusting),
                     host => _run.ResetAsync(host, abandons: false, cancellationToken),
                     cancellationToken
@@ -114,9 +114,9 @@ public sealed class ClusterRecovery(
 
     public void Dispose() => _run.Dispose();
 
-    private bool IsLost(Member member) => !member.IsHealthy && (member.IsControlPlane || IsSucceeded(member));
+    private bool IsLost(ClusterNodeSummary member) => !member.IsHealthy && (member.IsControlPlane || IsSucceeded(member));
 
-    private bool IsSucceeded(Member member) =>
+    private bool IsSucceeded(ClusterNodeSummary member) =>
         !member.IsControlPlane && Hosts.Any(host => host.Facts is { IsBare: true } && host.Name == member.Name);
 
     private string StateOf(RemoteHost host) => RecoveryProposalText.StateOf(host, _disks.GetValueOrDefault(host));
@@ -131,11 +131,13 @@ public sealed class ClusterRecovery(
         || host.Facts is { IsNode: true, Node.Role: NodeRole.ControlPlane }
         || (host.Facts is null && file.Spec.ControlPlane is not null);
 
-    private async Task<(KubectlHost KubectlHost, ClusterResponse Answer)?> TryFindApiHostAsync(CancellationToken cancellationToken)
+    private async Task<(ApiAccessHost KubectlHost, WorkstationClusterResponse Answer)?> TryFindApiHostAsync(
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            return await KubectlHost.FindAsync(
+            return await ApiAccessHost.FindAsync(
                 _run.ControlPlaneNodes,
                 _run.Request(objects: null, isDryRun: true),
                 time,
@@ -149,16 +151,21 @@ public sealed class ClusterRecovery(
     }
 
     /// <returns>The steps that replace lost nodes (none if there are none), and the rejected options.</returns>
-    private (IReadOnlyList<string> Steps, IReadOnlyList<string> Rejected) Replacement(KubectlHost apiHost, ClusterResponse answer)
+    private (IReadOnlyList<string> Steps, IReadOnlyList<string> Rejected) Replacement(
+        ApiAccessHost apiHost,
+        WorkstationClusterResponse answer
+    )
     {
-        MembershipChanges.RecognizeWiped(Hosts, answer.Namings());
-        var plan = MembershipChanges.Of(Hosts, answer.Members, IsLost);
+        NodeMembershipPlan.RecognizeWiped(Hosts, answer.Namings());
+        var plan = NodeMembershipPlan.Of(Hosts, answer.Members, IsLost);
         var lost = plan.RemovedFirst.Concat(plan.Joins.SelectMany(join => join.Replaces)).Select(member => member.Name).ToList();
         List<string> steps = [.. lost.Count > 0 ? [$"Remove the lost nodes {string.Join(", ", lost)}."] : Array.Empty<string>()];
         steps.AddRange(RecoveryProposalText.Joining(plan.Joins.Select(join => join.Host)));
         if (HostCATrustRules.WorkersWithoutCA(_run.Fleet.Working, apiHost.Host, isRestored: false) is [_, ..] workers)
             steps.Add($"Reset and rejoin workers that distrust the cluster's CA: {string.Join(", ", workers.Select(one => one.Name))}.");
-        InventoryBackup[] asked = (source.Backup ?? source.At) is null ? [] : [new(source.Backup ?? "of the cluster", source.At, null)];
+        RecoveryBackupCandidate[] asked = (source.Backup ?? source.At) is null
+            ? []
+            : [new(source.Backup ?? "of the cluster", source.At, null)];
         var decision = RecoveryPlanner.Judge(new RecoveryInventory([], asked) { Serves = true });
 
         // Reject --backup and --at if there is nothing left to recover. They are allowed while an interrupted recovery is being resumed.
@@ -191,7 +198,7 @@ public sealed class ClusterRecovery(
         return (RecoveryProposalText.Steps(_decision, [.. _run.Fleet.Working], silent, time.GetUtcNow()), rejected);
     }
 
-    private CpctlException NoWay(List<InventoryHost> hosts, List<string> rejected) =>
+    private CpctlException NoWay(List<RecoveryHostState> hosts, List<string> rejected) =>
         hosts.Exists(host => host.MayRestore)
             ? new(
                 ExitCode.BadInput,
@@ -206,9 +213,9 @@ public sealed class ClusterRecovery(
                 "Switch the hosts on, or add a new control-plane host to the file."
             );
 
-    private async Task<List<InventoryHost>> ExamineAsync(CancellationToken cancellationToken)
+    private async Task<List<RecoveryHostState>> ExamineAsync(CancellationToken cancellationToken)
     {
-        await Fleet.EachAsync(
+        await RemoteHostGroup.EachAsync(
             _run.ControlPlaneNodes,
             async host =>
             {
@@ -239,7 +246,7 @@ public sealed class ClusterRecovery(
             host.Changes.Add("recover quorum");
 
             var workers = _run.Fleet.Working.Where(one => one is { IsNode: true, IsControlPlane: false });
-            await Fleet.EachAsync(workers, RestartKubeProxyAsync, cancellationToken);
+            await RemoteHostGroup.EachAsync(workers, RestartKubeProxyAsync, cancellationToken);
             return;
         }
 
@@ -257,9 +264,9 @@ public sealed class ClusterRecovery(
 
         // Give hosts their former names only now, because the recovery decision refers to their current names. The former names are in the
         // backup, which is slow to open, so it is opened only if a host may have had another name or address.
-        if (backup.Version is null && _run.Fleet.Working.Any(MembershipChanges.MayHaveHadAnotherNaming))
+        if (backup.Version is null && _run.Fleet.Working.Any(NodeMembershipPlan.MayHaveHadAnotherNaming))
             backup = await TryOpenAsync();
-        MembershipChanges.RecognizeWiped(Hosts, backup.Nodes ?? []);
+        NodeMembershipPlan.RecognizeWiped(Hosts, backup.Nodes ?? []);
         await restore.RunAsync(_run, cancellationToken);
         await host.SurveyAsync(time, cancellationToken);
         host.Changes.Add("restore");
@@ -272,7 +279,7 @@ public sealed class ClusterRecovery(
                 _run.Warn(worker, result.Output.Trim());
         }
 
-        async Task<InventoryBackup> TryOpenAsync()
+        async Task<RecoveryBackupCandidate> TryOpenAsync()
         {
             try
             {

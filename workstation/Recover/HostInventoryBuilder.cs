@@ -19,7 +19,7 @@ internal static class HostInventoryBuilder
     /// receives a backup's keys only if the cluster file gives it that role.
     /// </summary>
     /// <param name="disk">The etcd data found on the host's disk; null if the host was not examined.</param>
-    public static InventoryHost Of(RemoteHost host, SurvivingMember? disk)
+    public static RecoveryHostState Of(RemoteHost host, SurvivingMember? disk)
     {
         var facts = host.Facts!;
         var mayRunEtcd = facts.IsBootstrapping || facts.Node?.Role == NodeRole.ControlPlane;

@@ -60,7 +60,7 @@ internal sealed class RemoteBackupDir(RemoteHost host, string path) : IBackupDes
 
     public Task StoreAsync(string name, Stream content, CancellationToken cancellationToken) => throw ReadOnly();
 
-    public Task<Deletion> DeleteAsync(string name, CancellationToken cancellationToken) => throw ReadOnly();
+    public Task<FileDeletionResult> DeleteAsync(string name, CancellationToken cancellationToken) => throw ReadOnly();
 
     public void Dispose()
     {

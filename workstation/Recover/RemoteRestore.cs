@@ -14,7 +14,13 @@ namespace Cpctl.Workstation.Recover;
 
 /// <summary>Runs cpctl on a host to list, verify or restore a backup. The host gets, on a pipe, the keys of only that backup.</summary>
 /// <param name="host">A host whose role in the cluster file is control-plane.</param>
-internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, RemoteHost host, InventoryBackup backup, TimeProvider time)
+internal sealed class RemoteRestore(
+    ClusterFile file,
+    RestoreSource source,
+    RemoteHost host,
+    RecoveryBackupCandidate backup,
+    TimeProvider time
+)
 {
     /// <summary>
     /// The script that runs cpctl with environment variables, keeping them out of all command lines. Its arguments are an uploaded bundle
@@ -53,17 +59,17 @@ internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, Remo
             .FirstOrDefault(s3 => $"{location}/".StartsWith($"s3://{s3?.Bucket}/", StringComparison.Ordinal));
 
     /// <summary>Lists the backup's bucket with the host's credentials. The host gets no key.</summary>
-    public Task<IReadOnlyList<InventoryBackup>> ListAsync(Guid? cluster, CancellationToken cancellationToken) =>
-        AskAsync("listing the backups", new BackupRequest(backup.Location, backup.At, cluster, null), "", cancellationToken);
+    public Task<IReadOnlyList<RecoveryBackupCandidate>> ListAsync(Guid? cluster, CancellationToken cancellationToken) =>
+        AskAsync("listing the backups", new BackupInspectionRequest(backup.Location, backup.At, cluster, null), "", cancellationToken);
 
     /// <summary>Opens the backup on the host, as the restore will. A backup on the workstation was already verified when found.</summary>
     /// <returns>The backup, with its version, its nodes and the verified time of its last write.</returns>
-    public async Task<InventoryBackup> VerifyAsync(Guid? cluster, CancellationToken cancellationToken)
+    public async Task<RecoveryBackupCandidate> VerifyAsync(Guid? cluster, CancellationToken cancellationToken)
     {
         if (IsLocal)
             return backup;
         var opening = new BackupOpenOptions(source.Identity is null ? [] : [KeyPipe], source.AuthorityPin);
-        var request = new BackupRequest(backup.Location, backup.At, cluster, opening);
+        var request = new BackupInspectionRequest(backup.Location, backup.At, cluster, opening);
         var keys = await FileKeysAsync(backup.At, resumes: false, cancellationToken);
         var opened = await AskAsync("verifying the backup", request, keys, cancellationToken);
         var facts = opened[0];
@@ -119,19 +125,19 @@ internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, Remo
     private Task<string> RunCpctlAsync(IReadOnlyList<string> arguments, string input, CancellationToken cancellationToken) =>
         host.DoAsync("finding the backup's files", Script("", [.. arguments]).With(input), cancellationToken);
 
-    private async Task<IReadOnlyList<InventoryBackup>> AskAsync(
+    private async Task<IReadOnlyList<RecoveryBackupCandidate>> AskAsync(
         string work,
-        BackupRequest request,
+        BackupInspectionRequest request,
         string keys,
         CancellationToken cancellationToken
     )
     {
         var script = Script(
             "",
-            ["for-workstation", "backup", JsonSerializer.Serialize(request, WorkstationRequestJson.Default.BackupRequest)]
+            ["for-workstation", "backup", JsonSerializer.Serialize(request, WorkstationRequestJson.Default.BackupInspectionRequest)]
         );
         var answer = await host.DoAsync(work, script.With(keys), cancellationToken);
-        return JsonSerializer.Deserialize(answer, WorkstationRequestJson.Default.IReadOnlyListInventoryBackup)!;
+        return JsonSerializer.Deserialize(answer, WorkstationRequestJson.Default.IReadOnlyListRecoveryBackupCandidate)!;
     }
 
     private RemoteScript Script(string upload, string[] arguments)

@@ -41,7 +41,7 @@ internal sealed class PreResetBackup(ClusterFile file, string key, Guid? cluster
     /// <exception cref="CpctlException">No node has delivered a valid backup (exit code 3).</exception>
     public async Task<string> MakeAsync(IEnumerable<RemoteHost> nodes, CancellationToken cancellationToken)
     {
-        LocalFiles.CreateFolder(file.BackupFolder);
+        LocalSecretFileWriter.CreateFolder(file.BackupFolder);
         var (received, reasons) = (Path.Combine(file.BackupFolder, ".unverified"), new List<string>());
         foreach (var node in nodes)
         {
@@ -50,7 +50,7 @@ internal sealed class PreResetBackup(ClusterFile file, string key, Guid? cluster
                 node.Report("making the last backup");
                 File.Delete(received);
                 await using var errors = new StringWriter();
-                var remote = new RemoteCpctl(node.Entry.Target, ssh, time, TextWriter.Null, errors);
+                var remote = new SshCpctlRunner(node.Entry.Target, ssh, time, TextWriter.Null, errors);
                 var code = await remote.FetchAsync(["backup", "create", $"--recipient={Recipient}"], received, cancellationToken);
                 new RemoteScriptResult(code, "", errors.ToString()).OrThrow("backup create");
                 await BackupRestoreCheck.OpenAsync(
@@ -60,7 +60,7 @@ internal sealed class PreResetBackup(ClusterFile file, string key, Guid? cluster
                     cluster,
                     cancellationToken
                 );
-                var bundle = Path.Combine(file.BackupFolder, $"cpctl-{CompactTime.Seconds(time.GetUtcNow())}{NameEnd}");
+                var bundle = Path.Combine(file.BackupFolder, $"cpctl-{CompactTimeFormatter.Seconds(time.GetUtcNow())}{NameEnd}");
                 File.Move(received, bundle);
                 return bundle;
             }

@@ -54,7 +54,7 @@ public sealed class PodTransport(KubernetesClient api, string? image, TimeProvid
                 );
             }
 
-            if (!NodeSelection.CanRunPod(node))
+            if (!TargetNodeSelector.CanRunPod(node))
                 throw new CpctlException(ExitCode.Unreachable, $"{name} can't start the command's pod", "it is not ready", NodeRemedy);
             _image = cluster?.Status?.CpctlImage ?? cluster?.Spec.Images.Cpctl ?? image ?? await ImageAsync(name, cancellationToken);
             return name;
@@ -97,7 +97,7 @@ public sealed class PodTransport(KubernetesClient api, string? image, TimeProvid
             ? await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, $"!{WellKnownNames.WorkerLabel}", cancellationToken)
             : [];
         _earlier ??= await PodsAsync(id, cancellationToken);
-        return NodeSelection.Choose(
+        return TargetNodeSelector.Choose(
             labelled,
             [.. members.Where(node => node.Spec.Role == NodeRoles.ControlPlane).Select(node => node.Metadata.Name)],
             [.. _earlier.Where(pod => pod.Metadata.DeletionTimestamp is null).Select(pod => pod.Spec?.NodeName)],
@@ -117,8 +117,8 @@ public sealed class PodTransport(KubernetesClient api, string? image, TimeProvid
             from one in stored["status"]?["images"] as JsonArray ?? []
             from name in one?["names"] as JsonArray ?? []
             select name?.ToString() ?? "";
-        return names.FirstOrDefault(name => CpctlImage.IsOfVersion(name, BuildInfo.Version))
-            ?? ReleasedImage.OfThisProgram
+        return names.FirstOrDefault(name => CpctlImageSelector.IsOfVersion(name, BuildInfo.Version))
+            ?? ReleasedCpctlImageLocator.OfThisProgram
             ?? throw new CpctlException(
                 ExitCode.BadInput,
                 "there is no image for the command's pod",

@@ -44,7 +44,7 @@ public sealed class RemoteCommandRunner(
     {
         using var files = new TransferredFiles(command);
         await files.FindAsync(streams.OpenInput, cancellationToken);
-        var client = new RunnerJobClient(command, files, streams, time);
+        var client = new RemoteJobClient(command, files, streams, time);
         using var stop = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
         await using var stopping = cancellationToken.Register(() => stop.CancelAfter(StopLimit));
         try
@@ -82,7 +82,7 @@ public sealed class RemoteCommandRunner(
         _attached?.RelayAsync(_id, _node, input, output, cancellationToken) ?? Task.CompletedTask;
 
     /// <returns>The index of the transport that has started the command.</returns>
-    private async Task<int> StartAsync(RunnerJobClient client, CancellationToken interruption, CancellationToken cancellationToken)
+    private async Task<int> StartAsync(RemoteJobClient client, CancellationToken interruption, CancellationToken cancellationToken)
     {
         for (var index = 0; ; index++)
         {
@@ -100,7 +100,7 @@ public sealed class RemoteCommandRunner(
 
     /// <summary>Tries the nodes that the transport chooses, until one starts the command or only nodes that have failed are left.</summary>
     private async Task StartOnAnyNodeAsync(
-        RunnerJobClient client,
+        RemoteJobClient client,
         INodeTransport transport,
         CancellationToken interruption,
         CancellationToken cancellationToken
@@ -133,7 +133,7 @@ public sealed class RemoteCommandRunner(
 
     /// <summary>Tries the transports in turn until one reaches the command on the node, then streams its output while connected.</summary>
     private async Task ReconnectAsync(
-        RunnerJobClient client,
+        RemoteJobClient client,
         INodeTransport[] usable,
         CancellationToken interruption,
         CancellationToken cancellationToken
@@ -145,7 +145,7 @@ public sealed class RemoteCommandRunner(
         var (greetings, turn) = (client.AttachCount, 0);
         var reported = new HashSet<string>(StringComparer.Ordinal);
         var problem = await new Polling(time, TimeSpan.FromSeconds(1)).TryUntilAsync(
-            command.Continues ? ReconnectLimit : JobDisconnectPolicy.Grace,
+            command.Continues ? ReconnectLimit : RemoteJobDisconnectPolicy.Grace,
             async token =>
             {
                 var end = await AttachAsync(client, usable[turn++ % usable.Length], interruption, token);
@@ -174,7 +174,7 @@ public sealed class RemoteCommandRunner(
 
     /// <returns>Why the connection has ended.</returns>
     private async Task<CpctlException> AttachAsync(
-        RunnerJobClient client,
+        RemoteJobClient client,
         INodeTransport transport,
         CancellationToken interruption,
         CancellationToken cancellationToken
@@ -188,7 +188,11 @@ public sealed class RemoteCommandRunner(
         _attached = transport;
         try
         {
-            await client.TalkAsync(new FrameChannel(fromNode.Reader.AsStream(), toNode.Writer.AsStream()), interruption, cancellationToken);
+            await client.TalkAsync(
+                new RemoteJobFrameChannel(fromNode.Reader.AsStream(), toNode.Writer.AsStream()),
+                interruption,
+                cancellationToken
+            );
         }
         catch (ChannelClosedException)
         {

@@ -62,7 +62,7 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
         var facts = await ProbeAsync(session, id, cancellationToken);
         if (!facts.Has("cpctl"))
         {
-            using var uploads = new Uploads(file.Program);
+            using var uploads = new HostUploadFiles(file.Program);
             var copy = uploads.Copy(uploads.CpctlFor(facts.Architecture), CopyOfCpctl(id), "700");
             (await session.RunAsync(copy, cancellationToken)).OrThrow($"copying cpctl to {node}");
         }
@@ -134,10 +134,10 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
     /// <summary>
     /// Throws if the host belongs to another cluster. A matching CA or endpoint is enough, because either may have changed.
     /// </summary>
-    private void RequireOwn(HostSurveyResult facts)
+    private void RequireOwn(HostInspectionResult facts)
     {
-        var known = RemoteCredentialCheck.Authorities(Cluster?.AuthorityPem).Select(AuthorityPin.Of).ToList();
-        var held = facts.Authorities.Select(AuthorityPin.Of).ToList();
+        var known = CopiedCredentialValidator.Authorities(Cluster?.AuthorityPem).Select(CaPublicKeyPin.Of).ToList();
+        var held = facts.Authorities.Select(CaPublicKeyPin.Of).ToList();
         var hasOtherAuthority = known.Count > 0 && held.Count > 0 && !held.Exists(known.Contains);
         if (hasOtherAuthority && !Cluster!.Endpoints.Any(url => $"{url.Host}:{url.Port}" == facts["endpoint"]))
         {
@@ -152,9 +152,12 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
 
     private string CopyOfCpctl(string id) => $"{Root}/{RemoteJobPaths.WorkPrefix}{id}/cpctl";
 
-    private async Task<HostSurveyResult> ProbeAsync(SshSession session, string id, CancellationToken cancellationToken)
+    private async Task<HostInspectionResult> ProbeAsync(SshSession session, string id, CancellationToken cancellationToken)
     {
         var probe = new RemoteScript(Probe, Root, $"{Root}/{RemoteJobPaths.Sockets}/{id}", CopyOfCpctl(id), RemoteJobRelay.Protocol);
-        return HostSurveyResult.Parse((await session.RunAsync(probe, cancellationToken)).OrThrow("examining the host"), time.GetUtcNow());
+        return HostInspectionResult.Parse(
+            (await session.RunAsync(probe, cancellationToken)).OrThrow("examining the host"),
+            time.GetUtcNow()
+        );
     }
 }

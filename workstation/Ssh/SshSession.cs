@@ -45,7 +45,7 @@ internal sealed class SshSession : IDisposable
         }
 
         // The remote command is a constant, so that no variable text passes through the user's login shell.
-        var route = await JumpHosts.ArgumentsAsync(target, options, cancellationToken);
+        var route = await ProxyJumpTranslator.ArgumentsAsync(target, options, cancellationToken);
         var session = new SshSession(Start(options, [.. route, .. options.ArgumentsFor(target), "sh"]));
         try
         {
@@ -89,7 +89,7 @@ internal sealed class SshSession : IDisposable
         // Exit codes up to 128 are the script's. ssh itself fails with 255, and a signal gives a code above 128.
         return _ssh.ExitCode is >= 0 and <= 128
             ? new RemoteScriptResult(_ssh.ExitCode, "", await errors)
-            : throw SshErrors.Dropped(await errors);
+            : throw SshErrorTranslator.Dropped(await errors);
     }
 
     public void Dispose()
@@ -141,7 +141,7 @@ internal sealed class SshSession : IDisposable
         await errors;
         cancellationToken.ThrowIfCancellationRequested();
         if (!isRoot)
-            throw SshErrors.NotConnected(printed.ToString());
+            throw SshErrorTranslator.NotConnected(printed.ToString());
     }
 
     private async Task<RemoteScriptResult> RunAsync(RemoteScript script, string preamble, CancellationToken cancellationToken)
@@ -182,7 +182,7 @@ internal sealed class SshSession : IDisposable
         cancellationToken.ThrowIfCancellationRequested();
         return int.TryParse(code, CultureInfo.InvariantCulture, out var number)
             ? new RemoteScriptResult(number, output.ToString(), error.ToString())
-            : throw (_dropped = SshErrors.Dropped(error.ToString()));
+            : throw (_dropped = SshErrorTranslator.Dropped(error.ToString()));
     }
 
     /// <returns>The text after the marker; null if the stream ended first.</returns>

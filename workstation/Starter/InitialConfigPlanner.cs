@@ -16,7 +16,7 @@ internal static class InitialConfigPlanner
     private const int Candidates = 256;
 
     /// <returns>The completed settings, and what the user must know about the control plane's address.</returns>
-    public static (StarterConfig Settings, string Note) For(StarterConfig given, IReadOnlyList<RemoteHost> hosts)
+    public static (StarterConfigGenerator Settings, string Note) For(StarterConfigGenerator given, IReadOnlyList<RemoteHost> hosts)
     {
         var cloud = hosts.Select(host => host.Facts!["cloud"]).FirstOrDefault(name => name is not null);
         var (controlPlane, address, note) = ControlPlaneOf(given, hosts, cloud);
@@ -40,7 +40,7 @@ internal static class InitialConfigPlanner
 
     /// <returns>How many hosts, from the start of the list, become control-plane nodes, and the virtual IP that they need.</returns>
     private static (int Count, string? Address, string Note) ControlPlaneOf(
-        StarterConfig given,
+        StarterConfigGenerator given,
         IReadOnlyList<RemoteHost> hosts,
         string? cloud
     )

@@ -30,7 +30,7 @@ public static class ApiVersionMigration
     }
 
     /// <summary>Finds the position of each apiVersion that names cpctl's previous API version, also in the items of a List.</summary>
-    private static IEnumerable<Position> Earlier(ParsedYamlDocument document, JsonNode? node, FieldPath path)
+    private static IEnumerable<TextPosition> Earlier(ParsedYamlDocument document, JsonNode? node, FieldPath path)
     {
         if (node is not JsonObject obj)
             return [];

@@ -27,7 +27,7 @@ public static class ClusterConfigReader
             {
                 return Failed(
                     fileName,
-                    new Position(1, 1),
+                    new TextPosition(1, 1),
                     "is not a single ControlPlane object",
                     documents.Count > 1 ? "it contains several documents" : "it is empty or not a mapping of fields"
                 );
@@ -53,17 +53,18 @@ public static class ClusterConfigReader
         };
 
     /// <param name="document">A document whose root is a mapping.</param>
-    internal static ClusterConfigResult Read(ParsedYamlDocument document, string fileName) => new DocumentCheck(document, fileName).Run();
+    internal static ClusterConfigResult Read(ParsedYamlDocument document, string fileName) =>
+        new ConfigDocumentValidator(document, fileName).Run();
 
     private static string? KindOf(ParsedYamlDocument document) => (document.Root as JsonObject)?["kind"]?.ToString();
 
-    private static ClusterConfigResult Failed(string fileName, Position position, string what, string why) =>
+    private static ClusterConfigResult Failed(string fileName, TextPosition position, string what, string why) =>
         new(
             null,
             [new ConfigProblem("", what, why, "docs/configuration.md shows a complete example.") { File = fileName, Position = position }]
         );
 
-    private sealed class DocumentCheck(ParsedYamlDocument document, string fileName)
+    private sealed class ConfigDocumentValidator(ParsedYamlDocument document, string fileName)
     {
         /// <summary>The number of preceding characters that a message quotes to locate an unexpected character.</summary>
         private const int QuotedLength = 30;
@@ -103,7 +104,7 @@ public static class ClusterConfigReader
                 Add(
                     "metadata",
                     false,
-                    $"is {SchemaDescriptions.Found(_root["metadata"])}",
+                    $"is {SchemaDescriber.Found(_root["metadata"])}",
                     "it must be a mapping of fields",
                     "Write metadata: {name: cluster}."
                 );
@@ -113,7 +114,7 @@ public static class ClusterConfigReader
                 Add(
                     "metadata.name",
                     false,
-                    $"is {SchemaDescriptions.Found(name)}",
+                    $"is {SchemaDescriber.Found(name)}",
                     "there is one ControlPlane, and it is named cluster",
                     "Write name: cluster."
                 );
@@ -156,7 +157,7 @@ public static class ClusterConfigReader
                 Add(
                     field,
                     _root[field] is null,
-                    _root[field] is null ? "is missing" : $"is {SchemaDescriptions.Found(_root[field])}",
+                    _root[field] is null ? "is missing" : $"is {SchemaDescriber.Found(_root[field])}",
                     $"it must be {expected}",
                     $"Write {field}: {expected}."
                 );
@@ -211,7 +212,7 @@ public static class ClusterConfigReader
                 }
             );
 
-        private Position PositionOf(string path, bool aboutName) => aboutName ? document.KeyOf(path) : document.ValueOf(path);
+        private TextPosition PositionOf(string path, bool aboutName) => aboutName ? document.KeyOf(path) : document.ValueOf(path);
 
         // Describes the first character that is not printable ASCII. Text pasted from a web page or a chat may contain non-breaking spaces,
         // zero-width marks or look-alike letters.
@@ -222,7 +223,7 @@ public static class ClusterConfigReader
             var point = Rune.TryGetRuneAt(text, index, out var rune) ? rune.Value : text[index];
             return $", and there is U+{point:X4} "
                 + $"{(index == 0 ? "at its beginning" : $"after \"{text[Math.Max(0, index - QuotedLength)..index]}\"")}, which is "
-                + $"{(EscapedText.TryFindHidden(text, out _, out var hidden) && hidden == index ? "invisible" : "not an ASCII letter")}";
+                + $"{(UntrustedTextEscaper.TryFindHidden(text, out _, out var hidden) && hidden == index ? "invisible" : "not an ASCII letter")}";
         }
     }
 }

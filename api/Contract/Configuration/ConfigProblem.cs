@@ -11,7 +11,7 @@ public sealed record ConfigProblem(string Path, string What, string Why, string 
     public string What { get; init; } = UrlPasswordRedactor.Hide(What);
 
     /// <summary>The position in the file; null when the object did not come from a file.</summary>
-    public Position? Position { get; init; }
+    public TextPosition? Position { get; init; }
 
     /// <summary>Whether the problem is the field's name rather than its value.</summary>
     public bool IsAboutName { get; init; }

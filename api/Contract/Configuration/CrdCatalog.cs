@@ -48,7 +48,7 @@ public static class CrdCatalog
     {
         var definitions = All;
         foreach (var definition in definitions)
-            CelRules.Adapt(definition, server);
+            CelRuleRatcheting.Adapt(definition, server);
         return definitions;
     }
 
@@ -63,6 +63,6 @@ public static class CrdCatalog
         using var stream = typeof(ControlPlane).Assembly.GetManifestResourceStream(file)
             ?? throw new InvalidOperationException($"The file {file} is not embedded.");
         using var reader = new StreamReader(stream);
-        return Yaml.Read(reader.ReadToEnd())!.AsObject();
+        return YamlJsonConverter.Read(reader.ReadToEnd())!.AsObject();
     }
 }

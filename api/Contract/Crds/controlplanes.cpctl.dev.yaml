@@ -62,7 +62,7 @@ spec:
           ControlPlane describes the complete Kubernetes control plane. There is one such object, named
           "cluster". Pass it to "cpctl bootstrap -f" as a file; afterwards edit it with kubectl.
         required: [spec]
-        # CelRules.cs says how rules are installed. These two hold while the stored spec is valid: a wrong value must be able to go back.
+        # CelRuleRatcheting.cs installs the rules. These two hold while the stored spec is valid: a wrong value must be able to go back.
         x-kubernetes-validations:
         - rule: >-
             self.spec.networking == oldSelf.spec.networking || !has(oldSelf.status) || !has(oldSelf.status.conditions)

@@ -6,7 +6,7 @@ public sealed record ControlPlaneStatus
     public IReadOnlyList<Condition> Conditions { get; set; } = [];
 
     /// <summary>Warnings about risks that are not faults, such as having no backups. They change no condition.</summary>
-    public IReadOnlyList<Notice> Notices { get; set; } = [];
+    public IReadOnlyList<ControlPlaneNotice> Notices { get; set; } = [];
 
     public long? ObservedGeneration { get; set; }
 
@@ -81,7 +81,7 @@ public sealed record ControlPlaneStatus
     public IReadOnlyDictionary<string, DateTimeOffset>? Rotated { get; set; }
 
     /// <summary>The state of backups; null if none are configured.</summary>
-    public BackupStatus? Backup { get; set; }
+    public BackupSummaryStatus? Backup { get; set; }
 
     /// <summary>The progress of the continuous backup of etcd; null without spec.backup.continuous.</summary>
     public ContinuousBackupStatus? ContinuousBackup { get; set; }
@@ -109,7 +109,7 @@ public sealed record NodeRevisionStatus
 }
 
 /// <summary>A warning about a risk that is not a fault, such as having no backups.</summary>
-public sealed record Notice
+public sealed record ControlPlaneNotice
 {
     /// <summary>The notice's one-word, machine-readable reason.</summary>
     public string Reason { get; set; } = "";

@@ -8,7 +8,7 @@ public static class EffectiveSpec
 {
     /// <summary>Applies the versions of an automatic update or upgrade trial; returns the same instance if there is neither.</summary>
     public static ControlPlane Of(ControlPlane controlPlane) =>
-        TrialVersions.Apply(controlPlane, Of(controlPlane.Spec, controlPlane.Status?.Updates?.Target)) is var spec
+        UpgradeTrialVersions.Apply(controlPlane, Of(controlPlane.Spec, controlPlane.Status?.Updates?.Target)) is var spec
         && ReferenceEquals(spec, controlPlane.Spec)
             ? controlPlane
             : controlPlane with
@@ -95,5 +95,5 @@ public static class EffectiveSpec
     public static string? DigestOf(string component, IEnumerable<string> images) =>
         images.FirstOrDefault(image => image.StartsWith(component + "@", StringComparison.Ordinal))?[component.Length..];
 
-    private static bool IsLaterImage(string image, string than) => IsLater(ImageTag.Of(image), ImageTag.Of(than));
+    private static bool IsLaterImage(string image, string than) => IsLater(ImageTagParser.Of(image), ImageTagParser.Of(than));
 }

@@ -110,7 +110,7 @@ public static class BackupPhases
     public const string Pruned = "Pruned";
 }
 
-public sealed record BackupStatus
+public sealed record BackupSummaryStatus
 {
     /// <summary>When the newest verified backup started. Later etcd writes are in no verified full backup.</summary>
     public DateTimeOffset? LastVerifiedAt { get; set; }

@@ -16,7 +16,7 @@ public sealed record UpdatesStatus
     public AvailableRelease? Available { get; set; }
 
     /// <summary>What prevents the operator from installing the available release; null if nothing does.</summary>
-    public UpdateObstacle? Blocked { get; set; }
+    public UpdateBlocker? Blocked { get; set; }
 
     /// <summary>The vulnerabilities that later patch releases of the running versions fix, according to the release index.</summary>
     public IReadOnlyList<string> MissingSecurityFixes { get; set; } = [];
@@ -45,7 +45,7 @@ public sealed record AvailableRelease
     /// <summary>The etcd version, in the format of spec.etcd.version.</summary>
     public string Etcd { get; set; } = "";
 
-    /// <summary>The cpctl version, from <see cref="Release.Cpctl"/>.</summary>
+    /// <summary>The cpctl version, from <see cref="ReleaseIndexEntry.Cpctl"/>.</summary>
     public string? Cpctl { get; set; }
 
     public IReadOnlyList<string> SecurityFixes { get; set; } = [];
@@ -54,7 +54,7 @@ public sealed record AvailableRelease
     public IReadOnlyList<string> Images { get; set; } = [];
 }
 
-public sealed record UpdateObstacle
+public sealed record UpdateBlocker
 {
     /// <summary>A one-word, machine-readable reason why the update is blocked.</summary>
     public string Reason { get; set; } = "";
@@ -74,7 +74,7 @@ public sealed record UpdateTarget
     /// <summary>The etcd version, in the format of spec.etcd.version.</summary>
     public string Etcd { get; set; } = "";
 
-    /// <summary>The pinned images, in the format of <see cref="Release.Images"/>.</summary>
+    /// <summary>The pinned images, in the format of <see cref="ReleaseIndexEntry.Images"/>.</summary>
     public IReadOnlyList<string> Images { get; set; } = [];
 
     /// <summary>The cpctl image, in the format of spec.images.cpctl; null leaves cpctl as it is.</summary>

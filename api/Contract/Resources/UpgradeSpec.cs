@@ -7,10 +7,10 @@ public sealed record UpgradeSpec
     public bool Rehearse { get; set; }
 
     /// <summary>Starts each minor upgrade as a reversible trial, in which the new release emulates the old one; null for none.</summary>
-    public TrialSpec? Trial { get; set; }
+    public UpgradeTrialSpec? Trial { get; set; }
 }
 
-public sealed record TrialSpec
+public sealed record UpgradeTrialSpec
 {
     /// <summary>How long a trial runs before the operator makes the upgrade final (commits it), as a Go duration.</summary>
     public string Duration { get; set; } = "24h";

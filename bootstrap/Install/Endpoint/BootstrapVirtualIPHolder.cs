@@ -15,14 +15,14 @@ public sealed class BootstrapVirtualIPHolder : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _holding;
 
-    private BootstrapVirtualIPHolder(Installation installation, Action<string> warn) =>
+    private BootstrapVirtualIPHolder(InstallContext installation, Action<string> warn) =>
         _holding = Of(installation.Record, installation.Time) is { } address
             ? HoldAsync(address, installation, warn, _stop.Token)
             : Task.CompletedTask;
 
     /// <summary>Starts holding the API's virtual IP on this machine. Does nothing if the spec has no virtual IP.</summary>
     /// <param name="warn">Receives the reason when the node can't take the address.</param>
-    public static BootstrapVirtualIPHolder Begin(Installation installation, Action<string> warn) => new(installation, warn);
+    public static BootstrapVirtualIPHolder Begin(InstallContext installation, Action<string> warn) => new(installation, warn);
 
     /// <summary>Checks, before anything is created, that this machine can take the virtual IP and that no other machine has it.</summary>
     /// <exception cref="CpctlException">Exit code 3: the virtual IP is in use, or this machine can't take it.</exception>
@@ -47,12 +47,12 @@ public sealed class BootstrapVirtualIPHolder : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private static VirtualAddress? Of(SavedBootstrapSettings record, TimeProvider time) =>
-        record.ControlPlane.Spec.VirtualIP is { } spec ? new VirtualAddress(spec, record.Addresses.Split(','), time) : null;
+    private static LocalVirtualIP? Of(SavedBootstrapSettings record, TimeProvider time) =>
+        record.ControlPlane.Spec.VirtualIP is { } spec ? new LocalVirtualIP(spec, record.Addresses.Split(','), time) : null;
 
     private static async Task HoldAsync(
-        VirtualAddress address,
-        Installation installation,
+        LocalVirtualIP address,
+        InstallContext installation,
         Action<string> warn,
         CancellationToken cancellationToken
     )
@@ -61,7 +61,7 @@ public sealed class BootstrapVirtualIPHolder : IAsyncDisposable
         string? said = null;
 
         // Hold the virtual IP until the first revision is applied. The agent can take it over only then, because it needs the node's etcd.
-        while (!installation.Journal.IsDone(PhaseNames.Revision))
+        while (!installation.Journal.IsDone(BootstrapPhaseNames.Revision))
         {
             var problem = isHere ? null : await address.FindProblemAsync(cancellationToken);
             try

@@ -7,11 +7,11 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.Install.Phases;
 
 /// <summary>Redirects port 6443 to the first API server, unless a redirect exists, and waits until the API accepts objects.</summary>
-public sealed class ApiServerPhase(Installation installation, IApiServerSlots slots) : IPhase
+public sealed class ApiServerPhase(InstallContext installation, IApiServerPortSwitch slots) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
-    public string Name => PhaseNames.ApiServer;
+    public string Name => BootstrapPhaseNames.ApiServer;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
@@ -27,7 +27,7 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
             await slots.RedirectAsync(FirstNodeFiles.SlotPort, cancellationToken);
         }
 
-        installation.Api = LocalApi.Connect(installation.Paths, installation.Time);
+        installation.Api = LocalApiServerAccess.Connect(installation.Paths, installation.Time);
         await installation
             .Wait(ComponentNames.ApiServer)
             .UntilAsync(
@@ -50,6 +50,6 @@ public sealed class ApiServerPhase(Installation installation, IApiServerSlots sl
     /// </summary>
     private Task<string?> FaultAsync(CancellationToken cancellationToken) =>
         installation is { Record.Restored: null, Signers.Encryption.KmsEndpoints.Count: 0 }
-            ? LocalApi.StorageFaultAsync(installation.Api, cancellationToken)
-            : LocalApi.FaultForAdministratorAsync(installation.Api, cancellationToken);
+            ? LocalApiServerAccess.StorageFaultAsync(installation.Api, cancellationToken)
+            : LocalApiServerAccess.FaultForAdministratorAsync(installation.Api, cancellationToken);
 }

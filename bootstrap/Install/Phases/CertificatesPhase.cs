@@ -8,19 +8,21 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Bootstrap.Install.Phases;
 
 /// <summary>Creates the cluster's CAs and keys, this node's identity, and all of the node's certificates and kubeconfigs.</summary>
-public sealed class CertificatesPhase(Installation installation) : IPhase
+public sealed class CertificatesPhase(InstallContext installation) : IPhase
 {
-    public string Name => PhaseNames.Certificates;
+    public string Name => BootstrapPhaseNames.Certificates;
 
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var paths = installation.Paths;
         progress.Report("signers");
-        var signers = SignerSet.TryLoad(paths) ?? SignerSet.Create(installation.PkiSettings, installation.Provided, installation.Time);
+        var signers = ClusterKeySet.TryLoad(paths)
+            ?? ClusterKeySet.Create(installation.PkiSettings, installation.Provided, installation.Time);
         signers.Save(paths);
         using (SealingKey.LoadOrCreate(paths))
         {
-            // The call above creates the key pair with which this node receives encrypted CA keys. ObjectsPhase later only reads it.
+            // The call above creates the key pair with which this node receives encrypted CA keys. CreateApiObjectsPhase later only reads
+            // it.
         }
 
         var identity = new NodeIdentity(
@@ -33,11 +35,11 @@ public sealed class CertificatesPhase(Installation installation) : IPhase
         )
         {
             SecondIp = installation.Record.SecondIp,
-            ResolverFile = HostResolvConf.KubeletFile(paths),
+            ResolverFile = HostResolvConfChecker.KubeletFile(paths),
         };
         identity.Save(paths);
         progress.Report("certificates and kubeconfigs");
-        NodeCredentials.EnsureControlPlane(signers, installation.PkiSettings, identity, paths, installation.Time);
+        NodeCredentialWriter.EnsureControlPlane(signers, installation.PkiSettings, identity, paths, installation.Time);
         installation.Signers = signers;
         installation.Identity = identity;
         return Task.CompletedTask;

@@ -11,11 +11,11 @@ namespace Cpctl.Bootstrap.Install.Phases;
 /// Waits until bootstrap's temporary etcd member has been removed, clears its leftovers from the node, and waits until the operator reports
 /// the node's permanent member. If this process dies, the operator removes the member and the agent cleans up.
 /// </summary>
-public sealed class EtcdHandOverPhase(Installation installation) : IPhase
+public sealed class EtcdHandOverPhase(InstallContext installation) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
-    public string Name => PhaseNames.HandOver;
+    public string Name => BootstrapPhaseNames.HandOver;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {

@@ -11,14 +11,14 @@ namespace Cpctl.Bootstrap.Install.Phases;
 /// Waits until etcd serves: either bootstrap's temporary member or, in a resumed run, the permanent member that has replaced it. In a new
 /// cluster it then starts to replace the temporary member.
 /// </summary>
-public sealed class EtcdPhase(Installation installation) : IPhase, IAsyncDisposable
+public sealed class EtcdPhase(InstallContext installation) : IPhase, IAsyncDisposable
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
     private readonly CancellationTokenSource _ended = new();
     private Task _handingOver = Task.CompletedTask;
 
-    public string Name => PhaseNames.Etcd;
+    public string Name => BootstrapPhaseNames.Etcd;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {

@@ -18,16 +18,16 @@ internal sealed class CertificatesPhase(JoinContext joining) : IPhase
         var settings = PkiSettings.From(joining.ControlPlane.Spec, joining.Identity.Endpoint);
         if (joining.Signers is { } signers)
         {
-            NodeCredentials.EnsureControlPlane(signers, settings, joining.Identity, joining.Paths, joining.Time);
+            NodeCredentialWriter.EnsureControlPlane(signers, settings, joining.Identity, joining.Paths, joining.Time);
             return;
         }
 
         progress.Report("requesting the kubelet's certificates from the operator");
         var bundle = await AuthoritiesAsync(cancellationToken);
-        NodeCredentials.EnsureWorkerFiles(bundle, settings, joining.Identity, joining.Paths);
-        await new WorkerCertificates(joining.Api, joining.Paths, joining.Time).EnsureAllAsync(
+        NodeCredentialWriter.EnsureWorkerFiles(bundle, settings, joining.Identity, joining.Paths);
+        await new WorkerCertificateManager(joining.Api, joining.Paths, joining.Time).EnsureAllAsync(
             joining.Identity,
-            AuthorityBundle.Read(bundle),
+            CaBundleParser.Read(bundle),
             settings.KeyAlgorithm,
             settings.RenewBefore,
             cancellationToken
@@ -37,7 +37,12 @@ internal sealed class CertificatesPhase(JoinContext joining) : IPhase
     /// <summary>Fetches all CAs that the cluster trusts, not only the pinned one, because a rotation may be in progress.</summary>
     private async Task<string> AuthoritiesAsync(CancellationToken cancellationToken)
     {
-        var info = await joining.Api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);
-        return ClusterInfo.AuthoritiesOf(info) ?? joining.Authority.ExportCertificatePem() + "\n";
+        var info = await joining.Api.TryGetAsync(
+            ResourceTypes.ConfigMaps,
+            ClusterInfoConfigMap.Namespace,
+            ClusterInfoConfigMap.Name,
+            cancellationToken
+        );
+        return ClusterInfoConfigMap.AuthoritiesOf(info) ?? joining.Authority.ExportCertificatePem() + "\n";
     }
 }

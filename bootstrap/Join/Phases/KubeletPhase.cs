@@ -19,7 +19,7 @@ using Cpctl.StaticPods.RevisionStorage;
 namespace Cpctl.Bootstrap.Join.Phases;
 
 /// <summary>Writes the kubelet's configuration and the agent's static pod manifest on the joining node, then starts the kubelet.</summary>
-internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhase
+internal sealed class KubeletPhase(JoinContext joining, PhaseJournal journal) : IPhase
 {
     private const string FilesStep = "files";
 
@@ -39,12 +39,12 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
         if ((joining.Input.RegistryCredentials ?? await ClustersCredentialsAsync(cancellationToken)) is { } credentials)
             new KubeletRegistryCredentials(joining.Paths, joining.Time).Add(credentials);
         await PutRegistriesInPlaceAsync(progress, cancellationToken);
-        var image = await CpctlImage.OfClusterAsync(
+        var image = await CpctlImageSelector.OfClusterAsync(
             joining.ControlPlane,
             joining.IsWorker,
             joining.Cri,
             BuildInfo.Version,
-            ReleasedImage.OfThisProgram,
+            ReleasedCpctlImageLocator.OfThisProgram,
             cancellationToken
         );
         joining.PullFailures = await new ImagePrePuller(joining.Host, joining.Cri, joining.Paths).PullAsync(
@@ -69,7 +69,7 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
                 .ToList();
 
             // Point the agent at the API address that this join used, because this node may be unable to reach the cluster's endpoint.
-            ServersFile.Write(joining.Paths, [joining.Input.Url]);
+            ApiServerListFile.Write(joining.Paths, [joining.Input.Url]);
             if (joining.Input.PoolKubelet is { } pool)
                 FirstRevisionSeeder.AssignPool(pool, joining.Paths);
             RevisionFileWriter.Write(files, joining.Paths);
@@ -109,10 +109,10 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
         ).Merge();
         if (new ContainerdRegistryConfig(joining.Paths, joining.Time).Apply(registries).Problem is { } problem)
             progress.Warn(problem);
-        var subject = JoinPreflightInput.Subject(joining.Input.Node, joining.IsWorker, joining.Paths);
+        var subject = JoinPreflightInputBuilder.Subject(joining.Input.Node, joining.IsWorker, joining.Paths);
         var spec = joining.ControlPlane.Spec with { Registries = registries };
         var machine = new PreflightMachine(joining.Host, joining.Cri, joining.Time);
-        foreach (var finding in await RegistriesCheck.Definition.RunAsync(subject with { Spec = spec }, machine, cancellationToken))
+        foreach (var finding in await RegistryConfigPathCheck.Definition.RunAsync(subject with { Spec = spec }, machine, cancellationToken))
             progress.Warn($"{finding.What} ({finding.Remedy})");
     }
 
@@ -143,7 +143,7 @@ internal sealed class KubeletPhase(JoinContext joining, Journal journal) : IPhas
     private Revision WorkerRevision(string cpctlImage)
     {
         var facts = new ClusterRenderInputs(joining.Identity.ClusterId, joining.Identity.Endpoint, cpctlImage);
-        var pool = PoolKubelet.Read(joining.Input.PoolKubelet);
+        var pool = NodePoolKubeletOverrides.Read(joining.Input.PoolKubelet);
         return Revision.After(null, RevisionRenderer.RenderWorker(joining.ControlPlane.Spec, facts, pool));
     }
 

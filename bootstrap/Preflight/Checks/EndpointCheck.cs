@@ -13,12 +13,16 @@ internal static class EndpointCheck
     public static PreflightCheck Definition { get; } =
         new(
             "endpoint",
-            Severity.Error,
+            FindingSeverity.Error,
             "the host name in `spec.controlPlaneEndpoint` resolves; with `cpctl preflight --join`, the endpoint answers",
             RunAsync
         );
 
-    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
+    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
+        PreflightInput subject,
+        PreflightMachine machine,
+        CancellationToken token
+    )
     {
         var endpoint = subject.Endpoint ?? subject.Spec?.ControlPlaneEndpoint ?? "";
         if (!EndpointParser.TryParse(endpoint, out var name, out var port))
@@ -28,20 +32,23 @@ internal static class EndpointCheck
             return [];
         return (await machine.Host.ReachAsync(name, port, token)) switch
         {
-            Reachability.UnknownName =>
+            TcpConnectResult.UnknownName =>
             [
-                Finding.Error(
+                CheckFinding.Error(
                     $"{name}, the host name of the control plane's endpoint, does not resolve on this machine",
                     "Create a DNS record, or write a line with its address into /etc/hosts on every node."
                 ),
             ],
-            Reachability.Refuses when isJoin =>
+            TcpConnectResult.Refuses when isJoin =>
             [
-                Finding.Error($"nothing listens at {endpoint}", "Check the address, and on a control-plane node `cpctl status`."),
+                CheckFinding.Error($"nothing listens at {endpoint}", "Check the address, and on a control-plane node `cpctl status`."),
             ],
-            Reachability.Silent when isJoin =>
+            TcpConnectResult.Silent when isJoin =>
             [
-                Finding.Error($"{endpoint} does not answer", $"Check the address, the network, and whether a firewall allows port {port}."),
+                CheckFinding.Error(
+                    $"{endpoint} does not answer",
+                    $"Check the address, the network, and whether a firewall allows port {port}."
+                ),
             ],
             _ => [],
         };

@@ -10,20 +10,24 @@ internal static class PodNetworkCheck
     public static PreflightCheck Definition { get; } =
         new(
             "pod-network",
-            Severity.Error,
+            FindingSeverity.Error,
             "with `spec.podNetwork`, containerd finds the CNI reference plugins, no other network is configured, "
                 + "and Docker does not block forwarding",
             RunAsync
         );
 
-    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
+    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
+        PreflightInput subject,
+        PreflightMachine machine,
+        CancellationToken token
+    )
     {
-        List<Finding> findings = [];
+        List<CheckFinding> findings = [];
         if (subject.Spec?.PodNetwork is null && !subject.HasVxlan)
             return findings;
 
         if (CniConfiguration.Preferred(subject.Paths) is { } other)
-            findings.Add(Finding.Error($"containerd would use {other} instead of spec.podNetwork", "Remove that file, or the field."));
+            findings.Add(CheckFinding.Error($"containerd would use {other} instead of spec.podNetwork", "Remove that file, or the field."));
 
         var folders = (await machine.Cri.SettingsAsync(token)).NetworkPluginDirectories;
         var missing = CniConfiguration
@@ -32,7 +36,7 @@ internal static class PodNetworkCheck
         if (folders.Count > 0 && missing.Count > 0)
         {
             findings.Add(
-                Finding.Error(
+                CheckFinding.Error(
                     $"spec.podNetwork needs the CNI plugins {string.Join(", ", missing)} in {string.Join(" or ", folders)}",
                     "Install the package containernetworking-plugins, and copy them there from /usr/lib/cni or /usr/libexec/cni."
                 )
@@ -43,14 +47,14 @@ internal static class PodNetworkCheck
         // in iptables-legacy. Skip the warning if ufw is enabled, because ufw gets separate rules that allow pod traffic.
         if (
             machine.Host.FindProgram("dockerd") is not null
-            && Ufw.Read(subject.Paths, null) is null
+            && UfwRuleReader.Read(subject.Paths, null) is null
             && machine.Host.FindProgram("iptables") is { } iptables
             && (await machine.Host.FirstLineAsync(iptables, ["--version"], token))?.Contains("legacy", StringComparison.Ordinal) == true
             && await machine.Host.FirstLineAsync(iptables, ["-S", "FORWARD"], token) == "-P FORWARD DROP"
         )
         {
             findings.Add(
-                Finding.Warning(
+                CheckFinding.Warning(
                     "Docker has set the policy of iptables-legacy's chain FORWARD to DROP, so pods can't reach each other",
                     "Run: iptables -P FORWARD ACCEPT && echo net.ipv4.ip_forward=1 > /etc/sysctl.d/50-forward.conf"
                 )

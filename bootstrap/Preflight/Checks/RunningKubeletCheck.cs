@@ -16,12 +16,16 @@ internal static class RunningKubeletCheck
     public static PreflightCheck Definition { get; } =
         new(
             "running-kubelet",
-            Severity.Harm,
+            FindingSeverity.Harm,
             "a kubelet that runs already serves no other cluster, has no pods, and is started by `kubelet.service`",
             RunAsync
         );
 
-    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
+    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
+        PreflightInput subject,
+        PreflightMachine machine,
+        CancellationToken token
+    )
     {
         // Ignore a `kubelet --version` process, which another preflight check may be running right now.
         var foreign = machine
@@ -31,10 +35,10 @@ internal static class RunningKubeletCheck
         if (foreign.Count == 0)
             return [];
         var pods = await PodsAsync(machine.Cri, token);
-        return [.. foreign.Select(kubelet => Judge(kubelet, subject, pods)).OfType<Finding>()];
+        return [.. foreign.Select(kubelet => Judge(kubelet, subject, pods)).OfType<CheckFinding>()];
     }
 
-    private static Finding? Judge(RunningProcess kubelet, PreflightInput subject, IReadOnlyList<string> pods)
+    private static CheckFinding? Judge(RunningProcess kubelet, PreflightInput subject, IReadOnlyList<string> pods)
     {
         var who = $"a kubelet (pid {kubelet.Id}) is already running";
         if (
@@ -42,7 +46,7 @@ internal static class RunningKubeletCheck
             { } kubeconfig
         )
         {
-            return Finding.Harm(
+            return CheckFinding.Harm(
                 $"{who} for another cluster, that of {kubeconfig}",
                 "First remove this machine from that cluster, with the tool that joined it."
             );
@@ -50,21 +54,21 @@ internal static class RunningKubeletCheck
 
         if (pods.Count > 0)
         {
-            return Finding.Harm(
+            return CheckFinding.Harm(
                 $"{who} with pods of its own: {string.Join(", ", pods)}",
                 "Move them to another machine, then stop the kubelet (systemctl disable --now kubelet)."
             );
         }
 
-        if (kubelet.Unit == KubeletUnits.Kubelet)
+        if (kubelet.Unit == KubeletSystemdUnits.Kubelet)
             return null;
-        return Finding.Error(
-            $"{who} with {kubelet.Flag("config") ?? "no configuration file"}, and not as {KubeletUnits.Kubelet}",
+        return CheckFinding.Error(
+            $"{who} with {kubelet.Flag("config") ?? "no configuration file"}, and not as {KubeletSystemdUnits.Kubelet}",
             "Stop and disable whatever starts it. cpctl starts the kubelet with its own configuration."
         );
     }
 
-    private static async Task<IReadOnlyList<string>> PodsAsync(ICri cri, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<string>> PodsAsync(ICriClient cri, CancellationToken cancellationToken)
     {
         try
         {
@@ -72,7 +76,7 @@ internal static class RunningKubeletCheck
         }
         catch (CriException)
         {
-            // Assume that no pods run if the container runtime does not answer. RuntimeCheck reports that problem.
+            // Assume that no pods run if the container runtime does not answer. ContainerRuntimeCheck reports that problem.
             return [];
         }
     }

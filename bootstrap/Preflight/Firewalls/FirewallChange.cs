@@ -6,7 +6,7 @@ using Cpctl.NodeLocal.Host;
 namespace Cpctl.Bootstrap.Preflight.Firewalls;
 
 /// <summary>Traffic of the cluster that a firewall blocks, and the commands that allow it.</summary>
-internal sealed record FirewallChange(Finding Finding, IReadOnlyList<string[]> Commands)
+internal sealed record FirewallChange(CheckFinding Finding, IReadOnlyList<string[]> Commands)
 {
     private static readonly string[] PrivateRanges = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7"];
 
@@ -16,15 +16,15 @@ internal sealed record FirewallChange(Finding Finding, IReadOnlyList<string[]> C
         if (!host.IsRoot || !IPAddress.TryParse(subject.NodeIp, out var node))
             return [];
         var link = host.Links.FirstOrDefault(candidate => candidate.Addresses.Any(own => own.Address.Equals(node)))?.Name;
-        Firewall?[] firewalls = [await Firewalld.ReadAsync(host, link, token), Ufw.Read(subject.Paths, link)];
-        return [.. firewalls.OfType<Firewall>().SelectMany(firewall => Plan(firewall, subject, node))];
+        ActiveFirewall?[] firewalls = [await FirewalldConfigReader.ReadAsync(host, link, token), UfwRuleReader.Read(subject.Paths, link)];
+        return [.. firewalls.OfType<ActiveFirewall>().SelectMany(firewall => Plan(firewall, subject, node))];
     }
 
     /// <summary>Formats a command for a shell.</summary>
     public static string Text(string[] command) =>
         string.Join(' ', command.Select(word => word.Contains(' ', StringComparison.Ordinal) ? $"'{word}'" : word));
 
-    private static IEnumerable<FirewallChange> Plan(Firewall firewall, PreflightInput subject, IPAddress node)
+    private static IEnumerable<FirewallChange> Plan(ActiveFirewall firewall, PreflightInput subject, IPAddress node)
     {
         var pods = (subject.PodSubnet ?? "").Split(',').Select(Range).OfType<IpRange>().ToList();
         var tcp = Closed(
@@ -68,7 +68,7 @@ internal sealed record FirewallChange(Finding Finding, IReadOnlyList<string[]> C
         {
             List<string[]> all = [.. steps, .. firewall.Reload];
             var remedy = $"{(condition is null ? "Run" : $"{condition}, run")}: {string.Join(" && ", all.Select(Text))}";
-            var finding = Finding.Warning($"{firewall.Name} is active and does not allow {what}", remedy);
+            var finding = CheckFinding.Warning($"{firewall.Name} is active and does not allow {what}", remedy);
             return new FirewallChange(finding with { IsManual = condition is not null }, all);
         }
     }

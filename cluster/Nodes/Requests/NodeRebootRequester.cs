@@ -30,7 +30,7 @@ public sealed class NodeRebootRequester(IKubernetesClient api, TimeProvider time
     {
         var nodes = await FindAsync(names, cancellationToken);
         var cluster = await ApiErrorTranslator.ExplainAsync(() => new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken));
-        foreach (var warning in nodes.Select(node => NodeCommandChecks.ToReboot(node, cluster)).OfType<string>().ToArray())
+        foreach (var warning in nodes.Select(node => NodeCommandValidator.ToReboot(node, cluster)).OfType<string>().ToArray())
             await progress.WriteLineAsync($"warning: {warning}");
         if (dryRun)
             return $"{Names(nodes)} would be {(skipDrain ? "" : "drained and ")}rebooted";
@@ -39,7 +39,10 @@ public sealed class NodeRebootRequester(IKubernetesClient api, TimeProvider time
         foreach (var node in nodes)
         {
             // Reuse a pending request, so that repeating the command resumes the wait.
-            var request = (node.Spec.Reboot ?? new() { Id = CompactTime.Milliseconds(time.GetUtcNow()) }) with { SkipDrain = skipDrain };
+            var request = (node.Spec.Reboot ?? new() { Id = CompactTimeFormatter.Milliseconds(time.GetUtcNow()) }) with
+            {
+                SkipDrain = skipDrain,
+            };
             await SetAsync(node, request, cancellationToken);
             ids[node.Metadata.Name!] = request.Id;
         }
@@ -94,7 +97,7 @@ public sealed class NodeRebootRequester(IKubernetesClient api, TimeProvider time
 
     private Task<ControlPlaneNode> SetAsync(ControlPlaneNode node, RebootRequest? request, CancellationToken cancellationToken)
     {
-        var patch = NodePatch.Of("reboot", request, ApiJson.Default.RebootRequest);
+        var patch = ControlPlaneNodeSpecPatch.Of("reboot", request, ApiJson.Default.RebootRequest);
         return ApiErrorTranslator.ExplainAsync(() => api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, node, patch, cancellationToken));
     }
 
@@ -111,6 +114,6 @@ public sealed class NodeRebootRequester(IKubernetesClient api, TimeProvider time
                 throw new CpctlException(ExitCode.Failed, $"{name} did not reboot", "the request was withdrawn", "Run the command again.");
         }
 
-        return open.MaxBy(node => node.Spec.Drain is not null) is { } first ? EscapedText.OfLine(DrainProgress.Of(first)!) : null;
+        return open.MaxBy(node => node.Spec.Drain is not null) is { } first ? UntrustedTextEscaper.OfLine(DrainProgress.Of(first)!) : null;
     }
 }

@@ -30,14 +30,14 @@ public sealed class NodeRemovalRequester(IKubernetesClient api, TimeProvider tim
         var (nodes, members, controlPlane) = await ReadAsync(cancellationToken);
         if (evict && LegacyOperatorCheck.Manages(controlPlane))
             throw LegacyOperatorCheck.Refusal($"{name} can't be evicted");
-        var eviction = new EvictionRotationWatcher(api, time, output, progress);
+        var eviction = new PostEvictionKeyRotationWatcher(api, time, output, progress);
         if (evict && nodes.All(other => other.Metadata.Name != name) && await eviction.IsUnfinishedAsync(name, cancellationToken))
         {
             return dryRun
                 ? await SayAsync($"{name} has left the cluster; the keys that it held are being rotated")
                 : await eviction.FollowAsync(name, cancellationToken);
         }
-        var node = NodeCommandChecks.ToRemove(name, nodes, members);
+        var node = NodeCommandValidator.ToRemove(name, nodes, members);
         var isWorker = node.Spec.Role == NodeRoles.Worker;
 
         // Do not drain a compromised machine or a node whose etcd member is down: a drain must not delay the removal of either.
@@ -48,14 +48,14 @@ public sealed class NodeRemovalRequester(IKubernetesClient api, TimeProvider tim
         {
             var how = isWorker ? "its objects would be deleted" : "first its etcd member, then its objects would be removed";
             await SayAsync($"{name} would leave the cluster: {how}; its files stay on the machine until you run `cpctl reset` there");
-            return evict ? await SayAsync($"{new IndentedText(EvictionRotationWatcher.Forecast(node, nodes), 0)}") : ExitCode.Done;
+            return evict ? await SayAsync($"{new IndentedText(PostEvictionKeyRotationWatcher.Forecast(node, nodes), 0)}") : ExitCode.Done;
         }
 
         if (drains)
         {
             // Check the quorum again: an etcd member may have failed during the drain, and a removal request can't be undone.
             (nodes, members, _) = await ReadAsync(cancellationToken);
-            NodeCommandChecks.ToRemove(name, nodes, members);
+            NodeCommandValidator.ToRemove(name, nodes, members);
         }
 
         // The UID ensures that the patch applies to the node that was checked, not to a new one with the same name.
@@ -81,7 +81,7 @@ public sealed class NodeRemovalRequester(IKubernetesClient api, TimeProvider tim
     public async Task<ExitCode> ReplaceAsync(string old, string next, bool dryRun, bool wait, CancellationToken cancellationToken)
     {
         var (nodes, members, _) = await ReadAsync(cancellationToken);
-        NodeCommandChecks.ToReplace(old, next, nodes, members);
+        NodeCommandValidator.ToReplace(old, next, nodes, members);
         var isAlive = IsAlive(old, members);
         if (wait && !SkipsDrain && isAlive)
             await DrainAsync(old, dryRun, cancellationToken);
@@ -113,11 +113,13 @@ public sealed class NodeRemovalRequester(IKubernetesClient api, TimeProvider tim
 
         try
         {
-            await new RemovalDrain(api, time, progress).RunAsync(name, cancellationToken);
+            await new NodeRemovalDrainer(api, time, progress).RunAsync(name, cancellationToken);
         }
         catch (CpctlException e)
         {
-            await progress.WriteLineAsync(TerminalLine.Of($"warning: {name} is removed although its drain has not finished: {e.Why}"));
+            await progress.WriteLineAsync(
+                EscapedTerminalLine.Of($"warning: {name} is removed although its drain has not finished: {e.Why}")
+            );
         }
     }
 
@@ -135,7 +137,7 @@ public sealed class NodeRemovalRequester(IKubernetesClient api, TimeProvider tim
                     ? "the operator is deleting its objects"
                     : controlPlane?.Status?.Etcd?.Pending ?? "the operator is removing its etcd member, then its objects";
             },
-            NodeCommandChecks.ContinuesAlone,
+            NodeCommandValidator.ContinuesAlone,
             cancellationToken
         );
         await SayAsync(
@@ -160,7 +162,7 @@ public sealed class NodeRemovalRequester(IKubernetesClient api, TimeProvider tim
     private Task<ControlPlaneNode> RequestAsync(string name, JsonObject patch, CancellationToken cancellationToken) =>
         ApiErrorTranslator.ExplainAsync(() => api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, name, patch, cancellationToken));
 
-    private async Task<ExitCode> SayAsync(TerminalLine text)
+    private async Task<ExitCode> SayAsync(EscapedTerminalLine text)
     {
         await output.WriteLineAsync(text.ToString());
         return ExitCode.Done;

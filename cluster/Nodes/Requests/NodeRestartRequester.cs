@@ -24,11 +24,11 @@ public sealed class NodeRestartRequester(IKubernetesClient api, TimeProvider tim
         var nodes = await ApiErrorTranslator.ExplainAsync(() =>
             api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)
         );
-        NodeCommandChecks.ToRestart(name, component, nodes);
+        NodeCommandValidator.ToRestart(name, component, nodes);
         var what = component ?? "every component";
         if (dryRun)
-            return TerminalLine.Of($"{what} on {name} would be restarted, etcd only while the other members have a quorum");
-        var id = CompactTime.Milliseconds(time.GetUtcNow());
+            return EscapedTerminalLine.Of($"{what} on {name} would be restarted, etcd only while the other members have a quorum");
+        var id = CompactTimeFormatter.Milliseconds(time.GetUtcNow());
         var components = component is null ? new JsonArray() : new JsonArray(JsonValue.Create(component));
         var restart = new JsonObject { ["id"] = id, ["components"] = components };
         var patch = new JsonObject { ["spec"] = new JsonObject { ["restart"] = restart } };
@@ -36,15 +36,15 @@ public sealed class NodeRestartRequester(IKubernetesClient api, TimeProvider tim
             api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, name, patch, cancellationToken)
         );
         if (!wait)
-            return TerminalLine.Of($"{name} has been asked to restart {what}");
+            return EscapedTerminalLine.Of($"{name} has been asked to restart {what}");
         await new ClusterStateWaiter(time, progress).UntilAsync(
             $"{name} to restart {what}",
             Limit,
             async token => Missing(await api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, name, token), name, id),
-            NodeCommandChecks.ContinuesAlone,
+            NodeCommandValidator.ContinuesAlone,
             cancellationToken
         );
-        return TerminalLine.Of($"{what} on {name} restarted");
+        return EscapedTerminalLine.Of($"{what} on {name} restarted");
     }
 
     private static string? Missing(ControlPlaneNode? node, string name, string id)

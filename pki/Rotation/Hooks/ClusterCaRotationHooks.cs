@@ -18,8 +18,8 @@ internal sealed class ClusterCaRotationHooks(IKubernetesClient client, TimeProvi
     /// </summary>
     private static readonly TimeSpan ConnectionsLast = TimeSpan.FromMinutes(6);
 
-    private readonly ExtensionApiCaHooks _extensions = new(client, AuthorityKind.Cluster, ExtensionApiCaHooks.Clients);
-    private readonly PodCaReader _pods = new(client);
+    private readonly ExtensionApiCaHooks _extensions = new(client, CaKind.Cluster, ExtensionApiCaHooks.Clients);
+    private readonly PodTrustedCaReader _pods = new(client);
     private readonly WorkerTrustStateReader _workers = new(client);
 
     /// <summary>
@@ -30,9 +30,20 @@ internal sealed class ClusterCaRotationHooks(IKubernetesClient client, TimeProvi
 
     public async Task PublishAsync(RotationContext context, CancellationToken cancellationToken)
     {
-        var info = await client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);
-        if (ClusterInfo.Patch(info, context.Signers.Cluster.Bundle) is { } patch)
-            await client.MergePatchAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, patch, cancellationToken);
+        var info = await client.TryGetAsync(
+            ResourceTypes.ConfigMaps,
+            ClusterInfoConfigMap.Namespace,
+            ClusterInfoConfigMap.Name,
+            cancellationToken
+        );
+        if (ClusterInfoConfigMap.Patch(info, context.Signers.Cluster.Bundle) is { } patch)
+            await client.MergePatchAsync(
+                ResourceTypes.ConfigMaps,
+                ClusterInfoConfigMap.Namespace,
+                ClusterInfoConfigMap.Name,
+                patch,
+                cancellationToken
+            );
     }
 
     public async Task<IReadOnlyList<NodeTrustState>> OthersAsync(RotationContext context, CancellationToken cancellationToken) =>
@@ -42,16 +53,16 @@ internal sealed class ClusterCaRotationHooks(IKubernetesClient client, TimeProvi
             .. await _extensions.OthersAsync(context, cancellationToken),
         ];
 
-    public Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync(RotationContext context, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<RetiredKeyUse>>(
+    public Task<IReadOnlyList<RemainingRetiredKeyUsage>> RemainingAsync(RotationContext context, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<RemainingRetiredKeyUsage>>(
             context is { Rotation.MovedAt: { } moved, KeyRing.Retired: { } retired }
             && moved + ConnectionsLast is var end
             && time.GetUtcNow() < end
                 ?
                 [
-                    new RetiredKeyUse(
+                    new RemainingRetiredKeyUsage(
                         retired,
-                        $"connections that were opened with its certificates, until {ReadableTime.TimeOfDay(end)}",
+                        $"connections that were opened with its certificates, until {ReadableTimeFormatter.TimeOfDay(end)}",
                         CanBeReplaced: false,
                         end
                     ),

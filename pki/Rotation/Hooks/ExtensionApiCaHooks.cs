@@ -12,7 +12,7 @@ namespace Cpctl.Pki.Rotation.Hooks;
 /// <param name="client">A client with the operator's permissions.</param>
 /// <param name="kind">The CA that is rotated.</param>
 /// <param name="bundle">The bundle's key in the ConfigMap: <see cref="FrontProxies"/> or <see cref="Clients"/>.</param>
-internal sealed class ExtensionApiCaHooks(IKubernetesClient client, AuthorityKind kind, string bundle) : IRotationHooks
+internal sealed class ExtensionApiCaHooks(IKubernetesClient client, CaKind kind, string bundle) : IRotationHooks
 {
     internal const string FrontProxies = "requestheader-client-ca-file";
     internal const string Clients = "client-ca-file";
@@ -46,6 +46,6 @@ internal sealed class ExtensionApiCaHooks(IKubernetesClient client, AuthorityKin
     private async Task<HashSet<string>?> ReadAsync(CancellationToken cancellationToken)
     {
         var map = await client.TryGetAsync(ResourceTypes.ConfigMaps, Namespace, Name, cancellationToken);
-        return map?.Data?.GetValueOrDefault(bundle) is { } pem ? AuthorityBundle.Fingerprints(pem).ToHashSet(StringComparer.Ordinal) : null;
+        return map?.Data?.GetValueOrDefault(bundle) is { } pem ? CaBundleParser.Fingerprints(pem).ToHashSet(StringComparer.Ordinal) : null;
     }
 }

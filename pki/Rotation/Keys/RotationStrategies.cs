@@ -6,9 +6,9 @@ internal static class RotationStrategies
 {
     internal static IReadOnlyList<KeyRotationStrategy> All { get; } =
     [
-        new CaRotationStrategy(RotationName.Cluster, AuthorityKind.Cluster),
-        new CaRotationStrategy(RotationName.Etcd, AuthorityKind.Etcd),
-        new CaRotationStrategy(RotationName.FrontProxy, AuthorityKind.FrontProxy),
+        new CaRotationStrategy(RotationTargetNames.Cluster, CaKind.Cluster),
+        new CaRotationStrategy(RotationTargetNames.Etcd, CaKind.Etcd),
+        new CaRotationStrategy(RotationTargetNames.FrontProxy, CaKind.FrontProxy),
         new ServiceAccountRotationStrategy(),
         new EncryptionRotationStrategy(),
     ];

@@ -4,9 +4,9 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation.Keys;
 
 /// <summary>The rotation of the service-account signing key, which is identified by the SHA-256 of its public key.</summary>
-internal sealed class ServiceAccountRotationStrategy() : KeyRotationStrategy(RotationName.ServiceAccount, "service-account key")
+internal sealed class ServiceAccountRotationStrategy() : KeyRotationStrategy(RotationTargetNames.ServiceAccount, "service-account key")
 {
-    internal override KeyRing Of(SignerSet signers)
+    internal override KeyRing Of(ClusterKeySet signers)
     {
         var keys = signers.ServiceAccounts;
         return new KeyRing(
@@ -16,14 +16,14 @@ internal sealed class ServiceAccountRotationStrategy() : KeyRotationStrategy(Rot
         );
     }
 
-    internal override SignerSet Publish(SignerSet signers, PkiSettings settings, TimeProvider time)
+    internal override ClusterKeySet Publish(ClusterKeySet signers, PkiSettings settings, TimeProvider time)
     {
         var next = PrivateKey.Create(settings.KeyAlgorithm);
         _ = Of(signers).Publish(next.PublicKeyFingerprint);
         return signers.With(new ServiceAccountKeys { Active = signers.ServiceAccounts.Active, Next = next });
     }
 
-    internal override SignerSet Activate(SignerSet signers)
+    internal override ClusterKeySet Activate(ClusterKeySet signers)
     {
         _ = Of(signers).Activate();
         return signers.With(
@@ -35,7 +35,7 @@ internal sealed class ServiceAccountRotationStrategy() : KeyRotationStrategy(Rot
         );
     }
 
-    internal override SignerSet Drop(SignerSet signers)
+    internal override ClusterKeySet Drop(ClusterKeySet signers)
     {
         _ = Of(signers).Drop();
         return signers.With(new ServiceAccountKeys { Active = signers.ServiceAccounts.Active });
@@ -47,11 +47,11 @@ internal sealed class ServiceAccountRotationStrategy() : KeyRotationStrategy(Rot
     internal override string Sentence(string step) =>
         step switch
         {
-            RotationSteps.Trusting =>
+            RotationStepNames.Trusting =>
                 $"a new {Title} is published; every API server starts to accept its tokens beside those of the old one",
-            RotationSteps.Reissuing => $"every API server accepts tokens of the new {Title}; "
+            RotationStepNames.Reissuing => $"every API server accepts tokens of the new {Title}; "
                 + "it signs from now on, and tokens of the old one expire or are signed again",
-            RotationSteps.Dropping => $"no token of the old {Title} is in use; every API server stops accepting them",
+            RotationStepNames.Dropping => $"no token of the old {Title} is in use; every API server stops accepting them",
             _ => $"the {Title} was rotated; no API server accepts tokens of the old one",
         };
 

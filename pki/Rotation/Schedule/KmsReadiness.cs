@@ -34,19 +34,19 @@ internal static class KmsReadiness
         IEnumerable<ControlPlaneNode> nodes
     )
     {
-        if (context.Rotation.Name != RotationName.Encryption)
+        if (context.Rotation.Name != RotationTargetNames.Encryption)
             return null;
         var keys = context.Signers.Encryption;
         return next switch
         {
-            RotationStep.Nothing when RotationQueue.Running(context.ControlPlane) is null => Problem(
+            RotationStep.NoRotationInProgress when NextRotationSelector.Running(context.ControlPlane) is null => Problem(
                 [.. keys.KmsEndpoints, .. Endpoint(settings().Kms)],
                 nodes
             ),
-            RotationStep.Activate => Problem(keys.KmsEndpoints, nodes),
+            RotationStep.ActivateNextKey => Problem(keys.KmsEndpoints, nodes),
 
             // Before dropping the retired key, check only the active key's KMS plugin; the retired key's plugin is no longer needed.
-            RotationStep.Drop => Problem(Endpoint(keys.Active.Kms), nodes),
+            RotationStep.DropRetiredKey => Problem(Endpoint(keys.Active.Kms), nodes),
             _ => null,
         };
     }
@@ -54,7 +54,7 @@ internal static class KmsReadiness
     private static string[] Endpoint(KmsSpec? kms) => kms is null ? [] : [kms.Endpoint];
 
     private static string? Problem(string endpoint, ControlPlaneNode node) =>
-        EncryptionChangeRule.HasCapability(node, AgentCapabilitiesStatus.KmsPlugins)
+        EncryptionConfigChangeDetector.HasCapability(node, AgentCapabilitiesStatus.KmsPlugins)
         && node.Status!.KmsPlugins.FirstOrDefault(plugin => plugin.Endpoint == endpoint) is { } told
             ? told.Problem
             : "the node's agent has not asked it yet";

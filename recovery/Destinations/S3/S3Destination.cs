@@ -103,7 +103,7 @@ internal sealed class S3Destination : IBackupDestination
         await new S3Upload(_connection, _time).StoreAsync(name, content, cancellationToken);
     }
 
-    public Task<Deletion> DeleteAsync(string name, CancellationToken cancellationToken) =>
+    public Task<FileDeletionResult> DeleteAsync(string name, CancellationToken cancellationToken) =>
         new S3ObjectDeleter(_connection, name).RunAsync(cancellationToken);
 
     public void Dispose() => _connection.Dispose();

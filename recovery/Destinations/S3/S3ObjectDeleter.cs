@@ -10,7 +10,7 @@ internal sealed class S3ObjectDeleter(S3Connection connection, string name)
 
     private string Key => connection.Location.KeyOf(name);
 
-    public async Task<Deletion> RunAsync(CancellationToken cancellationToken)
+    public async Task<FileDeletionResult> RunAsync(CancellationToken cancellationToken)
     {
         // Delete versions before adding a delete marker, so that a locked object stays listed, for restores and for a later prune.
         var versions = await TryListAsync(cancellationToken);
@@ -19,25 +19,25 @@ internal sealed class S3ObjectDeleter(S3Connection connection, string name)
             return outcome;
         var answer = await DeleteAsync(version: null, cancellationToken);
         if (!string.Equals(answer.DeleteMarker, "true", StringComparison.OrdinalIgnoreCase))
-            return Deletion.Done;
-        return !isVersioned && await TryDeleteAsync(await TryListAsync(cancellationToken), cancellationToken) == Deletion.Done
-            ? Deletion.Done
-            : Deletion.Hidden;
+            return FileDeletionResult.Done;
+        return !isVersioned && await TryDeleteAsync(await TryListAsync(cancellationToken), cancellationToken) == FileDeletionResult.Done
+            ? FileDeletionResult.Done
+            : FileDeletionResult.Hidden;
     }
 
     /// <returns>Null if there are no versions, or if the credentials may not delete them.</returns>
-    private async Task<Deletion?> TryDeleteAsync(List<S3ObjectVersion> versions, CancellationToken cancellationToken)
+    private async Task<FileDeletionResult?> TryDeleteAsync(List<S3ObjectVersion> versions, CancellationToken cancellationToken)
     {
         try
         {
             // Delete the latest version last, so that an interruption never makes an older version the current one.
             foreach (var version in versions.OrderBy(version => version.IsLatest == true))
                 await DeleteAsync(version.VersionId, cancellationToken);
-            return versions.Count > 0 ? Deletion.Done : null;
+            return versions.Count > 0 ? FileDeletionResult.Done : null;
         }
         catch (S3Exception e) when (!e.IsUnreachable)
         {
-            return e.IsLocked ? Deletion.Locked : null;
+            return e.IsLocked ? FileDeletionResult.Locked : null;
         }
     }
 

@@ -30,7 +30,7 @@ internal sealed class S3Upload(S3Connection connection, TimeProvider time)
         var part = new byte[
             content.CanSeek
                 ? Math.Min(PartSize(content.Length - content.Position), content.Length - content.Position + 1)
-                : PartSize((content as ObservedStream)?.ExpectedLength)
+                : PartSize((content as ByteCallbackStream)?.ExpectedLength)
         ];
         var filled = await content.ReadAtLeastAsync(part, part.Length, throwOnEndOfStream: false, cancellationToken);
         if (filled < part.Length)

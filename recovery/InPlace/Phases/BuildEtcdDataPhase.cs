@@ -10,18 +10,18 @@ namespace Cpctl.Recovery.InPlace.Phases;
 /// Builds the restored etcd data beside the current data while the cluster serves. The restore counts as started only once its parameters
 /// are saved at the end of this phase.
 /// </summary>
-internal sealed class BuildEtcdDataPhase(RecoveryContext recovery, InPlaceRequest order, OpenedBackup backup) : IPhase
+internal sealed class BuildEtcdDataPhase(RecoveryContext recovery, InPlaceRestoreRequest order, OpenedBackup backup) : IPhase
 {
     public const string Step = "built";
 
     public string Name => InPlacePhaseNames.Data;
 
     /// <param name="highest">The highest etcd revision that clients may have seen. The restored etcd must start above it.</param>
-    public static RevisionBump BumpAbove(long highest) => new(RestoredDirBuilder.Bump, RenewsKeys: true, Above: highest);
+    public static RevisionBumpOptions BumpAbove(long highest) => new(RestoredDataDirectoryBuilder.Bump, RenewsKeys: true, Above: highest);
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        if (InPlaceRecord.TryLoad(recovery.Paths) is not null)
+        if (InPlaceRestoreRecord.TryLoad(recovery.Paths) is not null)
         {
             RestoredDataCheck.Require(recovery);
             return;
@@ -33,7 +33,15 @@ internal sealed class BuildEtcdDataPhase(RecoveryContext recovery, InPlaceReques
         try
         {
             var content = await Task.Run(
-                () => RestoredDirBuilder.Build(snapshot, building, recovery.Member, bump, InPlaceKeyFilter.Edit, cancellationToken),
+                () =>
+                    RestoredDataDirectoryBuilder.Build(
+                        snapshot,
+                        building,
+                        recovery.Member,
+                        bump,
+                        InPlaceEtcdKeyFilter.Edit,
+                        cancellationToken
+                    ),
                 cancellationToken
             );
             var built =

@@ -14,7 +14,7 @@ namespace Cpctl.Recovery.InPlace.Phases;
 /// The phase of an in-place restore that starts the new etcd and copies in the saved keys that are not rolled back, such as Nodes. No API
 /// server runs yet. The ControlPlane object is written last, because other nodes recognize the cluster by it.
 /// </summary>
-internal sealed class CopyEtcdKeysPhase(RecoveryContext recovery, InPlaceRequest order) : IPhase
+internal sealed class CopyEtcdKeysPhase(RecoveryContext recovery, InPlaceRestoreRequest order) : IPhase
 {
     private const int Parallel = 8;
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
@@ -26,7 +26,7 @@ internal sealed class CopyEtcdKeysPhase(RecoveryContext recovery, InPlaceRequest
         // Skip this phase if the keys were already copied, because API servers may have changed them since then.
         if (File.Exists(recovery.Files.Filled))
             return;
-        new StoppedManifests(recovery.Paths, recovery.Files).PutBack(ComponentNames.Etcd);
+        new StaticPodsStoppedForRecovery(recovery.Paths, recovery.Files).PutBack(ComponentNames.Etcd);
         using var etcd = EtcdConnection.Connect(EtcdConnection.LocalUrl, recovery.Paths);
         await recovery
             .Wait(ComponentNames.Etcd)
@@ -67,7 +67,7 @@ internal sealed class CopyEtcdKeysPhase(RecoveryContext recovery, InPlaceRequest
             throw new CpctlException(
                 ExitCode.Failed,
                 "another etcd answers on this node",
-                $"it is of cluster {MemberId.ToText(status.ClusterId)}",
+                $"it is of cluster {EtcdIdFormatter.ToText(status.ClusterId)}",
                 "Stop it, then run the same command again."
             );
         }
@@ -97,7 +97,7 @@ internal sealed class CopyEtcdKeysPhase(RecoveryContext recovery, InPlaceRequest
                 order.ControlPlane,
                 recovery.Member,
                 order.Record.Epoch,
-                order.Record.Versions is var (kubernetes, version) ? new VersionReturn(kubernetes, version) : null
+                order.Record.Versions is var (kubernetes, version) ? new RestoreVersionRollback(kubernetes, version) : null
             ),
             cancellationToken
         );

@@ -32,18 +32,18 @@ internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool 
         var stop = new ComponentStopper(recovery);
         if (!File.Exists(recovery.Files.Present))
         {
-            await new DisruptionLockRunner(new EtcdGateStore(pool), [_own], recovery.Time, Report).RunAsync(
-                new DisruptionRequest(recovery.Node.Name, DisruptionKinds.Restore, MemberId.ToText(recovery.Member.ClusterId)),
+            await new DisruptionLockRunner(new EtcdDisruptionGateStore(pool), [_own], recovery.Time, Report).RunAsync(
+                new DisruptionRequest(recovery.Node.Name, DisruptionKinds.Restore, EtcdIdFormatter.ToText(recovery.Member.ClusterId)),
                 () => ShrinkAsync(stop, progress, cancellationToken),
                 cancellationToken
             );
             var present = await ReadAsync(cancellationToken);
-            NodeDirectory.Ensure(recovery.Paths.RecoveryDirectory, FileModes.SecretDirectory);
+            DirectoryCreator.Ensure(recovery.Paths.RecoveryDirectory, FileModes.SecretDirectory);
             present.Save(recovery.Files.Present);
             recovery.Record(Name, "read", $"{present.Values.Count} keys stay as they are at revision {present.Revision}");
         }
 
-        await stop.RunAsync(StoppedManifests.Order, progress, cancellationToken);
+        await stop.RunAsync(StaticPodsStoppedForRecovery.Order, progress, cancellationToken);
 
         Task Report(string text)
         {
@@ -100,21 +100,21 @@ internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool 
     {
         switch (await _fence.TakeAsync(cancellationToken))
         {
-            case ShrinkToOneStep.Closed:
+            case ShrinkToSingleMemberStep.ShrinkCompleted:
                 return null;
-            case ShrinkToOneStep.Lost:
+            case ShrinkToSingleMemberStep.LocalMemberNotVoter:
                 throw new CpctlException(
                     ExitCode.Failed,
                     "this node's member was removed from etcd",
                     "somebody else removed it in the meantime",
                     "Run `cpctl restore --in-place --abort`, then start the restore on a node that is a member."
                 );
-            case ShrinkToOneStep.Lead lead:
+            case ShrinkToSingleMemberStep.TakeLeadership lead:
                 return $"moving leadership here from {lead.Name}";
-            case ShrinkToOneStep.Remove remove:
-                recovery.Record(Name, "removed", $"{remove.Name} ({MemberId.ToText(remove.MemberId)})");
+            case ShrinkToSingleMemberStep.Remove remove:
+                recovery.Record(Name, "removed", $"{remove.Name} ({EtcdIdFormatter.ToText(remove.MemberId)})");
                 return $"removing {remove.Name} from etcd";
-            case ShrinkToOneStep.Wait wait:
+            case ShrinkToSingleMemberStep.Wait wait:
                 return wait.Reason;
             default:
                 throw new InvalidOperationException("an unknown step of the fence");

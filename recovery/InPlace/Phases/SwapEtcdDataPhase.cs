@@ -24,12 +24,12 @@ internal sealed class SwapEtcdDataPhase(RecoveryContext recovery, long epoch) : 
 
             // Plain renames suffice, even if etcd's data directory is a mount point, because the restored data was built inside it.
             progress.Report("moving the previous data away");
-            NodeDirectory.Ensure(leaving, FileModes.SecretDirectory);
+            DirectoryCreator.Ensure(leaving, FileModes.SecretDirectory);
             if (Directory.Exists(data))
                 Directory.Move(data, Path.Combine(leaving, "member"));
-            var stamp = Path.Combine(directory, DataDirectoryStamp.FileName);
+            var stamp = Path.Combine(directory, DataDirectoryOwner.FileName);
             if (File.Exists(stamp))
-                File.Move(stamp, Path.Combine(leaving, DataDirectoryStamp.FileName), overwrite: true);
+                File.Move(stamp, Path.Combine(leaving, DataDirectoryOwner.FileName), overwrite: true);
             progress.Report("moving the new data into place");
             Directory.Move(Path.Combine(recovery.Files.Building, "member"), data);
         }

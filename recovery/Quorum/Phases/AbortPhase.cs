@@ -20,13 +20,13 @@ internal static class AbortPhase
     )
     {
         progress.Begin(Name);
-        AbortMarker.Write(recovery, Name);
+        RecoveryAbortMarkerFile.Write(recovery, Name);
         await undo();
         progress.Report("restarting what was stopped");
-        new StoppedManifests(recovery.Paths, recovery.Files).PutBack();
+        new StaticPodsStoppedForRecovery(recovery.Paths, recovery.Files).PutBack();
         progress.Report("done");
         recovery.Journal.Append(Name, null, PhaseJournalState.Done);
-        await new DonePhase(recovery).RunAsync(progress, cancellationToken);
+        await new RecoveryCleanupPhase(recovery).RunAsync(progress, cancellationToken);
         progress.End(Name);
     }
 }

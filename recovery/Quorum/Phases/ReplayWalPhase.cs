@@ -13,7 +13,7 @@ internal sealed class ReplayWalPhase(RecoveryContext recovery) : IPhase
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(30);
 
-    public string Name => RecoverPhaseNames.Replay;
+    public string Name => QuorumRecoveryPhaseNames.Replay;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
@@ -21,14 +21,14 @@ internal sealed class ReplayWalPhase(RecoveryContext recovery) : IPhase
         var manifest = recovery.Paths.Manifest(WalReplayEtcd.PodName);
         if (!files.IsRebuilt && !File.Exists(files.Replayed))
         {
-            var manifests = new StoppedManifests(recovery.Paths, files);
+            var manifests = new StaticPodsStoppedForRecovery(recovery.Paths, files);
             if (manifests.PodsOf(ComponentNames.Etcd) is not [.., var node])
                 throw UnusableEtcdDataError.Unusable(recovery.Paths, new IOException("there is no manifest of etcd"));
 
             AtomicFile.Write(manifest, WalReplayEtcd.Manifest(manifests.Text(node), recovery.Paths.OnNode(files.Copy)), FileModes.Secret);
             var revision = await ServeAsync(progress, cancellationToken);
             await StopAsync(recovery, progress, cancellationToken);
-            await SavedRevisionFloor.SaveAsync(recovery, progress.Warn, cancellationToken);
+            await SavedEtcdRevisionFloor.SaveAsync(recovery, progress.Warn, cancellationToken);
             AtomicFile.Write(files.Replayed, revision.ToString(CultureInfo.InvariantCulture), FileModes.Secret);
             recovery.Record(Name, "database", $"revision {revision}");
         }

@@ -30,13 +30,13 @@ internal sealed record KubeadmBundle(
         var stored = Stored(bundle);
         var spec = patch is null ? stored : SpecPatch.Merge(stored, patch.Fields);
         return new(
-            ConfigFile.ForeignCluster(spec, patch is null ? "the backup's spec" : "the backup's spec with this patch"),
+            ClusterConfigFileLoader.ForeignCluster(spec, patch is null ? "the backup's spec" : "the backup's spec with this patch"),
             KubeadmSettings.Of(stored, "version") with
             {
                 Endpoint = bundle.Report.Manifest.Cluster.Endpoint,
             },
             bundle.File(BundleLayout.EncryptionConfig) is { } keys
-                ? EncryptionFileReader.Parse(BundleLayout.EncryptionConfig, Encoding.UTF8.GetString(keys))
+                ? EncryptionConfigReader.Parse(BundleLayout.EncryptionConfig, Encoding.UTF8.GetString(keys))
                 : ImportedEncryptionKeys.None,
             [.. RestorePatch.Differences(stored, spec)]
         );
@@ -46,7 +46,8 @@ internal sealed record KubeadmBundle(
     {
         try
         {
-            return (Yaml.Read(Encoding.UTF8.GetString(bundle.File(BundleLayout.ControlPlane) ?? [])) as JsonObject)?["spec"] as JsonObject
+            return (YamlJsonConverter.Read(Encoding.UTF8.GetString(bundle.File(BundleLayout.ControlPlane) ?? [])) as JsonObject)?["spec"]
+                    as JsonObject
                 ?? throw new InvalidDataException($"it has no {BundleLayout.ControlPlane}");
         }
         catch (YamlFormatException e)

@@ -59,7 +59,7 @@ internal sealed class SecurityObjectHashes
     public static SecurityObjectHashes Read(IByteSource snapshot, CancellationToken cancellationToken)
     {
         var objects = new SecurityObjectHashes();
-        SnapshotKeys.Visit(snapshot, objects.Add, cancellationToken);
+        SnapshotKeyReader.Visit(snapshot, objects.Add, cancellationToken);
         return objects;
     }
 
@@ -104,7 +104,7 @@ internal sealed class SecurityObjectHashes
     {
         try
         {
-            return StoredObjectReader.Text(job, ObjectFields.JobCompletionTime) is not null;
+            return StoredObjectReader.Text(job, StoredObjectFieldPaths.JobCompletionTime) is not null;
         }
         catch (InvalidDataException)
         {

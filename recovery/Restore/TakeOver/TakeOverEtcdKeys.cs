@@ -46,7 +46,7 @@ internal static class TakeOverEtcdKeys
     /// <param name="present">The running cluster's values.</param>
     /// <param name="machine">The name and address of the node that runs the restore.</param>
     /// <exception cref="InvalidDataException">An object of cpctl can't be read.</exception>
-    public static IEnumerable<TakeOverWrite> Writes(
+    public static IEnumerable<TakeOverEtcdWrite> Writes(
         IEnumerable<ControlPlaneNode> workers,
         IEnumerable<string> backupKeys,
         IReadOnlyDictionary<string, byte[]> present,
@@ -94,4 +94,4 @@ internal static class TakeOverEtcdKeys
 /// <summary>One write to the restored cluster's etcd while it takes over the nodes of the running cluster.</summary>
 /// <param name="Value">Null deletes the key.</param>
 /// <param name="Overwrites">False leaves an existing key as it is.</param>
-internal sealed record TakeOverWrite(string Key, byte[]? Value, bool Overwrites);
+internal sealed record TakeOverEtcdWrite(string Key, byte[]? Value, bool Overwrites);

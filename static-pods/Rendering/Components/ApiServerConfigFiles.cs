@@ -18,13 +18,16 @@ internal static class ApiServerConfigFiles
             yield return (AdmissionConfiguration.FileName, AdmissionConfiguration.Render(admission, ReleaseVersion.Parse(spec.Version)));
 
         if (spec.ApiServer.AuthorizationConfiguration is { } authorization)
-            yield return (AuthorizationFile.FileName, AuthorizationFile.Render(authorization, ReleaseVersion.Parse(spec.Version)));
+            yield return (
+                AuthorizationConfigRenderer.FileName,
+                AuthorizationConfigRenderer.Render(authorization, ReleaseVersion.Parse(spec.Version))
+            );
 
         if (spec.ApiServer is { ServiceAccountSigningEndpoint: null, ServiceAccountPublicKeys: { } keys })
             yield return (ServiceAccountKeys, keys);
 
-        if (AuthenticationFile.IsUsed(spec))
-            yield return (AuthenticationFile.FileName, AuthenticationFile.Render(spec));
+        if (AuthenticationConfigRenderer.IsUsed(spec))
+            yield return (AuthenticationConfigRenderer.FileName, AuthenticationConfigRenderer.Render(spec));
         else if (spec.ApiServer.Oidc?.CertificateAuthority is { } authority)
             yield return (OidcFlags.AuthorityFileName, authority);
     }

@@ -38,11 +38,11 @@ internal static class AuditPolicy
         """;
 
     public static string Render(ControlPlaneSpec spec) =>
-        Yaml.Write(
-            JsonTree.Canonical(
+        YamlJsonConverter.Write(
+            JsonNodeBuilder.Canonical(
                 ComponentConfigVersionFilter.ForRelease(spec.ApiServer.AuditPolicy ?? Default(), ReleaseVersion.Parse(spec.Version))
             )
         );
 
-    private static JsonObject Default() => Yaml.Read(DefaultText)!.AsObject();
+    private static JsonObject Default() => YamlJsonConverter.Read(DefaultText)!.AsObject();
 }

@@ -15,8 +15,8 @@ public static class KubeletTestPodManifest
     /// <param name="podName">The pod's name; each kind of test uses a different one.</param>
     /// <param name="paths">Host paths that the pod mounts, which proves that they exist.</param>
     public static string Render(string image, long revision, string podName = PodName, IReadOnlyList<HostPath>? paths = null) =>
-        PodManifest.Render(
-            new PodDescription
+        StaticPodManifestRenderer.Render(
+            new StaticPodDefinition
             {
                 Name = podName,
                 Namespace = StaticPod.Agent.Namespace,

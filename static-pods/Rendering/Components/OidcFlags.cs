@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.StaticPods.Rendering.Components;
 
 /// <summary>
-/// Renders an OIDC provider as flags, for releases without <see cref="AuthenticationFile"/> or when the user sets oidc flags.
+/// Renders an OIDC provider as flags, for releases without <see cref="AuthenticationConfigRenderer"/> or when the user sets oidc flags.
 /// </summary>
 internal static class OidcFlags
 {

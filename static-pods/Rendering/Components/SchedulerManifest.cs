@@ -10,22 +10,22 @@ internal static class SchedulerManifest
 {
     private static string Port => $"{ComponentPorts.Scheduler}";
 
-    private static string ConfigDirectory => NodeFiles.ConfigDirectory(ComponentNames.Scheduler);
+    private static string ConfigDirectory => NodeFilePaths.ConfigDirectory(ComponentNames.Scheduler);
 
     public static string ConfigPath => Path.Combine(ConfigDirectory, "config.yaml");
 
     /// <param name="trust">A hash of the cluster's CAs, which the scheduler reads from its kubeconfig only at startup.</param>
     /// <param name="hasCredentials">Whether the pod mounts a separate credentials directory, or reads kubeadm's paths as root.</param>
     public static string Render(ControlPlaneSpec spec, string? trust, bool hasCredentials) =>
-        PodManifest.Render(
-            new PodDescription
+        StaticPodManifestRenderer.Render(
+            new StaticPodDefinition
             {
                 Trust = trust,
                 Name = StaticPod.Scheduler.PodName(NodePlaceholders.ComponentRevision),
                 Namespace = StaticPod.Scheduler.Namespace,
                 Component = ComponentNames.Scheduler,
                 Revision = NodePlaceholders.ComponentRevision,
-                Image = Images.Scheduler(spec),
+                Image = ComponentImages.Scheduler(spec),
                 Command = [ComponentNames.Scheduler, .. Flags(spec).ToArguments()],
                 Mounts =
                 [
@@ -34,8 +34,8 @@ internal static class SchedulerManifest
                         ? [HostMount.Credentials(ComponentNames.Scheduler)]
                         : new[]
                         {
-                            HostMount.File("kubeconfig", NodeFiles.Paths.SchedulerKubeconfig),
-                            new("pki", NodeFiles.Paths.PkiDirectory),
+                            HostMount.File("kubeconfig", NodeFilePaths.Paths.SchedulerKubeconfig),
+                            new("pki", NodeFilePaths.Paths.PkiDirectory),
                         },
                 ],
                 User = hasCredentials ? ComponentUserIds.Scheduler : ComponentUserIds.Root,
@@ -51,12 +51,12 @@ internal static class SchedulerManifest
     {
         var flags = new FlagSet(KubernetesVersionTable.FixedFlags(ComponentNames.Scheduler, ReleaseVersion.Parse(spec.Version)))
         {
-            ["authentication-kubeconfig"] = NodeFiles.Paths.SchedulerKubeconfig,
-            ["authorization-kubeconfig"] = NodeFiles.Paths.SchedulerKubeconfig,
+            ["authentication-kubeconfig"] = NodeFilePaths.Paths.SchedulerKubeconfig,
+            ["authorization-kubeconfig"] = NodeFilePaths.Paths.SchedulerKubeconfig,
             ["bind-address"] = "127.0.0.1",
-            ["client-ca-file"] = NodeFiles.ClusterAuthority,
+            ["client-ca-file"] = NodeFilePaths.ClusterAuthority,
             ["config"] = ConfigPath,
-            ["requestheader-client-ca-file"] = NodeFiles.Pki("front-proxy-ca.crt"),
+            ["requestheader-client-ca-file"] = NodeFilePaths.Pki("front-proxy-ca.crt"),
         };
         FeatureGates.AddTo(flags, spec);
         return flags.Override(spec.Scheduler.ExtraArgs);

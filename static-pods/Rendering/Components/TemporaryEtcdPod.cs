@@ -32,8 +32,8 @@ public sealed record TemporaryEtcdPod
     public required int GracePeriodSeconds { get; init; }
 
     public string Manifest() =>
-        PodManifest.Render(
-            new PodDescription
+        StaticPodManifestRenderer.Render(
+            new StaticPodDefinition
             {
                 Name = Name,
                 Namespace = StaticPod.Etcd.Namespace,

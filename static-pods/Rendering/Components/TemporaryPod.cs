@@ -28,8 +28,8 @@ public sealed record TemporaryPod
     public required int DeadlineSeconds { get; init; }
 
     public string Manifest() =>
-        PodManifest.Render(
-            new PodDescription
+        StaticPodManifestRenderer.Render(
+            new StaticPodDefinition
             {
                 Name = Name,
                 Namespace = StaticPod.Etcd.Namespace,

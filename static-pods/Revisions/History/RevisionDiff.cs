@@ -32,11 +32,11 @@ public sealed record RevisionDiff(long From, long To, IReadOnlyList<FileDiff> Fi
     private static FileDiff Of(string path, RevisionFile? from, RevisionFile? to)
     {
         // Hide a file from extraFiles entirely: it may hold secrets in any form, and even a hash would reveal a short secret.
-        var (old, present) = ComponentExtras.IsFile(path)
-            ? (SensitiveValues.Hidden, from is null ? SensitiveValues.Hidden : SensitiveValues.HiddenAndChanged)
+        var (old, present) = ComponentExtrasRenderer.IsFile(path)
+            ? (SensitiveValueRedactor.Hidden, from is null ? SensitiveValueRedactor.Hidden : SensitiveValueRedactor.HiddenAndChanged)
             : (
-                SensitiveValues.Hide(from?.Text ?? ""),
-                SensitiveValues.Hide(to?.Text ?? "", from is null ? null : SensitiveValues.In(from.Text))
+                SensitiveValueRedactor.Hide(from?.Text ?? ""),
+                SensitiveValueRedactor.Hide(to?.Text ?? "", from is null ? null : SensitiveValueRedactor.In(from.Text))
             );
         return new(
             path,

@@ -5,17 +5,17 @@ namespace Cpctl.StaticPods.Revisions.History;
 
 /// <summary>What <c>cpctl rollout history</c> shows; also its JSON and YAML form.</summary>
 /// <param name="Items">The retained revisions, oldest first.</param>
-public sealed record RevisionHistory(IReadOnlyList<RevisionEntry> Items)
+public sealed record RevisionHistory(IReadOnlyList<RevisionHistoryEntry> Items)
 {
     public static RevisionHistory Of(IReadOnlyList<TimestampedRevision> kept, IReadOnlyList<ControlPlaneNode> nodes) =>
         new([
             .. kept.Select(
                 (one, index) =>
-                    new RevisionEntry(
+                    new RevisionHistoryEntry(
                         one.Revision.Number,
                         one.MadeAt,
                         one.Revision.Changed,
-                        RevisionChanges.Between(index == 0 ? null : kept[index - 1].Revision, one.Revision),
+                        RevisionChangeSummarizer.Between(index == 0 ? null : kept[index - 1].Revision, one.Revision),
                         Names(nodes, node => node.Status?.CurrentRevision, one.Revision.Number),
                         Names(nodes, node => node.Status?.FailedRevision, one.Revision.Number)
                     )
@@ -31,7 +31,7 @@ public sealed record RevisionHistory(IReadOnlyList<RevisionEntry> Items)
 /// <param name="Changes">Its changes from the previous revision, one per line; empty for the oldest retained revision.</param>
 /// <param name="RunsOn">The nodes that have applied it successfully and still run it.</param>
 /// <param name="FailedOn">The nodes on which it failed.</param>
-public sealed record RevisionEntry(
+public sealed record RevisionHistoryEntry(
     long Revision,
     DateTimeOffset? MadeAt,
     IReadOnlyList<string> Components,

@@ -12,10 +12,14 @@ internal static class YamlFlattener
     public static Dictionary<string, string> In(RevisionFile file)
     {
         var fields = new Dictionary<string, string>(StringComparer.Ordinal);
-        if (file.Path.EndsWith(".yaml", StringComparison.Ordinal) && !ComponentExtras.IsFile(file.Path))
+        if (file.Path.EndsWith(".yaml", StringComparison.Ordinal) && !ComponentExtrasRenderer.IsFile(file.Path))
         {
             // Replace the braces of {{placeholders}}, which YAML would parse as nested mappings.
-            Add(fields, "", Yaml.Read(file.Text.Replace("{{", "<", StringComparison.Ordinal).Replace("}}", ">", StringComparison.Ordinal)));
+            Add(
+                fields,
+                "",
+                YamlJsonConverter.Read(file.Text.Replace("{{", "<", StringComparison.Ordinal).Replace("}}", ">", StringComparison.Ordinal))
+            );
         }
 
         return fields;

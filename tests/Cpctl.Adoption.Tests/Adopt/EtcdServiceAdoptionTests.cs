@@ -21,7 +21,7 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
     private string DropIn => Paths.At("etc/systemd/system/etcd.service.d/zz-cpctl-etcd.conf");
 
     /// <summary>The members as Kubespray names them, in another order than their nodes.</summary>
-    private ClusterView View =>
+    private EtcdClusterView View =>
         new()
         {
             IsLinearizable = true,
@@ -33,10 +33,12 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
     [Fact]
     public void ControlPlane_MembersNamedByAnInstaller_AreMatchedByAddress()
     {
-        Assert.Empty(AdoptionRules.Refusals(View, _cluster.Nodes, allowsOutage: false));
+        Assert.Empty(AdoptionEligibilityRules.Refusals(View, _cluster.Nodes, allowsOutage: false));
         Assert.Equal(
             ["cp2 10.0.0.2", "cp1 10.0.0.1", "cp3 10.0.0.3"],
-            AdoptionRules.ControlPlane(View, _cluster.Nodes, "cp2", new ControlPlaneSpec()).Select(node => $"{node.Name} {node.Ip}")
+            AdoptionEligibilityRules
+                .ControlPlane(View, _cluster.Nodes, "cp2", new ControlPlaneSpec())
+                .Select(node => $"{node.Name} {node.Ip}")
         );
     }
 
@@ -124,8 +126,8 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
     {
         string[] flags = ["--advertise-client-urls=https://10.0.0.1:2379", "--trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt", flag];
         var pod = new ComponentPod { IsOnHost = true, Flags = ComponentPod.FlagsOf(flags) };
-        var service = new EtcdService("etcd.service", "3.4.23", "etcd") { Pod = pod };
-        return EtcdServiceRules.Problems(new KubeadmNode(Paths, "cp1", []) { EtcdService = service }, "10.0.0.1");
+        var service = new SystemdEtcdMember("etcd.service", "3.4.23", "etcd") { Pod = pod };
+        return SystemdEtcdAdoptionRules.Problems(new KubeadmNode(Paths, "cp1", []) { EtcdService = service }, "10.0.0.1");
     }
 
     private EtcdServiceUnit Unit() =>

@@ -19,7 +19,7 @@ public sealed class HandOverTests
     public void Record_OfFormat1_OpensWhole() =>
         ReleaseFixture.AssertWhole(
             JsonNode.Parse(_stored)!,
-            JsonSerializer.SerializeToNode(AdoptionRecord.Parse(_stored), AdoptionRecordJson.Default.AdoptionRecord)
+            JsonSerializer.SerializeToNode(AdoptionProgress.Parse(_stored), AdoptionProgressJson.Default.AdoptionProgress)
         );
 
     [Theory]
@@ -28,7 +28,7 @@ public sealed class HandOverTests
     [InlineData("{}")]
     [InlineData("""{"kind": "Adoption", "spec": {}, "controlPlane": [], "format": 2}""")]
     public void Record_DamagedOrNewer_IsRefused(string text) =>
-        Assert.Equal(ExitCode.Refused, Assert.Throws<CpctlException>(() => AdoptionRecord.Parse(text)).Code);
+        Assert.Equal(ExitCode.Refused, Assert.Throws<CpctlException>(() => AdoptionProgress.Parse(text)).Code);
 
     [Theory]
     [InlineData("", null)]
@@ -39,7 +39,7 @@ public sealed class HandOverTests
     [InlineData("move", "a control-plane node has left or moved")]
     public void Abort_AfterAChange_IsRefusedIfTheOldFilesNoLongerFit(string change, string? obstacle)
     {
-        var record = AdoptionRecord.Parse(_stored);
+        var record = AdoptionProgress.Parse(_stored);
         var live = new ControlPlane { Spec = record.ReadSpec() };
         List<ControlPlaneNode> nodes = [.. record.Changed.Select(node => Managed(node.Name, change == "move" ? "192.0.2.1" : node.Ip))];
         live.Spec.ApiServer.EventTTL = change == "setting" ? "2h" : live.Spec.ApiServer.EventTTL;
@@ -48,7 +48,7 @@ public sealed class HandOverTests
         if (change == "join")
             nodes.Add(Managed("new", "192.0.2.2"));
 
-        Assert.Equal(obstacle, AdoptionAbort.Obstacles(record, live, nodes).SingleOrDefault());
+        Assert.Equal(obstacle, AdoptionAborter.Obstacles(record, live, nodes).SingleOrDefault());
 
         static ControlPlaneNode Managed(string name, string ip) =>
             new()
@@ -61,7 +61,7 @@ public sealed class HandOverTests
     [Fact]
     public void Task_OfAWorker_HasNoSettingsOfTheControlPlane()
     {
-        var record = AdoptionRecord.Parse(_stored);
+        var record = AdoptionProgress.Parse(_stored);
         record.Spec["apiServer"]!["extraArgs"] = new JsonObject { ["some-password"] = "hunter2" };
 
         Assert.Contains("hunter2", Text(isWorker: false), StringComparison.Ordinal);
@@ -94,7 +94,7 @@ public sealed class HandOverTests
             Losses = [.. Enumerable.Repeat("--flag of kube-apiserver", 500)],
         };
 
-        var bytes = TaskPodProgram.SerializeToFit(result);
+        var bytes = NodeTaskPodEntrypoint.SerializeToFit(result);
 
         Assert.InRange(bytes.Length, 1000, 4096);
         Assert.Matches(

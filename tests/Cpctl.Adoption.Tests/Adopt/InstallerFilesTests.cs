@@ -26,7 +26,7 @@ public sealed class InstallerFilesTests : IDisposable
     [InlineData("var/lib/etcddisk/etcd")]
     public void EtcdData_ReplacedSinceTheAdoption_ReturnsToItsDirectory(string directory)
     {
-        var data = new AdoptedEtcdData(Paths);
+        var data = new EtcdDataDirectoryAdopter(Paths);
         TemporaryNode.Write(Paths.At($"{directory}/member/snap/db"), "old");
         Assert.Null(data.Obstacle(Paths.At(directory)));
         data.Record(Paths.At(directory), new NodePaths(Paths.KubeadmFilesDirectory));
@@ -37,7 +37,7 @@ public sealed class InstallerFilesTests : IDisposable
         data.Settle();
         Assert.Equal("old", File.ReadAllText(Paths.At("var/lib/etcd/member/snap/db")));
 
-        var archived = new Archive(Paths, TimeProvider.System).Move(Paths.At("var/lib/etcd/member"));
+        var archived = new NodeFileArchiver(Paths, TimeProvider.System).Move(Paths.At("var/lib/etcd/member"));
         Assert.Equal("old", File.ReadAllText($"{archived}/snap/db"));
         TemporaryNode.Write(Paths.At("var/lib/etcd/member/snap/db"), "new");
 
@@ -59,7 +59,7 @@ public sealed class InstallerFilesTests : IDisposable
         Directory.CreateDirectory(tree.At("etcd/standard"));
         File.CreateSymbolicLink(tree.At("etcd/path"), data);
 
-        new AdoptedEtcdData(Paths).GiveBack();
+        new EtcdDataDirectoryAdopter(Paths).GiveBack();
 
         Assert.True(File.Exists($"{data}/member/snap/db"));
         Assert.Equal(FileModes.SecretDirectory, File.GetUnixFileMode(data));
@@ -86,7 +86,7 @@ public sealed class InstallerFilesTests : IDisposable
         TemporaryNode.Write(Paths.At("data/etcd/member/snap/db"));
         TemporaryNode.Write(Paths.At("var/lib/etcd/member/snap/db"));
 
-        Assert.EndsWith("move it away", new AdoptedEtcdData(Paths).Obstacle(Paths.At("data/etcd")), StringComparison.Ordinal);
+        Assert.EndsWith("move it away", new EtcdDataDirectoryAdopter(Paths).Obstacle(Paths.At("data/etcd")), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -96,9 +96,9 @@ public sealed class InstallerFilesTests : IDisposable
         Directory.CreateDirectory(Paths.At("var/lib"));
         File.CreateSymbolicLink(Paths.EtcdDataDirectory, Paths.At("data/etcd"));
 
-        new Archive(Paths, TimeProvider.System).Move(Paths.EtcdDataDirectory, "etcd", Paths.EtcdArchiveDirectory);
+        new NodeFileArchiver(Paths, TimeProvider.System).Move(Paths.EtcdDataDirectory, "etcd", Paths.EtcdArchiveDirectory);
 
-        Assert.True(FileLocation.IsLink(Paths.EtcdDataDirectory));
+        Assert.True(RealPathResolver.IsLink(Paths.EtcdDataDirectory));
         Assert.Equal(Paths.At("data/etcd/archive"), Assert.Single(Directory.GetFileSystemEntries(Paths.At("data/etcd"))));
     }
 
@@ -153,7 +153,7 @@ public sealed class InstallerFilesTests : IDisposable
         File.SetUnixFileMode(Paths.At($"{Webhook}/client.key"), isReadable ? FileModes.Public : UnixFileMode.None);
         var flags = new Dictionary<string, string>(StringComparer.Ordinal) { ["webhook-config"] = "/mnt/webhook/config" };
 
-        var problems = new PodFileTrial(Paths, Pod(Webhook), Pod("/mnt/webhook"), 60901).Run(flags, []);
+        var problems = new PodHostFileAccessCheck(Paths, Pod(Webhook), Pod("/mnt/webhook"), 60901).Run(flags, []);
 
         Assert.Equal(expected is null ? 0 : 1, problems.Count);
         Assert.All(problems, problem => Assert.Contains(expected!, problem, StringComparison.Ordinal));

@@ -21,7 +21,7 @@ public sealed class InstallerLayoutTests
         var server = new ComponentPod { Component = "kube-apiserver", Flags = ComponentPod.FlagsOf(["--advertise-address=10.0.0.2"]) };
         var node = new KubeadmNode(new NodePaths("/nowhere"), "cp2", [new StaticPodManifestFile("kube-apiserver.yaml", "", server)]);
 
-        var aligned = PerNodeAddresses.Aligned(JsonNode.Parse(own)!.AsObject(), first, node, "10.0.0.1:6443");
+        var aligned = PerNodeAddressNormalizer.Aligned(JsonNode.Parse(own)!.AsObject(), first, node, "10.0.0.1:6443");
 
         Assert.Equal(isSame, JsonNode.DeepEquals(first, aligned));
     }
@@ -32,7 +32,7 @@ public sealed class InstallerLayoutTests
     [InlineData("[]", "[]")]
     public void AsKept_TaintOfAnUninitializedNode_IsDropped(string taints, string? expected)
     {
-        var kept = KubeletSettings.AsKept(new JsonObject { ["registerWithTaints"] = JsonNode.Parse(taints) });
+        var kept = KubeletSettingsTranslator.AsKept(new JsonObject { ["registerWithTaints"] = JsonNode.Parse(taints) });
 
         Assert.Equal(expected, kept!["registerWithTaints"]?.ToJsonString());
     }
@@ -47,12 +47,12 @@ public sealed class InstallerLayoutTests
             ["cluster.x-k8s.io/cluster-namespace"] = "fleet",
         };
         node.Metadata.Annotations = annotations;
-        Assert.Empty(ClusterApiOwnership.Refusals([node]));
+        Assert.Empty(ClusterApiOwnershipCheck.Refusals([node]));
 
         annotations["cluster.x-k8s.io/machine"] = "shop-x7";
         node.Metadata.Annotations = annotations;
 
-        var refusal = Assert.Single(ClusterApiOwnership.Refusals([node]));
+        var refusal = Assert.Single(ClusterApiOwnershipCheck.Refusals([node]));
         Assert.Contains("kubectl -n fleet patch clusters.cluster.x-k8s.io shop", refusal, StringComparison.Ordinal);
     }
 }

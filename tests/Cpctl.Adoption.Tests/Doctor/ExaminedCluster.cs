@@ -42,7 +42,7 @@ internal sealed class ExaminedCluster : IDisposable
 
     public MachineFacts Machine { get; set; } = new(null, [], []);
 
-    public SecretCount Secrets { get; set; } = new(40, 0, IsComplete: true);
+    public SecretEncryptionCounts Secrets { get; set; } = new(40, 0, IsComplete: true);
 
     public string? QuorumProblem { get; set; }
 
@@ -103,12 +103,12 @@ internal sealed class ExaminedCluster : IDisposable
     public void ChangeStatus(int number, Func<MemberStatus, MemberStatus> change) =>
         Members[number - 1] = Members[number - 1] with { Status = change(Members[number - 1].Status!) };
 
-    public IReadOnlyList<Finding> Findings(params string[] ignored) => DoctorCheckRunner.Of(Facts(), ignored).Findings;
+    public IReadOnlyList<CheckFinding> Findings(params string[] ignored) => DoctorCheckRunner.Of(Facts(), ignored).Findings;
 
     public DoctorObservations Facts()
     {
-        var node = DoctorNode.Read(new NodeServices(TimeProvider.System, new FakeHost(), Files.Paths));
-        var view = new ClusterView
+        var node = DoctorLocalNode.Read(new NodeCommandDependencies(TimeProvider.System, new FakeHost(), Files.Paths));
+        var view = new EtcdClusterView
         {
             IsLinearizable = QuorumProblem is null,
             Problem = QuorumProblem,

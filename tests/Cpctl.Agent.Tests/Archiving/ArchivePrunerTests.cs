@@ -20,19 +20,19 @@ public sealed class ArchivePrunerTests : IDisposable
     private readonly NodePaths _paths = new(TemporaryFolder.Create().FullName);
     private readonly FakeTimeProvider _time = new(Now);
     private readonly Meter _meter = new("test");
-    private readonly List<EventText> _progress = [];
-    private readonly Journal _journal;
+    private readonly List<EventContent> _progress = [];
+    private readonly PhaseJournal _journal;
     private readonly ControlPlane _controlPlane = Calm();
-    private NodeReport? _report = Rest();
+    private AgentNodeReport? _report = Rest();
     private long _capacity = long.MaxValue / 2;
 
     public ArchivePrunerTests()
     {
-        _journal = new Journal(_paths.AgentJournal, _time);
+        _journal = new PhaseJournal(_paths.AgentJournal, _time);
         AtomicFile.Write(Path.Combine(_paths.EtcdDataDirectory, "member/wal/0.wal"), "log", FileModes.Secret);
     }
 
-    private long Used => new ArchiveContents(_paths).List().Sum(entry => entry.Bytes);
+    private long Used => new NodeArchiveStore(_paths).List().Sum(entry => entry.Bytes);
 
     private IEnumerable<string> Left =>
         new[] { _paths.ArchiveDirectory, _paths.EtcdArchiveDirectory }
@@ -57,7 +57,7 @@ public sealed class ArchivePrunerTests : IDisposable
         Sut().Prune(TestContext.Current.CancellationToken);
 
         Assert.Equal([Name(70), Name(2), Name(1)], Left);
-        Assert.True(File.Exists(Path.Combine(other, DataDirectoryStamp.FileName)));
+        Assert.True(File.Exists(Path.Combine(other, DataDirectoryOwner.FileName)));
         Assert.Equal(
             [PhaseJournalState.Started, PhaseJournalState.Done, PhaseJournalState.Started, PhaseJournalState.Done],
             _journal.Entries.Select(entry => entry.State)
@@ -159,7 +159,7 @@ public sealed class ArchivePrunerTests : IDisposable
     private string Put(int days, string cluster, long epoch, int bytes = 1)
     {
         var path = Path.Combine(_paths.EtcdArchiveDirectory, Name(days));
-        new DataDirectory(path).Stamp(
+        new DataDirectoryValidator(path).Stamp(
             new MemberIdentity(
                 "cp1",
                 cluster,
@@ -193,7 +193,7 @@ public sealed class ArchivePrunerTests : IDisposable
             },
         };
 
-    private static NodeReport Rest() =>
+    private static AgentNodeReport Rest() =>
         new()
         {
             Time = Now.AddSeconds(-2),

@@ -15,7 +15,10 @@ public sealed class SigningKeysFetcherTests : IDisposable
 {
     private readonly NodePaths _paths = new(TemporaryFolder.Create().FullName);
     private readonly FakeKubernetes _kubernetes = new();
-    private readonly SignerSet _own = SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
+    private readonly ClusterKeySet _own = ClusterKeySet.Create(
+        PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint),
+        TimeProvider.System
+    );
     private readonly SigningKeysFetcher _sut;
     private long? _published;
 
@@ -28,7 +31,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
                 ClusterId = _own.ClusterId,
             },
             () => _published,
-            new Archive(_paths, TimeProvider.System),
+            new NodeFileArchiver(_paths, TimeProvider.System),
             NullLogger.Instance
         );
 
@@ -53,7 +56,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
         var restored = await _sut.SyncAsync(0, Cancellation);
 
         Assert.Equal(_own.Cluster.Active.Fingerprint, restored!.Cluster.Active.Fingerprint);
-        Assert.Equal(_own.ClusterId, SignerSet.TryLoad(_paths)!.ClusterId);
+        Assert.Equal(_own.ClusterId, ClusterKeySet.TryLoad(_paths)!.ClusterId);
         Assert.Equal(
             content is null ? 0 : 1,
             Directory.Exists(_paths.ArchiveDirectory) ? Directory.GetFileSystemEntries(_paths.ArchiveDirectory).Length : 0
@@ -63,7 +66,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
     [Fact]
     public async Task TakeUp_TheFileIsLostAndTheBoxIsOfAnotherAuthority_HasNone()
     {
-        var other = SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
+        var other = ClusterKeySet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
         File.WriteAllText(Path.Combine(Directory.CreateDirectory(_paths.PkiDirectory).FullName, "ca.crt"), other.Cluster.Bundle);
         await OfferAsync(_own);
 
@@ -75,7 +78,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
     public async Task TakeUp_TheFileAndTheBoxAreLost_TheNewestGenerationIsRestoredFromTheSpare()
     {
         _own.Save(_paths);
-        await OfferAsync(_own.With(AuthorityKind.Etcd, _own.Etcd));
+        await OfferAsync(_own.With(CaKind.Etcd, _own.Etcd));
         await _sut.SyncAsync(1, Cancellation);
         var before = File.ReadAllText(_paths.SignersFile);
         await new SignersSecretStore(_kubernetes).RemoveAsync(TestSpecs.Node.Name, own: null, Cancellation);
@@ -89,7 +92,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
     [Fact]
     public async Task TakeUp_TheSpareIsOfAnotherCluster_HasNone()
     {
-        SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System).Save(_paths);
+        ClusterKeySet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System).Save(_paths);
         File.Move(_paths.SignersFile, _paths.SpareSignersFile);
 
         Assert.Null(await _sut.SyncAsync(0, Cancellation));
@@ -106,17 +109,17 @@ public sealed class SigningKeysFetcherTests : IDisposable
     public async Task TakeUp_ANewerGenerationIsPublished_IsOnDisk()
     {
         _own.Save(_paths);
-        await OfferAsync(_own.With(AuthorityKind.Etcd, _own.Etcd));
+        await OfferAsync(_own.With(CaKind.Etcd, _own.Etcd));
         _published = 1;
 
         Assert.Equal(1, (await _sut.SyncAsync(0, Cancellation))!.Generation);
-        Assert.Equal(1, SignerSet.TryLoad(_paths)!.Generation);
+        Assert.Equal(1, ClusterKeySet.TryLoad(_paths)!.Generation);
     }
 
     [Fact]
     public async Task TakeUp_AnOlderGenerationIsOffered_KeepsItsOwn()
     {
-        _own.With(AuthorityKind.Etcd, _own.Etcd).Save(_paths);
+        _own.With(CaKind.Etcd, _own.Etcd).Save(_paths);
         await OfferAsync(_own);
         _published = 5;
 
@@ -127,8 +130,8 @@ public sealed class SigningKeysFetcherTests : IDisposable
     public async Task TakeUp_AnotherClustersSignersAreOffered_KeepsItsOwn()
     {
         _own.Save(_paths);
-        var other = SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
-        await OfferAsync(other.With(AuthorityKind.Etcd, other.Etcd));
+        var other = ClusterKeySet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
+        await OfferAsync(other.With(CaKind.Etcd, other.Etcd));
         _published = 1;
 
         Assert.Equal(_own.ClusterId, (await _sut.SyncAsync(0, Cancellation))!.ClusterId);
@@ -147,15 +150,15 @@ public sealed class SigningKeysFetcherTests : IDisposable
     {
         _own.Save(_paths);
         var json = JsonNode
-            .Parse(SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System).ToJson())!
+            .Parse(ClusterKeySet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System).ToJson())!
             .AsObject();
         (json["clusterId"], json["generation"]) = (_own.ClusterId.ToString(), 1);
-        await OfferAsync(SignerSet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString())));
+        await OfferAsync(ClusterKeySet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString())));
         _published = 1;
 
         Assert.Equal(_own.ToJson(), (await _sut.SyncAsync(0, Cancellation))!.ToJson());
         await Assert.ThrowsAsync<KeysPendingException>(() => _sut.SyncAsync(1, Cancellation));
-        Assert.Equal(0, SignerSet.TryLoad(_paths)!.Generation);
+        Assert.Equal(0, ClusterKeySet.TryLoad(_paths)!.Generation);
     }
 
     /// <summary>From then on this node takes nothing that is not signed.</summary>
@@ -164,16 +167,16 @@ public sealed class SigningKeysFetcherTests : IDisposable
     {
         var json = JsonNode.Parse(_own.ToJson())!.AsObject();
         json.Remove("authenticated");
-        SignerSet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString())).Save(_paths);
+        ClusterKeySet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString())).Save(_paths);
         Assert.False((await _sut.SyncAsync(0, Cancellation))!.IsAuthenticated);
 
         await OfferAsync(_own);
 
         Assert.True((await _sut.SyncAsync(0, Cancellation))!.IsAuthenticated);
-        Assert.True(SignerSet.TryLoad(_paths)!.IsAuthenticated);
+        Assert.True(ClusterKeySet.TryLoad(_paths)!.IsAuthenticated);
     }
 
-    private async Task OfferAsync(SignerSet signers)
+    private async Task OfferAsync(ClusterKeySet signers)
     {
         using var key = SealingKey.LoadOrCreate(_paths);
         await new SignersSecretStore(_kubernetes).PutAsync(signers, TestSpecs.Node.Name, key.PublicKey, Cancellation);

@@ -16,8 +16,8 @@ public sealed class WorkerCaProviderTests : IDisposable
     private readonly FakeKubernetes _kubernetes = new();
     private readonly NodePaths _paths;
     private readonly WorkerCaProvider _sut;
-    private readonly Authority _old = Create();
-    private readonly Authority _next = Create();
+    private readonly CaKeyPair _old = Create();
+    private readonly CaKeyPair _next = Create();
 
     public WorkerCaProviderTests()
     {
@@ -62,12 +62,14 @@ public sealed class WorkerCaProviderTests : IDisposable
 
     public void Dispose() => _root.Delete(recursive: true);
 
-    private static Authority Create() =>
-        Authority.Create(AuthorityKind.Cluster, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(1), TimeProvider.System);
+    private static CaKeyPair Create() =>
+        CaKeyPair.Create(CaKind.Cluster, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(1), TimeProvider.System);
 
     private void Publish(string authorities) =>
         _kubernetes.Put(
             ResourceTypes.ConfigMaps,
-            ClusterInfo.Of("kubernetes", TestSpecs.Node.Endpoint, authorities, Guid.NewGuid()).Deserialize(ResourceTypes.ConfigMaps.Json)!
+            ClusterInfoConfigMap
+                .Of("kubernetes", TestSpecs.Node.Endpoint, authorities, Guid.NewGuid())
+                .Deserialize(ResourceTypes.ConfigMaps.Json)!
         );
 }

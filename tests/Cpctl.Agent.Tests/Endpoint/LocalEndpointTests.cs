@@ -66,7 +66,7 @@ public sealed class LocalEndpointTests : IDisposable
     {
         var port = ((IPEndPoint)_first.LocalEndPoint!).Port;
         var endpoint = Own(
-            new LocalEndpoint(0, () => [new Uri($"https://localhost:{port}")], (_, _) => Task.FromResult(true), _time, NullLogger.Instance)
+            new LocalApiProxy(0, () => [new Uri($"https://localhost:{port}")], (_, _) => Task.FromResult(true), _time, NullLogger.Instance)
         );
         endpoint.Open();
 
@@ -165,7 +165,7 @@ public sealed class LocalEndpointTests : IDisposable
         while (!failures.Lasting.Any(failure => failure.Error.Contains("can't be opened", StringComparison.Ordinal)))
         {
             Cancellation.ThrowIfCancellationRequested();
-            _time.Advance(LocalEndpoint.BetweenRounds);
+            _time.Advance(LocalApiProxy.BetweenRounds);
             await Task.Yield();
         }
 
@@ -173,7 +173,7 @@ public sealed class LocalEndpointTests : IDisposable
         while (!endpoint.IsOpen)
         {
             Cancellation.ThrowIfCancellationRequested();
-            _time.Advance(LocalEndpoint.BetweenRounds);
+            _time.Advance(LocalApiProxy.BetweenRounds);
             await Task.Yield();
         }
 
@@ -191,11 +191,11 @@ public sealed class LocalEndpointTests : IDisposable
         _second.Dispose();
     }
 
-    private LocalEndpoint Start(int port = 0)
+    private LocalApiProxy Start(int port = 0)
     {
         Uri[] servers = [UrlOf(_first), UrlOf(_second)];
         var endpoint = Own(
-            new LocalEndpoint(
+            new LocalApiProxy(
                 port,
                 () => servers,
                 (server, _) => Task.FromResult(!_unready.ContainsKey(server)),
@@ -207,7 +207,7 @@ public sealed class LocalEndpointTests : IDisposable
         return endpoint;
     }
 
-    private async Task<NetworkStream> ConnectAsync(LocalEndpoint endpoint, IPAddress? address = null)
+    private async Task<NetworkStream> ConnectAsync(LocalApiProxy endpoint, IPAddress? address = null)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(address ?? IPAddress.Loopback, endpoint.Port!.Value, Cancellation);

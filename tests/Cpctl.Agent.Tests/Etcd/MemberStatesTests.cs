@@ -15,37 +15,43 @@ public sealed class MemberStatesTests
 
     [Fact]
     public void Of_NoQuorum_IsUnknown() =>
-        Assert.Equal(EtcdMemberListState.Unknown, MemberStateRule.Of(ClusterView.Unknown("nobody answers"), Own, PeerUrl, 1));
+        Assert.Equal(EtcdMemberListState.Unknown, EtcdMemberListStateRule.Of(EtcdClusterView.Unknown("nobody answers"), Own, PeerUrl, 1));
 
     [Fact]
     public void Of_ListedWithAVote_IsVoter() =>
-        Assert.Equal(EtcdMemberListState.Voter, MemberStateRule.Of(View(Member(0xa, "cp1")), Own, PeerUrl, 1));
+        Assert.Equal(EtcdMemberListState.Voter, EtcdMemberListStateRule.Of(View(Member(0xa, "cp1")), Own, PeerUrl, 1));
 
     [Fact]
     public void Of_ListedWithoutAVote_IsLearner() =>
-        Assert.Equal(EtcdMemberListState.Learner, MemberStateRule.Of(View(Member(0xa, "", isLearner: true)), Own, PeerUrl, 1));
+        Assert.Equal(EtcdMemberListState.Learner, EtcdMemberListStateRule.Of(View(Member(0xa, "", isLearner: true)), Own, PeerUrl, 1));
 
     [Fact]
     public void Of_NotListed_IsNotListed() =>
-        Assert.Equal(EtcdMemberListState.NotListed, MemberStateRule.Of(View(Member(0xb, "cp2", "https://10.0.0.2:2380")), Own, PeerUrl, 1));
+        Assert.Equal(
+            EtcdMemberListState.NotListed,
+            EtcdMemberListStateRule.Of(View(Member(0xb, "cp2", "https://10.0.0.2:2380")), Own, PeerUrl, 1)
+        );
 
     [Fact]
     public void Of_PeerUrlListedForANewMember_IsInvited() =>
-        Assert.Equal(EtcdMemberListState.Invited, MemberStateRule.Of(View(Member(0xb, "")), identity: null, PeerUrl, 1));
+        Assert.Equal(EtcdMemberListState.Invited, EtcdMemberListStateRule.Of(View(Member(0xb, "")), identity: null, PeerUrl, 1));
 
     [Fact]
     public void Of_PeerUrlListedForAMemberThatHasRun_IsForeign() =>
-        Assert.Equal(EtcdMemberListState.Foreign, MemberStateRule.Of(View(Member(0xb, "cp1")), identity: null, PeerUrl, 1));
+        Assert.Equal(EtcdMemberListState.Foreign, EtcdMemberListStateRule.Of(View(Member(0xb, "cp1")), identity: null, PeerUrl, 1));
 
     [Fact]
     public void Of_OtherClusterInTheSameEpoch_IsUnknown() =>
-        Assert.Equal(EtcdMemberListState.Unknown, MemberStateRule.Of(View(Member(0xa, "cp1")) with { ClusterId = 0xd }, Own, PeerUrl, 1));
+        Assert.Equal(
+            EtcdMemberListState.Unknown,
+            EtcdMemberListStateRule.Of(View(Member(0xa, "cp1")) with { ClusterId = 0xd }, Own, PeerUrl, 1)
+        );
 
     [Fact]
     public void Of_OtherClusterInALaterEpoch_IsNotListed() =>
         Assert.Equal(
             EtcdMemberListState.NotListed,
-            MemberStateRule.Of(View(Member(0xb, "cp2", "https://10.0.0.2:2380")) with { ClusterId = 0xd }, Own, PeerUrl, epoch: 2)
+            EtcdMemberListStateRule.Of(View(Member(0xb, "cp2", "https://10.0.0.2:2380")) with { ClusterId = 0xd }, Own, PeerUrl, epoch: 2)
         );
 
     [Theory]
@@ -56,17 +62,23 @@ public sealed class MemberStatesTests
     public void Remembers_AQuorumAnswers_OnlyAListedMemberOfThatCluster(string? member, string cluster, bool remembers) =>
         Assert.Equal(
             remembers,
-            MemberStateRule.Remembers(View(Member(0xa, "cp1")), new DataDirectoryStamp("cp1", cluster, member, 1, "token", true))
+            EtcdMemberListStateRule.Remembers(View(Member(0xa, "cp1")), new DataDirectoryOwner("cp1", cluster, member, 1, "token", true))
         );
 
     [Fact]
     public void Remembers_NobodyAnswers_WhateverTheDataSays() =>
-        Assert.True(MemberStateRule.Remembers(ClusterView.Unknown("all down"), new DataDirectoryStamp("cp1", "c", "a", 1, "token", true)));
+        Assert.True(
+            EtcdMemberListStateRule.Remembers(
+                EtcdClusterView.Unknown("all down"),
+                new DataDirectoryOwner("cp1", "c", "a", 1, "token", true)
+            )
+        );
 
     [Fact]
-    public void Remembers_NoStamp_Nothing() => Assert.False(MemberStateRule.Remembers(ClusterView.Unknown("all down"), stamp: null));
+    public void Remembers_NoStamp_Nothing() =>
+        Assert.False(EtcdMemberListStateRule.Remembers(EtcdClusterView.Unknown("all down"), stamp: null));
 
-    private static ClusterView View(params ObservedMember[] members) =>
+    private static EtcdClusterView View(params ObservedMember[] members) =>
         new()
         {
             ClusterId = 0xc,

@@ -29,7 +29,7 @@ public sealed class EtcdFailoverTests
             Assert.Equal(EtcdFailoverState.Open, await first.StateAsync(Cancellation));
             Assert.Contains(
                 "expires",
-                await new Nft(nft, TimeProvider.System).ListAsync(EtcdFailoverScript.Table, Cancellation),
+                await new NftCli(nft, TimeProvider.System).ListAsync(EtcdFailoverNftScript.Table, Cancellation),
                 StringComparison.Ordinal
             );
         }
@@ -40,7 +40,7 @@ public sealed class EtcdFailoverTests
         await second.CloseAsync(Cancellation);
         await second.CloseAsync(Cancellation);
         Assert.Equal(EtcdFailoverState.Closed, await second.StateAsync(Cancellation));
-        Assert.Null(await new Nft(nft, TimeProvider.System).ListAsync(EtcdFailoverScript.Table, Cancellation));
+        Assert.Null(await new NftCli(nft, TimeProvider.System).ListAsync(EtcdFailoverNftScript.Table, Cancellation));
     }
 
     [Fact]
@@ -49,22 +49,26 @@ public sealed class EtcdFailoverTests
         using var node = new CertifiedNode();
         using var network = NetworkNamespace.Create();
         IReadOnlyList<string> nft = [.. network.Enter, "nft"];
-        var kernel = new Nft(nft, TimeProvider.System);
+        var kernel = new NftCli(nft, TimeProvider.System);
         using var failover = new EtcdFailover(node.Paths, nft, TimeProvider.System, NullLogger.Instance);
         await File.WriteAllTextAsync(Created(node.Paths.BootstrapEtcdEndpointFile), "https://10.0.0.1:12379\n", Cancellation);
         Assert.Equal(EtcdFailoverState.Closed, await failover.StateAsync(Cancellation));
 
-        await kernel.ApplyAsync(EtcdFailoverScript.OpenTemporary, Cancellation);
+        await kernel.ApplyAsync(EtcdFailoverNftScript.OpenTemporary, Cancellation);
         Assert.Equal(EtcdFailoverState.Temporary, await failover.StateAsync(Cancellation));
 
         await failover.CloseAsync(Cancellation);
         Assert.Equal(EtcdFailoverState.Closed, await failover.StateAsync(Cancellation));
-        Assert.Contains("reject with tcp reset", await kernel.ListAsync(EtcdFailoverScript.Table, Cancellation), StringComparison.Ordinal);
+        Assert.Contains(
+            "reject with tcp reset",
+            await kernel.ListAsync(EtcdFailoverNftScript.Table, Cancellation),
+            StringComparison.Ordinal
+        );
 
         File.Delete(node.Paths.BootstrapEtcdEndpointFile);
         Assert.Equal(EtcdFailoverState.Left, await failover.StateAsync(Cancellation));
         await failover.CloseAsync(Cancellation);
-        Assert.Null(await kernel.ListAsync(EtcdFailoverScript.Table, Cancellation));
+        Assert.Null(await kernel.ListAsync(EtcdFailoverNftScript.Table, Cancellation));
     }
 
     /// <summary>Put back behind the close, the rule would lead the API server to a relay that has ended.</summary>
@@ -86,7 +90,7 @@ public sealed class EtcdFailoverTests
         {
             await failover.OpenAsync(["https://10.0.0.2:2379"], Cancellation);
             await File.WriteAllTextAsync(hold, "", Cancellation);
-            time.Advance(EtcdFailoverScript.Lifetime / 4);
+            time.Advance(EtcdFailoverNftScript.Lifetime / 4);
             while (!File.Exists(held))
                 await Task.Yield();
 

@@ -25,7 +25,7 @@ public sealed class EtcdRelayTests : IDisposable
     /// <summary>Both ends of each connection. The garbage collector would close one that a test no longer reads or writes.</summary>
     private readonly List<Stream> _streams = [];
 
-    public EtcdRelayTests() => _relay = EtcdRelay.Start([UrlOf(_member)], new RelayTls(_node.Member, _node.Agent), _time);
+    public EtcdRelayTests() => _relay = EtcdRelay.Start([UrlOf(_member)], new EtcdRelayTls(_node.Member, _node.Agent), _time);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -61,7 +61,7 @@ public sealed class EtcdRelayTests : IDisposable
         using var gone = Listen();
         var down = UrlOf(gone);
         gone.Dispose();
-        using var relay = EtcdRelay.Start([down, UrlOf(_member)], new RelayTls(_node.Member, _node.Agent), _time);
+        using var relay = EtcdRelay.Start([down, UrlOf(_member)], new EtcdRelayTls(_node.Member, _node.Agent), _time);
 
         var (client, member) = await ConnectAsync(relay, _member);
 
@@ -90,7 +90,7 @@ public sealed class EtcdRelayTests : IDisposable
 
         var returning = _relay.DrainAsync();
 
-        Assert.Equal(Http2Frame.GoAway.ToArray(), await ReadAsync(client, Http2Frame.GoAway.Length));
+        Assert.Equal(Http2FrameHeader.GoAway.ToArray(), await ReadAsync(client, Http2FrameHeader.GoAway.Length));
         await member.WriteAsync(Answer, Cancellation);
         Assert.Equal(Answer, await ReadAsync(client, Answer.Length));
         await Assert.ThrowsAnyAsync<SocketException>(() => ConnectAsync(_relay, _node.ApiServer));
@@ -110,7 +110,7 @@ public sealed class EtcdRelayTests : IDisposable
         _ = _relay.DrainAsync();
         await member.WriteAsync(Settings, Cancellation);
 
-        byte[] all = [.. Settings, .. Http2Frame.GoAway.ToArray()];
+        byte[] all = [.. Settings, .. Http2FrameHeader.GoAway.ToArray()];
         Assert.Equal(all, await ReadAsync(client, all.Length));
     }
 
@@ -125,7 +125,7 @@ public sealed class EtcdRelayTests : IDisposable
         _ = _relay.DrainAsync();
         await member.WriteAsync(EndOfHeaders, Cancellation);
 
-        byte[] all = [.. EndOfHeaders, .. Http2Frame.GoAway.ToArray()];
+        byte[] all = [.. EndOfHeaders, .. Http2FrameHeader.GoAway.ToArray()];
         Assert.Equal(all, await ReadAsync(client, all.Length));
     }
 

@@ -49,7 +49,12 @@ internal sealed class StaticPodReaders : IDisposable
                 },
                 typeof(InvalidDataException)
             ),
-            new("settings of a node", FuzzedReader.Texts(settings), input => NodeSettings.Read(Text(input)), typeof(InvalidDataException))
+            new(
+                "settings of a node",
+                FuzzedReader.Texts(settings),
+                input => AgentAppliedSettings.Read(Text(input)),
+                typeof(InvalidDataException)
+            )
             {
                 Kept = ["certSANs: a", "a: b: c"],
             },
@@ -102,7 +107,8 @@ internal sealed class StaticPodReaders : IDisposable
             new(
                 "signature of minisign",
                 FuzzedReader.Texts(new TestPublisher().Sign("a"u8.ToArray()).Signature),
-                input => MinisignSignature.Parse(Text(input)).Verify("a"u8.ToArray(), [MinisignKey.Parse(new TestPublisher().PublicKey)]),
+                input =>
+                    MinisignSignature.Parse(Text(input)).Verify("a"u8.ToArray(), [MinisignPublicKey.Parse(new TestPublisher().PublicKey)]),
                 typeof(InvalidDataException)
             ),
             new("version of Kubernetes", FuzzedReader.Texts("v1.29.2", "1.20.0-rc.1"), input => ReleaseVersion.TryParse(Text(input))),
@@ -153,9 +159,9 @@ internal sealed class StaticPodReaders : IDisposable
             return;
         _ = NodeProblemRules.Judge(controlPlane, nodes, Now, cause: null);
         ControlPlaneNode[] members = [.. nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane)];
-        var rollout = RolloutNodeList.Read(members, controlPlane, Now);
+        var rollout = RolloutNodeStateBuilder.Read(members, controlPlane, Now);
         _ = ControlPlaneStatusBuilder.Build(
-            new StatusInputs
+            new ControlPlaneStatusInputs
             {
                 ControlPlane = controlPlane,
                 Nodes = members,
@@ -165,7 +171,7 @@ internal sealed class StaticPodReaders : IDisposable
             }
         );
         _ = OperatorDownStatusBuilder.Patch(controlPlane, OperatorDownStatusBuilder.Why(nodes), Now);
-        _ = Successor.Of(controlPlane);
+        _ = ReplacementClusterInfo.Of(controlPlane);
         _ = KnownEtcdEndpoints.Of(nodes, controlPlane);
     }
 }

@@ -17,7 +17,7 @@ public sealed class LocalApiTests : IAsyncDisposable
     private readonly DirectoryInfo _root = TemporaryFolder.Create();
     private readonly CancellationTokenSource _stop = new();
     private readonly NodePaths _paths;
-    private readonly AgentStatusView _view = new(TimeProvider.System);
+    private readonly AgentStatusCache _view = new(TimeProvider.System);
     private readonly Task _serving;
     private int _leaves;
     private string? _refusal;
@@ -27,7 +27,7 @@ public sealed class LocalApiTests : IAsyncDisposable
     public LocalApiTests()
     {
         _paths = new NodePaths(_root.FullName);
-        var server = new LocalApiServer(
+        var server = new AgentHttpServer(
             _paths,
             _view,
             () => "",
@@ -183,7 +183,7 @@ public sealed class LocalApiTests : IAsyncDisposable
         _root.Delete(recursive: true);
     }
 
-    private static NodeReport Report() =>
+    private static AgentNodeReport Report() =>
         new()
         {
             Time = DateTimeOffset.UnixEpoch,

@@ -20,7 +20,7 @@ public sealed class OwnNodeRestorerTests : IDisposable
 {
     private readonly TemporaryNode _node = new();
     private readonly FakeKubernetes _api = new();
-    private ClusterView _members = ClusterView.Unknown("nobody answered");
+    private EtcdClusterView _members = EtcdClusterView.Unknown("nobody answered");
 
     public OwnNodeRestorerTests() => Directory.CreateDirectory(Path.GetDirectoryName(_node.Paths.AgentStateFile)!);
 
@@ -31,13 +31,13 @@ public sealed class OwnNodeRestorerTests : IDisposable
     public async Task Ensure_AdministratorsAreBound_IsMarkedThen()
     {
         await EnsureAsync();
-        Assert.False(AdministratorsMarker.IsSet(_node.Paths));
+        Assert.False(AdminRoleBindingMarkerFile.IsSet(_node.Paths));
 
         foreach (var manifest in ClusterRbac.Manifests())
             await _api.ApplyAsync(manifest, "test", TestContext.Current.CancellationToken);
         await EnsureAsync();
 
-        Assert.True(AdministratorsMarker.IsSet(_node.Paths));
+        Assert.True(AdminRoleBindingMarkerFile.IsSet(_node.Paths));
     }
 
     [Fact]
@@ -89,14 +89,14 @@ public sealed class OwnNodeRestorerTests : IDisposable
         {
             "no member" => View(("cp2", false)),
             "a learner" => View(("cp1", true), ("cp2", false)),
-            "nobody answers" => ClusterView.Unknown("nobody answered"),
+            "nobody answers" => EtcdClusterView.Unknown("nobody answered"),
             "not through a quorum" => View(("cp1", false)) with { IsLinearizable = false },
             _ => View(("cp1", false)),
         };
         if (why == "evicted")
         {
             using var key = SealingKey.LoadOrCreate(_node.Paths);
-            await new EvictedNodes(_api).PutAsync(
+            await new EvictedNodeStore(_api).PutAsync(
                 new EvictedNode
                 {
                     Name = "cp1",
@@ -114,7 +114,7 @@ public sealed class OwnNodeRestorerTests : IDisposable
         Assert.Null(await _api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, "cp1", TestContext.Current.CancellationToken));
     }
 
-    private static ClusterView View(params (string Name, bool IsLearner)[] members) =>
+    private static EtcdClusterView View(params (string Name, bool IsLearner)[] members) =>
         new()
         {
             IsLinearizable = true,
@@ -144,7 +144,7 @@ public sealed class OwnNodeRestorerTests : IDisposable
         new(
             agent,
             work => work(_api),
-            new NodeObjectRebuilder(
+            new ControlPlaneNodeRebuilder(
                 _node.Paths,
                 new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.1:6443"),
                 _ => Task.FromResult(_members)

@@ -55,7 +55,7 @@ public sealed class ApplySimulationTests : IDisposable
 
         await _node.ConvergeAsync();
 
-        Assert.Equal(ApiServerSlots.Second, _node.Node.Slots.Current);
+        Assert.Equal(ApiServerPortSwitch.Second, _node.Node.Slots.Current);
         Assert.NotNull(_node.Node.Running("kube-apiserver-r2"));
         Assert.False(File.Exists(_node.Paths.Manifest("kube-apiserver-r1")));
         Assert.Empty(_node.Node.Violations);
@@ -250,7 +250,7 @@ public sealed class ApplySimulationTests : IDisposable
 
         await _node.ConvergeAsync();
 
-        Assert.Equal(ApiServerSlots.First, _node.Node.Slots.Current);
+        Assert.Equal(ApiServerPortSwitch.First, _node.Node.Slots.Current);
         Assert.Empty(_node.Node.Violations);
     }
 

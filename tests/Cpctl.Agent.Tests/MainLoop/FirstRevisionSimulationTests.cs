@@ -19,7 +19,7 @@ public sealed class FirstRevisionSimulationTests : IDisposable
         await _node.ConvergeAsync();
 
         Assert.Equal(1, _node.State.LastGood);
-        Assert.Equal(ApiServerSlots.First, _node.Node.Slots.Current);
+        Assert.Equal(ApiServerPortSwitch.First, _node.Node.Slots.Current);
         Assert.Equal(EtcdFailoverState.Closed, _node.Node.Failover.State);
         Assert.All(_node.Node.Starts, start => Assert.Equal(1, start.Value));
         Assert.Equal(
@@ -90,7 +90,7 @@ public sealed class FirstRevisionSimulationTests : IDisposable
         await _node.ConvergeAsync();
 
         Assert.Equal(1, _node.State.LastGood);
-        Assert.Equal(ApiServerSlots.First, _node.Node.Slots.Current);
+        Assert.Equal(ApiServerPortSwitch.First, _node.Node.Slots.Current);
         Assert.All(_node.Node.Starts, start => Assert.Equal(1, start.Value));
         Assert.Empty(_node.Node.Violations);
     }

@@ -32,7 +32,7 @@ public sealed class GrantSimulationTests : IDisposable
         await _node.ConvergeAsync();
         Assert.Equal((1, AgentPhases.Ready), (_node.State.LastGood, _node.Report!.Node.Status!.Phase));
 
-        _node.Gate.Time.Advance(DisruptionTicket.Lifetime);
+        _node.Gate.Time.Advance(DisruptionQueueEntry.Lifetime);
         await _node.ConvergeAsync();
         Assert.Equal((2, "cp1"), (_node.State.LastGood, _node.Gate.Record.Holder!.Claim.Node));
     }

@@ -23,17 +23,17 @@ public sealed class InconsistentMemberTests
     {
         Assert.Null(EtcdCorruptionMessages.Find([Mismatch, Words]));
         Assert.True(HashMismatchLogParser.AppearIn([Mismatch, Words]));
-        Assert.Equal(new EtcdHash(2882343476, 12, -1), HashMismatchLogParser.OwnHash([Mismatch, Words]));
+        Assert.Equal(new EtcdHashKvResult(2882343476, 12, -1), HashMismatchLogParser.OwnHash([Mismatch, Words]));
     }
 
     [Theory]
-    [InlineData(MajorityAgreement.Minority, true)]
-    [InlineData(MajorityAgreement.Majority, false)]
-    [InlineData(MajorityAgreement.Unknown, false)]
-    public void Next_Verdict_OnlyTheMinorityGoesOnTheWayToTheArchive(MajorityAgreement side, bool goes) =>
+    [InlineData(MajorityHashMatch.Minority, true)]
+    [InlineData(MajorityHashMatch.Majority, false)]
+    [InlineData(MajorityHashMatch.Unknown, false)]
+    public void Next_Verdict_OnlyTheMinorityGoesOnTheWayToTheArchive(MajorityHashMatch side, bool goes) =>
         Assert.Equal(
             goes,
-            IsOnItsWay(Down(EtcdStartRefusal.InconsistentData) with { Content = new CorruptionDiagnosis(side, "by the hashes") })
+            IsOnItsWay(Down(EtcdDataDirectoryRejection.InconsistentData) with { Content = new CorruptionDiagnosis(side, "by the hashes") })
         );
 
     /// <summary>
@@ -43,9 +43,9 @@ public sealed class InconsistentMemberTests
     [Fact]
     public void Next_TheMajorityHoldsTheSame_StartsWithoutTheCheckUntilItServes()
     {
-        var refused = Down(EtcdStartRefusal.InconsistentData) with
+        var refused = Down(EtcdDataDirectoryRejection.InconsistentData) with
         {
-            Content = new CorruptionDiagnosis(MajorityAgreement.Majority, "by the hashes"),
+            Content = new CorruptionDiagnosis(MajorityHashMatch.Majority, "by the hashes"),
         };
 
         Assert.Equal(new ApplyStep.SkipContentCheck(Skip: true, "by the hashes"), Next(refused));
@@ -57,27 +57,27 @@ public sealed class InconsistentMemberTests
     }
 
     [Fact]
-    public void Next_NobodyAskedYet_Waits() => Assert.False(IsOnItsWay(Down(EtcdStartRefusal.InconsistentData)));
+    public void Next_NobodyAskedYet_Waits() => Assert.False(IsOnItsWay(Down(EtcdDataDirectoryRejection.InconsistentData)));
 
     [Theory]
-    [InlineData(nameof(EtcdStartRefusal.DamagedData))]
-    [InlineData(nameof(EtcdStartRefusal.LostData))]
-    [InlineData(nameof(EtcdStartRefusal.ForeignData))]
+    [InlineData(nameof(EtcdDataDirectoryRejection.DamagedData))]
+    [InlineData(nameof(EtcdDataDirectoryRejection.LostData))]
+    [InlineData(nameof(EtcdDataDirectoryRejection.ForeignData))]
     public void Next_TheOthersDifferWithoutAMajority_NothingIsPutAside(string why)
     {
-        var refusal = Enum.Parse<EtcdStartRefusal>(why);
+        var refusal = Enum.Parse<EtcdDataDirectoryRejection>(why);
         Assert.True(IsOnItsWay(Down(refusal)));
         Assert.False(IsOnItsWay(Down(refusal) with { HasNoMajority = true }));
     }
 
-    private static ObservedEtcdMember Down(EtcdStartRefusal refusal) =>
+    private static ObservedEtcdMember Down(EtcdDataDirectoryRejection refusal) =>
         Observations.Settled.Etcd with
         {
             Health = PodHealth.Bad("down"),
             Refusal = refusal,
         };
 
-    private static ApplyStep? Next(ObservedEtcdMember etcd) => ApplyPlan.Next(Observations.Settled with { Etcd = etcd });
+    private static ApplyStep? Next(ObservedEtcdMember etcd) => ApplyStepPlanner.Next(Observations.Settled with { Etcd = etcd });
 
     private static bool IsOnItsWay(ObservedEtcdMember etcd) =>
         Next(etcd) switch

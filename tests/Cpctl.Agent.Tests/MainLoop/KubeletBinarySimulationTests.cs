@@ -135,7 +135,7 @@ public sealed class KubeletBinarySimulationTests : IDisposable
     private string Offer(Revision previous, string version)
     {
         var image = $"registry.k8s.io/kubelet:{version}";
-        var given = PoolKubelet.Write(
+        var given = NodePoolKubeletOverrides.Write(
             new KubeletSpec
             {
                 Source = new KubeletSourceSpec { Type = KubeletSourceSpec.ImageType, Image = image },
@@ -143,7 +143,10 @@ public sealed class KubeletBinarySimulationTests : IDisposable
         );
         var facts = TestSpecs.Facts with
         {
-            PoolKubelets = new Dictionary<string, PoolKubelet> { [TestSpecs.Node.Name] = PoolKubelet.Read(given)! },
+            PoolKubelets = new Dictionary<string, NodePoolKubeletOverrides>
+            {
+                [TestSpecs.Node.Name] = NodePoolKubeletOverrides.Read(given)!,
+            },
         };
         _node.Offer(Revision.After(previous, RevisionRenderer.Render(TestSpecs.Spec(), facts)));
         return image;

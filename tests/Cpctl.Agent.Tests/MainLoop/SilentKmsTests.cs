@@ -26,7 +26,7 @@ public sealed class SilentKmsTests
             },
         };
 
-        Assert.Equal(expected, ApplyPlan.Next(node).Text);
+        Assert.Equal(expected, ApplyStepPlanner.Next(node).Text);
     }
 
     [Theory]
@@ -52,10 +52,13 @@ public sealed class SilentKmsTests
                 Observations.Run("kube-apiserver-r1", 1, 1),
             ],
             Health = new Dictionary<string, PodHealth>(StringComparer.Ordinal),
-            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal) { [WaitTimerKeys.Others] = TimeSpan.FromSeconds(waited) },
+            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal)
+            {
+                [ConditionWaitTimerKeys.Others] = TimeSpan.FromSeconds(waited),
+            },
         };
 
-        Assert.Equal(new ApplyStep.Redirect(6444), ApplyPlan.Next(node));
+        Assert.Equal(new ApplyStep.Redirect(6444), ApplyStepPlanner.Next(node));
     }
 
     /// <summary>The kubelet starts both, in any order.</summary>
@@ -72,10 +75,13 @@ public sealed class SilentKmsTests
             KmsPlugins = Observations.SilentKms,
             Manifests = [.. settled.Manifests, new ManifestFile("kube-apiserver-r1", "--secure-port=6444")],
             Health = new Dictionary<string, PodHealth>(StringComparer.Ordinal),
-            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal) { [WaitTimerKeys.Others] = TimeSpan.FromSeconds(waited) },
+            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal)
+            {
+                [ConditionWaitTimerKeys.Others] = TimeSpan.FromSeconds(waited),
+            },
         };
 
-        Assert.Equal(expected, ApplyPlan.Next(node).Text);
+        Assert.Equal(expected, ApplyStepPlanner.Next(node).Text);
     }
 
     [Fact]
@@ -87,19 +93,19 @@ public sealed class SilentKmsTests
             Health = new Dictionary<string, PodHealth>(StringComparer.Ordinal),
             Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal)
             {
-                [WaitTimerKeys.Component(ComponentNames.ApiServer)] = TimeSpan.FromDays(1),
+                [ConditionWaitTimerKeys.Component(ComponentNames.ApiServer)] = TimeSpan.FromDays(1),
             },
         };
 
-        Assert.IsType<ApplyStep.FallBack>(ApplyPlan.Next(node));
+        Assert.IsType<ApplyStep.FallBack>(ApplyStepPlanner.Next(node));
         Assert.Equal(
-            WaitTimerKeys.Others,
-            Assert.IsType<ApplyStep.Wait>(ApplyPlan.Next(node with { KmsPlugins = Observations.SilentKms })).Key
+            ConditionWaitTimerKeys.Others,
+            Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(node with { KmsPlugins = Observations.SilentKms })).Key
         );
 
         // Unless the kubelet's change may have stopped the plugin's pod.
         Assert.IsType<ApplyStep.FallBack>(
-            ApplyPlan.Next(node with { KmsPlugins = Observations.SilentKms, KubeletIsRewritten = true, KubeletIsProved = true })
+            ApplyStepPlanner.Next(node with { KmsPlugins = Observations.SilentKms, KubeletIsRewritten = true, KubeletIsProved = true })
         );
     }
 }

@@ -76,7 +76,7 @@ public sealed class TakenPortTests : IDisposable
     {
         var node = Observations.Settled with { Pods = [Observations.Run(running, 2, 1)] };
 
-        Assert.Equal(expected, PodPortConflicts.IsForeign(node, port, servesLoopback: true));
+        Assert.Equal(expected, PodPortConflictRules.IsForeign(node, port, servesLoopback: true));
     }
 
     private ComponentStatus Status(string component) => _node.Report!.Node.Status!.Components.Single(one => one.Name == component);

@@ -16,22 +16,22 @@ public sealed class WorkerSimulationTests : IDisposable
 {
     private readonly DirectoryInfo _root = TemporaryFolder.Create();
     private readonly AgentStateStore _memory;
-    private readonly StagedRevisions _staged;
-    private readonly WorkerAgentApi _api;
+    private readonly StagedRevisionStore _staged;
+    private readonly WorkerAgentClusterClient _api;
     private readonly FakeKubernetes _kubernetes = new();
 
     public WorkerSimulationTests()
     {
         var paths = new NodePaths(_root.FullName);
         _memory = new AgentStateStore(paths);
-        _staged = new StagedRevisions(paths, TestSpecs.Node);
-        _api = new WorkerAgentApi(
+        _staged = new StagedRevisionStore(paths, TestSpecs.Node);
+        _api = new WorkerAgentClusterClient(
             _kubernetes,
             TestSpecs.Node,
             _staged,
             _memory,
             () => AgentCapabilities.All,
-            new Wakeup(TimeProvider.System),
+            new WakeupSignal(TimeProvider.System),
             TimeProvider.System,
             NullLogger.Instance
         );
@@ -87,7 +87,7 @@ public sealed class WorkerSimulationTests : IDisposable
 
         _api.Follow(replaced);
 
-        Assert.Equal(expected, Images.OfAgent(await _api.GetRevisionAsync(2, TestContext.Current.CancellationToken)));
+        Assert.Equal(expected, ComponentImages.OfAgent(await _api.GetRevisionAsync(2, TestContext.Current.CancellationToken)));
     }
 
     [Fact]
@@ -97,7 +97,10 @@ public sealed class WorkerSimulationTests : IDisposable
         Assert.Null(_api.Node);
 
         _api.Follow(WithoutImage("registry.example/cpctl:2"));
-        Assert.Equal("registry.example/cpctl:2", Images.OfAgent(await _api.GetRevisionAsync(1, TestContext.Current.CancellationToken)));
+        Assert.Equal(
+            "registry.example/cpctl:2",
+            ComponentImages.OfAgent(await _api.GetRevisionAsync(1, TestContext.Current.CancellationToken))
+        );
     }
 
     [Theory]
@@ -140,7 +143,7 @@ public sealed class WorkerSimulationTests : IDisposable
             revision.Content.Files.Single(file => file.Path.EndsWith("/config.yaml", StringComparison.Ordinal)).Text,
             StringComparison.Ordinal
         );
-        Assert.Equal(PoolKubelet.IdOf("""{"maxPods":50}"""), _staged.TryLoad(2)!.PoolKubeletId);
+        Assert.Equal(NodePoolKubeletOverrides.IdOf("""{"maxPods":50}"""), _staged.TryLoad(2)!.PoolKubeletId);
     }
 
     [Fact]
@@ -170,7 +173,7 @@ public sealed class WorkerSimulationTests : IDisposable
     {
         _memory.Update(state => state with { PoolKubelet = """{"maxPods":60}""" });
 
-        await ReportAsync(new ControlPlaneNodeSpec { PoolKubelet = """{"maxPods":50}""" }, PoolKubelet.RestoredAnnotation);
+        await ReportAsync(new ControlPlaneNodeSpec { PoolKubelet = """{"maxPods":50}""" }, NodePoolKubeletOverrides.RestoredAnnotation);
 
         Assert.Equal("""{"maxPods":60}""", _memory.State.PoolKubelet);
     }

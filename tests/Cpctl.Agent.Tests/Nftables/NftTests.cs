@@ -30,7 +30,7 @@ public sealed class NftTests : IDisposable
 
     private static readonly string Redirect = NftScript.Redirect(
         6443,
-        ApiServerSlots.First,
+        ApiServerPortSwitch.First,
         new KubernetesServiceRoute(IPAddress.Parse("10.0.0.1"), IPAddress.Parse("10.96.0.1")) { Virtual = [IPAddress.Parse("10.0.0.9")] }
     );
 
@@ -38,7 +38,7 @@ public sealed class NftTests : IDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    private Nft Real => new([.. _network.Enter, "nft"], TimeProvider.System);
+    private NftCli Real => new([.. _network.Enter, "nft"], TimeProvider.System);
 
     [Fact]
     public async Task ApplyListAndDelete_BesideASetOfANewerNft_Work()
@@ -57,10 +57,10 @@ public sealed class NftTests : IDisposable
             (NftScript.Table, Redirect, "redirect to :6444"),
             (NftScript.Table, NftScript.Redirect(6443, 6445, service: null, [6444, 6445]), "tcp sport 6445 tcp sport set 6443"),
             (NftScript.Table, NftScript.DropRefusals, "tcp sequence 0 drop"),
-            (EtcdFailoverScript.Table, EtcdFailoverScript.OpenTemporary, "redirect to :12379"),
-            (EtcdFailoverScript.Table, EtcdFailoverScript.CloseTemporary, "reject with tcp reset"),
-            (EtcdFailoverScript.Table, EtcdFailoverScript.Open(1234), "redirect to :1234"),
-            (EtcdFailoverScript.Table, EtcdFailoverScript.Open(1235), "redirect to :1235"),
+            (EtcdFailoverNftScript.Table, EtcdFailoverNftScript.OpenTemporary, "redirect to :12379"),
+            (EtcdFailoverNftScript.Table, EtcdFailoverNftScript.CloseTemporary, "reject with tcp reset"),
+            (EtcdFailoverNftScript.Table, EtcdFailoverNftScript.Open(1234), "redirect to :1234"),
+            (EtcdFailoverNftScript.Table, EtcdFailoverNftScript.Open(1235), "redirect to :1235"),
         ];
         foreach (var (table, script, listed) in changes)
         {
@@ -68,7 +68,7 @@ public sealed class NftTests : IDisposable
             Assert.Contains(listed, await Real.ListAsync(table, Cancellation), StringComparison.Ordinal);
         }
 
-        foreach (var table in new[] { NftScript.Table, EtcdFailoverScript.Table })
+        foreach (var table in new[] { NftScript.Table, EtcdFailoverNftScript.Table })
         {
             await Real.DeleteAsync(table, Cancellation);
             Assert.Null(await Real.ListAsync(table, Cancellation));
@@ -84,7 +84,7 @@ public sealed class NftTests : IDisposable
     /// <summary>The host's nft writes this table at bootstrap, and from a saved ruleset. The image's nft must be able to list it.</summary>
     [Fact]
     public void TableOfTheRedirect_HasNoSets() =>
-        Assert.DoesNotMatch(@"(?m)@(?!th,)|^\s*set\b|\{.*\}", Redirect + NftProbe.RewriteScript + NftScript.DropRefusals);
+        Assert.DoesNotMatch(@"(?m)@(?!th,)|^\s*set\b|\{.*\}", Redirect + NftPreflightRuleset.RewriteScript + NftScript.DropRefusals);
 
     /// <summary>nft 0.9.8 crashes when a script lists a table that it has deleted by its handle.</summary>
     [Fact]
@@ -96,7 +96,7 @@ public sealed class NftTests : IDisposable
             case $script in *"list table"*) exit 139 ;; esac
             echo "$script" | nft -f -
             """;
-        var nft = new Nft([.. _network.Enter, "sh", "-c", old, "nft"], TimeProvider.System);
+        var nft = new NftCli([.. _network.Enter, "sh", "-c", old, "nft"], TimeProvider.System);
 
         await nft.ApplyAsync(Redirect, Cancellation);
         Assert.NotNull(await Real.ListAsync(NftScript.Table, Cancellation));
@@ -108,9 +108,9 @@ public sealed class NftTests : IDisposable
     [Fact]
     public async Task ListAsync_NftCrashes_NamesTheRemedy()
     {
-        var nft = new Nft(["sh", "-c", "exit 139"], TimeProvider.System);
+        var nft = new NftCli(["sh", "-c", "exit 139"], TimeProvider.System);
 
-        var error = await Assert.ThrowsAsync<NftablesException>(() => nft.ListAsync(EtcdFailoverScript.Table, Cancellation));
+        var error = await Assert.ThrowsAsync<NftablesException>(() => nft.ListAsync(EtcdFailoverNftScript.Table, Cancellation));
 
         Assert.Contains("`nft delete table inet cpctl-etcd` on the host", error.Message, StringComparison.Ordinal);
     }

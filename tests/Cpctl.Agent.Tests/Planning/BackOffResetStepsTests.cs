@@ -18,11 +18,12 @@ public sealed class BackOffResetStepsTests
     {
         var node = Without(ComponentNames.ApiServer, seconds, isKept) with { LastGood = lastGood };
 
-        Assert.Equal(endsBackOff, ApplyPlan.Next(node) is ApplyStep.EndBackOff("kube-apiserver-r2"));
+        Assert.Equal(endsBackOff, ApplyStepPlanner.Next(node) is ApplyStep.EndBackOff("kube-apiserver-r2"));
     }
 
     [Fact]
-    public void Next_EtcdEnded_KeepsWhatSaysWhy() => Assert.IsType<ApplyStep.Wait>(ApplyPlan.Next(Without(ComponentNames.Etcd, 600, true)));
+    public void Next_EtcdEnded_KeepsWhatSaysWhy() =>
+        Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(Without(ComponentNames.Etcd, 600, true)));
 
     [Fact]
     public void Next_ControllerManagerDoesNotComeBack_TheOthersStartAgainAllTheSame()
@@ -31,7 +32,7 @@ public sealed class BackOffResetStepsTests
         var health = node.Health.ToDictionary(StringComparer.Ordinal);
         health["kube-controller-manager"] = PodHealth.Bad("it does not answer");
 
-        Assert.Equal(new ApplyStep.EndBackOff("cpctl-operator"), ApplyPlan.Next(node with { Health = health }));
+        Assert.Equal(new ApplyStep.EndBackOff("cpctl-operator"), ApplyStepPlanner.Next(node with { Health = health }));
     }
 
     private static NodeObservation Without(string component, int seconds, bool isKept)

@@ -31,7 +31,7 @@ public sealed class CrashLoopTests
     {
         var node = Waiting(Observations.Settled with { LastGood = 1 });
 
-        var step = Assert.IsType<ApplyStep.FallBack>(ApplyPlan.Next(node));
+        var step = Assert.IsType<ApplyStep.FallBack>(ApplyStepPlanner.Next(node));
 
         Assert.Equal("etcd", step.Component);
         Assert.Contains("3 times", step.Reason, StringComparison.Ordinal);
@@ -39,13 +39,13 @@ public sealed class CrashLoopTests
 
     [Fact]
     public void Next_ACommittedRevisionsEtcdEndsAgainAndAgain_HasNothingToFallBackTo() =>
-        Assert.IsType<ApplyStep.Wait>(ApplyPlan.Next(Waiting(Observations.Settled)));
+        Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(Waiting(Observations.Settled)));
 
     [Fact]
     public void Next_AnotherComponentEndsAgainAndAgain_IsJudgedWhenItIsWaitedFor()
     {
         var node = Observations.Settled with { LastGood = 1, Ends = Ends("kube-scheduler") };
-        Assert.IsNotType<ApplyStep.FallBack>(ApplyPlan.Next(node));
+        Assert.IsNotType<ApplyStep.FallBack>(ApplyStepPlanner.Next(node));
     }
 
     private static NodeObservation Waiting(NodeObservation node) =>

@@ -20,7 +20,7 @@ public sealed class EtcdDowngradeCheckTests
                 2,
                 6445,
                 Observations.Target.Pods,
-                [new RevisionFile(NodeSettings.FilePath, ComponentNames.Settings, "version: v1.20.2\netcd:\n  version: 3.4.23\n")]
+                [new RevisionFile(AgentAppliedSettings.FilePath, ComponentNames.Settings, "version: v1.20.2\netcd:\n  version: 3.4.23\n")]
             ),
             LastGood = lastGood,
             Manifests =
@@ -35,7 +35,7 @@ public sealed class EtcdDowngradeCheckTests
     [Fact]
     public void Next_DataStillOfTheOldRelease_GoesBack()
     {
-        var step = Assert.IsType<ApplyStep.WriteManifest>(ApplyPlan.Next(GoingBack("3.4.0")));
+        var step = Assert.IsType<ApplyStep.WriteManifest>(ApplyStepPlanner.Next(GoingBack("3.4.0")));
 
         Assert.Equal("etcd-r2", step.Pod.PodName);
     }
@@ -45,7 +45,7 @@ public sealed class EtcdDowngradeCheckTests
     {
         var node = GoingBack("3.5.0");
 
-        Assert.IsType<ApplyStep.Idle>(ApplyPlan.Next(node));
+        Assert.IsType<ApplyStep.Idle>(ApplyStepPlanner.Next(node));
         var scheduler = node.Target.Pod(ComponentNames.Scheduler)!;
         var changed = node with
         {
@@ -55,7 +55,7 @@ public sealed class EtcdDowngradeCheckTests
                 new ManifestFile(scheduler.PodName, "revision 3's"),
             ],
         };
-        Assert.Equal(scheduler.PodName, Assert.IsType<ApplyStep.RemoveManifest>(ApplyPlan.Next(changed)).PodName);
+        Assert.Equal(scheduler.PodName, Assert.IsType<ApplyStep.RemoveManifest>(ApplyStepPlanner.Next(changed)).PodName);
     }
 
     [Fact]
@@ -63,8 +63,8 @@ public sealed class EtcdDowngradeCheckTests
     {
         var node = GoingBack("3.5.0");
 
-        var etcd = StatusBuilder
-            .Build(new AgentState { LastGood = 2, Failed = 3 }, node, ApplyPlan.Next(node), null, [], null, "10.0.0.1", "1")
+        var etcd = NodeStatusBuilder
+            .Build(new AgentState { LastGood = 2, Failed = 3 }, node, ApplyStepPlanner.Next(node), null, [], null, "10.0.0.1", "1")
             .Components.Single(component => component.Name == ComponentNames.Etcd);
 
         Assert.Equal((true, 3L), (etcd.Ready, etcd.Revision));
@@ -77,7 +77,7 @@ public sealed class EtcdDowngradeCheckTests
         var node = GoingBack("3.5.0");
 
         var step = Assert.IsType<ApplyStep.Wait>(
-            ApplyPlan.Next(node with { Etcd = node.Etcd with { Health = PodHealth.Bad("no leader") } })
+            ApplyStepPlanner.Next(node with { Etcd = node.Etcd with { Health = PodHealth.Bad("no leader") } })
         );
 
         Assert.Equal(ComponentNames.Etcd, step.Component);
@@ -87,7 +87,7 @@ public sealed class EtcdDowngradeCheckTests
     [Fact]
     public void Next_NewTargetThatCannotReadTheData_IsRefusedBeforeAnythingIsTouched()
     {
-        var step = Assert.IsType<ApplyStep.FallBack>(ApplyPlan.Next(GoingBack("3.5.0", lastGood: 1)));
+        var step = Assert.IsType<ApplyStep.FallBack>(ApplyStepPlanner.Next(GoingBack("3.5.0", lastGood: 1)));
 
         Assert.Equal((2, ComponentNames.Etcd), (step.Revision, step.Component));
     }
@@ -105,7 +105,7 @@ public sealed class EtcdDowngradeCheckTests
                         Etcd = any.Etcd with { HasData = true, WrittenFor = ReleaseVersion.Parse("3.5.0") },
                     };
 
-                    Assert.False(ApplyPlan.Next(node) is ApplyStep.WriteManifest { Pod.Component: ComponentNames.Etcd });
+                    Assert.False(ApplyStepPlanner.Next(node) is ApplyStep.WriteManifest { Pod.Component: ComponentNames.Etcd });
                 },
                 iter: 20_000
             );

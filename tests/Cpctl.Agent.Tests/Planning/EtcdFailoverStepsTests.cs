@@ -27,19 +27,19 @@ public sealed class EtcdFailoverStepsTests
     [Fact]
     public void Next_EtcdIsAboutToGoDown_TheApiServerIsLedAwayFirst()
     {
-        var step = ApplyPlan.Next(Replacing);
+        var step = ApplyStepPlanner.Next(Replacing);
         Assert.Equal(Others, Assert.IsType<ApplyStep.OpenFailover>(step).Backends);
-        Assert.Equal(new ApplyStep.RemoveManifest("etcd-r1"), ApplyPlan.Next(Replacing with { Failover = EtcdFailoverState.Open }));
+        Assert.Equal(new ApplyStep.RemoveManifest("etcd-r1"), ApplyStepPlanner.Next(Replacing with { Failover = EtcdFailoverState.Open }));
     }
 
     [Fact]
     public void Next_AnotherAgentsRuleIsLeft_ItIsOpenedAnew() =>
-        Assert.IsType<ApplyStep.OpenFailover>(ApplyPlan.Next(Replacing with { Failover = EtcdFailoverState.Left }));
+        Assert.IsType<ApplyStep.OpenFailover>(ApplyStepPlanner.Next(Replacing with { Failover = EtcdFailoverState.Left }));
 
     [Fact]
     public void Next_EtcdLeads_LeadershipMovesBeforeTheApiServerIsLedAway() =>
         Assert.IsType<ApplyStep.MoveLeadership>(
-            ApplyPlan.Next(Replacing with { Etcd = Replacing.Etcd with { IsLeader = true, HasOtherVoters = true } })
+            ApplyStepPlanner.Next(Replacing with { Etcd = Replacing.Etcd with { IsLeader = true, HasOtherVoters = true } })
         );
 
     [Fact]
@@ -49,7 +49,7 @@ public sealed class EtcdFailoverStepsTests
         var old = alone.Pods.Single(run => run.PodName == "etcd-r1").ContainerId;
 
         Assert.NotNull(old);
-        Assert.Equal(new ApplyStep.RemoveManifest("etcd-r1") { DrainedContainer = old }, ApplyPlan.Next(alone));
+        Assert.Equal(new ApplyStep.RemoveManifest("etcd-r1") { DrainedContainer = old }, ApplyStepPlanner.Next(alone));
     }
 
     [Theory]
@@ -58,25 +58,25 @@ public sealed class EtcdFailoverStepsTests
     public void Next_RestartOnTheOnlyNode_DrainsEtcdAlone(string component, bool drains) =>
         Assert.Equal(
             drains,
-            Assert.IsType<ApplyStep.Restart>(ApplyPlan.Next(Observations.Settled with { RestartNext = component })).Drains
+            Assert.IsType<ApplyStep.Restart>(ApplyStepPlanner.Next(Observations.Settled with { RestartNext = component })).Drains
         );
 
     [Fact]
     public void Next_JoiningNodesLearnerRuns_TheApiServerStartsOnAnotherMemberAndGetsNoTraffic()
     {
         var joining = Joining(ComponentNames.Agent, ComponentNames.Etcd);
-        Assert.Equal(Others, Assert.IsType<ApplyStep.OpenFailover>(ApplyPlan.Next(joining)).Backends);
+        Assert.Equal(Others, Assert.IsType<ApplyStep.OpenFailover>(ApplyStepPlanner.Next(joining)).Backends);
 
-        var start = Assert.IsType<ApplyStep.WriteManifest>(ApplyPlan.Next(joining with { Failover = EtcdFailoverState.Open }));
+        var start = Assert.IsType<ApplyStep.WriteManifest>(ApplyStepPlanner.Next(joining with { Failover = EtcdFailoverState.Open }));
         Assert.Equal(ComponentNames.ApiServer, start.Pod.Component);
 
         var started = Joining(ComponentNames.Agent, ComponentNames.Etcd, ComponentNames.ApiServer) with
         {
             Failover = EtcdFailoverState.Open,
         };
-        Assert.IsType<ApplyStep.Wait>(ApplyPlan.Next(started));
+        Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(started));
         Assert.IsType<ApplyStep.CloseFailover>(
-            ApplyPlan.Next(started with { Etcd = started.Etcd with { State = EtcdMemberListState.Voter } })
+            ApplyStepPlanner.Next(started with { Etcd = started.Etcd with { State = EtcdMemberListState.Voter } })
         );
     }
 
@@ -104,9 +104,9 @@ public sealed class EtcdFailoverStepsTests
     public void Next_JoiningNodesLearnerRefusesItsData_TheApiServerStaysAway()
     {
         var node = Joining(ComponentNames.Agent, ComponentNames.Etcd) with { Failover = EtcdFailoverState.Open };
-        var damaged = node.Etcd with { Refusal = EtcdStartRefusal.DamagedData, Health = PodHealth.Bad("it has ended") };
+        var damaged = node.Etcd with { Refusal = EtcdDataDirectoryRejection.DamagedData, Health = PodHealth.Bad("it has ended") };
 
-        Assert.Equal(new ApplyStep.RemoveManifest("etcd-r2"), ApplyPlan.Next(node with { Etcd = damaged }));
+        Assert.Equal(new ApplyStep.RemoveManifest("etcd-r2"), ApplyStepPlanner.Next(node with { Etcd = damaged }));
     }
 
     [Fact]
@@ -114,14 +114,14 @@ public sealed class EtcdFailoverStepsTests
     {
         var joining = Joining(ComponentNames.Agent, ComponentNames.Etcd);
 
-        Assert.IsNotType<ApplyStep.OpenFailover>(ApplyPlan.Next(joining with { HasBootstrapData = true }));
-        Assert.IsNotType<ApplyStep.OpenFailover>(ApplyPlan.Next(joining with { LastGood = 1 }));
+        Assert.IsNotType<ApplyStep.OpenFailover>(ApplyStepPlanner.Next(joining with { HasBootstrapData = true }));
+        Assert.IsNotType<ApplyStep.OpenFailover>(ApplyStepPlanner.Next(joining with { LastGood = 1 }));
     }
 
     [Fact]
     public void Next_NoApiServerRuns_ThereIsNobodyToLeadAway() =>
         Assert.IsNotType<ApplyStep.OpenFailover>(
-            ApplyPlan.Next(
+            ApplyStepPlanner.Next(
                 Replacing with
                 {
                     Pods = [.. Replacing.Pods.Where(run => ManifestFile.ComponentOf(run.PodName) != ComponentNames.ApiServer)],
@@ -135,10 +135,10 @@ public sealed class EtcdFailoverStepsTests
         var shut = Replacing with
         {
             Failover = EtcdFailoverState.Open,
-            Etcd = Replacing.Etcd with { Gate = GateDecision.Refuse("cp2 is down") },
+            Etcd = Replacing.Etcd with { Gate = DisruptionCheckResult.Refuse("cp2 is down") },
         };
-        Assert.IsType<ApplyStep.CloseFailover>(ApplyPlan.Next(shut));
-        Assert.IsType<ApplyStep.Wait>(ApplyPlan.Next(shut with { Failover = EtcdFailoverState.Closed }));
+        Assert.IsType<ApplyStep.CloseFailover>(ApplyStepPlanner.Next(shut));
+        Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(shut with { Failover = EtcdFailoverState.Closed }));
     }
 
     [Theory]
@@ -155,7 +155,7 @@ public sealed class EtcdFailoverStepsTests
             Etcd = Observations.Settled.Etcd with { State = Enum.Parse<EtcdMemberListState>(standing) },
         };
 
-        var step = ApplyPlan.Next(node);
+        var step = ApplyStepPlanner.Next(node);
 
         Assert.Equal(leaves, step is ApplyStep.CloseFailover);
         Assert.IsNotType<ApplyStep.Commit>(step);
@@ -202,7 +202,7 @@ public sealed class EtcdFailoverStepsTests
 
         Assert.Equal(
             first,
-            ApplyPlan.Next(node) switch
+            ApplyStepPlanner.Next(node) switch
             {
                 ApplyStep.WriteManifest written => $"start {written.Pod.Component}",
                 ApplyStep.Wait wait => $"wait for {wait.Component}",
@@ -216,7 +216,7 @@ public sealed class EtcdFailoverStepsTests
     [Fact]
     public void Next_FirstInstallWhileAPersonWantsEtcdRestarted_TheApiServerLeavesTheTemporaryEtcdAllTheSame() =>
         Assert.IsType<ApplyStep.CloseFailover>(
-            ApplyPlan.Next(
+            ApplyStepPlanner.Next(
                 Observations.Settled with
                 {
                     LastGood = null,
@@ -232,14 +232,16 @@ public sealed class EtcdFailoverStepsTests
     public void Next_TheNewEtcdServes_TheApiServerIsLedBackBeforeAnythingElse(string failover)
     {
         var node = Observations.Settled with { LastGood = 1, IsPrepared = false, Failover = Enum.Parse<EtcdFailoverState>(failover) };
-        Assert.IsType<ApplyStep.CloseFailover>(ApplyPlan.Next(node));
+        Assert.IsType<ApplyStep.CloseFailover>(ApplyStepPlanner.Next(node));
     }
 
     [Fact]
     public void Next_TheNewEtcdDoesNotServeYet_TheFailoverStays()
     {
         var node = Observations.Settled with { LastGood = 1, Failover = EtcdFailoverState.Open };
-        Assert.IsType<ApplyStep.Wait>(ApplyPlan.Next(node with { Etcd = node.Etcd with { Health = PodHealth.Bad("it does not answer") } }));
+        Assert.IsType<ApplyStep.Wait>(
+            ApplyStepPlanner.Next(node with { Etcd = node.Etcd with { Health = PodHealth.Bad("it does not answer") } })
+        );
     }
 
     [Theory]
@@ -249,18 +251,18 @@ public sealed class EtcdFailoverStepsTests
     {
         var node = Replacing with { Failover = EtcdFailoverState.Open };
         Assert.IsType<ApplyStep.CloseFailover>(
-            ApplyPlan.Next(node with { Etcd = node.Etcd with { State = Enum.Parse<EtcdMemberListState>(standing) } })
+            ApplyStepPlanner.Next(node with { Etcd = node.Etcd with { State = Enum.Parse<EtcdMemberListState>(standing) } })
         );
-        Assert.IsType<ApplyStep.CloseFailover>(ApplyPlan.Next(node with { IsLeaving = true }));
+        Assert.IsType<ApplyStep.CloseFailover>(ApplyStepPlanner.Next(node with { IsLeaving = true }));
     }
 
     [Fact]
     public void Next_APersonWantsEtcdRestarted_TheApiServerIsLedAwayFirst()
     {
         var asked = Observations.Settled with { RestartNext = ComponentNames.Etcd, Etcd = Replacing.Etcd };
-        Assert.IsType<ApplyStep.OpenFailover>(ApplyPlan.Next(asked));
-        Assert.IsType<ApplyStep.Restart>(ApplyPlan.Next(asked with { Failover = EtcdFailoverState.Open }));
-        Assert.IsType<ApplyStep.CloseFailover>(ApplyPlan.Next(Observations.Settled with { Failover = EtcdFailoverState.Open }));
+        Assert.IsType<ApplyStep.OpenFailover>(ApplyStepPlanner.Next(asked));
+        Assert.IsType<ApplyStep.Restart>(ApplyStepPlanner.Next(asked with { Failover = EtcdFailoverState.Open }));
+        Assert.IsType<ApplyStep.CloseFailover>(ApplyStepPlanner.Next(Observations.Settled with { Failover = EtcdFailoverState.Open }));
     }
 
     /// <summary>A new node with a learner, on which only these components run.</summary>

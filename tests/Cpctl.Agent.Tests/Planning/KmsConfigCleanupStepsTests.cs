@@ -46,7 +46,7 @@ public sealed class KmsConfigCleanupStepsTests
             _ => Node with { KmsEncryptionConfigs = [] },
         };
 
-        Assert.Equal(removed, (ApplyPlan.Next(node) as ApplyStep.RemoveEncryptionConfig)?.Name);
+        Assert.Equal(removed, (ApplyStepPlanner.Next(node) as ApplyStep.RemoveEncryptionConfig)?.Name);
     }
 
     /// <summary>Returns the observation with the given directories mounted by the running API server of the target revision.</summary>

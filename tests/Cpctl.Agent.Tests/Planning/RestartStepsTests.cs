@@ -12,7 +12,7 @@ public sealed class RestartStepsTests
     [Fact]
     public void Next_Asked_RestartsTheComponentOfASettledNode()
     {
-        var step = ApplyPlan.Next(Observations.Settled with { RestartNext = ComponentNames.Scheduler });
+        var step = ApplyStepPlanner.Next(Observations.Settled with { RestartNext = ComponentNames.Scheduler });
         Assert.Equal(ComponentNames.Scheduler, Assert.IsType<ApplyStep.Restart>(step).Component);
     }
 
@@ -20,14 +20,14 @@ public sealed class RestartStepsTests
     public void Next_NodeIsOnItsWayToARevision_ComesFirst()
     {
         var busy = Observations.Settled with { LastGood = 1, RestartNext = ComponentNames.Scheduler };
-        Assert.IsNotType<ApplyStep.Restart>(ApplyPlan.Next(busy));
+        Assert.IsNotType<ApplyStep.Restart>(ApplyStepPlanner.Next(busy));
     }
 
     [Fact]
     public void Next_EtcdAndTheGateIsShut_Waits()
     {
-        var etcd = Observations.Settled.Etcd with { Gate = GateDecision.Refuse("cp2 is unhealthy") };
-        var step = ApplyPlan.Next(Observations.Settled with { RestartNext = ComponentNames.Etcd, Etcd = etcd });
+        var etcd = Observations.Settled.Etcd with { Gate = DisruptionCheckResult.Refuse("cp2 is unhealthy") };
+        var step = ApplyStepPlanner.Next(Observations.Settled with { RestartNext = ComponentNames.Etcd, Etcd = etcd });
         Assert.Contains("cp2 is unhealthy", Assert.IsType<ApplyStep.Wait>(step).Reason, StringComparison.Ordinal);
     }
 
@@ -36,7 +36,7 @@ public sealed class RestartStepsTests
     {
         var etcd = Observations.Settled.Etcd with { IsLeader = true, HasOtherVoters = true };
         Assert.IsType<ApplyStep.MoveLeadership>(
-            ApplyPlan.Next(Observations.Settled with { RestartNext = ComponentNames.Etcd, Etcd = etcd })
+            ApplyStepPlanner.Next(Observations.Settled with { RestartNext = ComponentNames.Etcd, Etcd = etcd })
         );
     }
 

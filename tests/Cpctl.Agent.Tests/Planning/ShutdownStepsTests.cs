@@ -34,17 +34,17 @@ public sealed class ShutdownStepsTests
         };
         var stopped = new List<string>();
 
-        while (ApplyPlan.Next(node) is ApplyStep.Stop stop)
+        while (ApplyStepPlanner.Next(node) is ApplyStep.Stop stop)
         {
             stopped.Add($"{stop.Component} {stop.Grace.TotalSeconds}");
             node = node with { Pods = [.. node.Pods.Where(run => run.ContainerId != stop.ContainerId)] };
         }
 
         Assert.Equal(["cpctl-operator 3", "kube-controller-manager 3", "kube-scheduler 3", "kube-apiserver 10"], stopped);
-        Assert.IsType<ApplyStep.Wait>(ApplyPlan.Next(node));
+        Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(node));
         node = node with { HoldsVirtualAddress = false };
-        Assert.IsType<ApplyStep.MoveLeadership>(ApplyPlan.Next(node));
-        Assert.IsType<ApplyStep.ShutDown>(ApplyPlan.Next(node with { Etcd = node.Etcd with { IsLeader = false } }));
+        Assert.IsType<ApplyStep.MoveLeadership>(ApplyStepPlanner.Next(node));
+        Assert.IsType<ApplyStep.ShutDown>(ApplyStepPlanner.Next(node with { Etcd = node.Etcd with { IsLeader = false } }));
     }
 
     [Fact]
@@ -53,7 +53,7 @@ public sealed class ShutdownStepsTests
             .Any.Seeded()
             .Sample(node =>
             {
-                var step = ApplyPlan.Next(node with { Target = Target, IsShuttingDown = true });
+                var step = ApplyStepPlanner.Next(node with { Target = Target, IsShuttingDown = true });
 
                 Assert.True(
                     node.Etcd.Backends.Count == 0

@@ -162,9 +162,9 @@ public sealed class NodeFileRepairTests : IDisposable
 
         await _node.UntilAsync(() =>
         {
-            var before = ManifestFolder.Files(Paths);
+            var before = StaticPodManifestDirectory.Files(Paths);
             Assert.Empty(Repair.RestoreLostAgent(TestSpecs.Node));
-            Assert.Equal(before, ManifestFolder.Files(Paths));
+            Assert.Equal(before, StaticPodManifestDirectory.Files(Paths));
             return _node.State.LastGood == 2;
         });
         Assert.Empty(Archived());
@@ -295,11 +295,11 @@ public sealed class NodeFileRepairTests : IDisposable
         // One record of eight bytes: the metadata of member 5 in cluster 7.
         byte[] log = [8, 0, 0, 0, 0, 0, 0, 0, 0x08, 1, 0x1a, 4, 0x08, 5, 0x10, 7];
         AtomicFile.Write(Path.Combine(Paths.EtcdDataDirectory, "member", "wal", "0.wal"), log, FileModes.Secret);
-        Damage(Path.Combine(Paths.EtcdDataDirectory, DataDirectoryStamp.FileName), "");
+        Damage(Path.Combine(Paths.EtcdDataDirectory, DataDirectoryOwner.FileName), "");
 
         Assert.Empty(Repair.Run(TestSpecs.Node));
 
-        Assert.Equal(isRebuilt ? member : null, new DataDirectory(Paths.EtcdDataDirectory).TryReadStamp()?.MemberId);
+        Assert.Equal(isRebuilt ? member : null, new DataDirectoryValidator(Paths.EtcdDataDirectory).TryReadStamp()?.MemberId);
     }
 
     [Fact]
@@ -321,7 +321,7 @@ public sealed class NodeFileRepairTests : IDisposable
     public void MountWatch_DirectoryOrLockReplaced_NamesIt()
     {
         var source = "/host/state";
-        DeletedMountWatch Watch() => new(Paths, () => [$"36 35 98:0 {source} {Paths.StateDirectory} rw - ext4 /dev/sda rw"]);
+        DeletedMountDetector Watch() => new(Paths, () => [$"36 35 98:0 {source} {Paths.StateDirectory} rw - ext4 /dev/sda rw"]);
         FileLock.TryAcquire(Paths.AgentLock)!.Dispose();
         var (first, second) = (Watch(), Watch());
         Assert.Null(first.Replaced() ?? second.Replaced());
@@ -337,7 +337,7 @@ public sealed class NodeFileRepairTests : IDisposable
     public void MountWatch_LogsAreDeleted_NamesTheirDirectory()
     {
         var source = "/var/log/pods";
-        var watch = new DeletedMountWatch(Paths, () => [$"36 35 98:0 {source} {Paths.PodLogsDirectory} ro - ext4 /dev/sda rw"]);
+        var watch = new DeletedMountDetector(Paths, () => [$"36 35 98:0 {source} {Paths.PodLogsDirectory} ro - ext4 /dev/sda rw"]);
         Assert.Null(watch.Replaced());
 
         source += "//deleted";
@@ -373,7 +373,7 @@ public sealed class NodeFileRepairTests : IDisposable
         Assert.True(Repair.HadIdentity);
     }
 
-    private static string? Read(string file) => FileRepair.TryLoad(() => File.ReadAllText(file));
+    private static string? Read(string file) => NodeFileRepairer.TryLoad(() => File.ReadAllText(file));
 
     private static void Damage(string file, string? content)
     {

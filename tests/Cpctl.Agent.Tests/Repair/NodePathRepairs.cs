@@ -41,8 +41,8 @@ internal static class NodePathRepairs
                 "MembershipFile EtcdDataDirectory EvictedNodesFile AgentJournal KubeletProgramsDirectory AgentLock LocksDirectory",
             ["SigningKeysFetcherTests"] = "SignersFile SpareSignersFile",
             ["CpctlHostInstallerTests"] = "BinDirectory",
-            ["HostRepairTests and HostRepairWatchTests"] = "KubeletGuardFile KubeletDropInFile MachineUnitsMarker",
-            ["MachineStateFilesTests"] = "MachineRequestFile MachineStateFile MachineLedgerFile",
+            ["HostRepairTests and HostRepairServiceMonitorTests"] = "KubeletGuardFile KubeletDropInFile MachineUnitsMarker",
+            ["MachineServiceStateStoreTests"] = "MachineRequestFile MachineStateFile MachineLedgerFile",
             ["rewritten from the API within a minute"] =
                 "ControlPlaneFile ApiServersFile AdministratorsMarker RegistryCredentialsFile RegistryHostsDirectory CniConfigDirectory",
             ["holds only paths that are listed here"] =

@@ -30,12 +30,12 @@ public sealed class FailingNodeTests
     private readonly FakeTimeProvider _time = new();
     private readonly SimulatedApi _api = new();
     private readonly FailureTracker _failures;
-    private readonly StatusReporter _reporter;
+    private readonly BackgroundStatusSender _reporter;
 
     public FailingNodeTests()
     {
         _failures = new FailureTracker(_time);
-        _reporter = new StatusReporter(_api, _failures, _time, NullLogger.Instance);
+        _reporter = new BackgroundStatusSender(_api, _failures, _time, NullLogger.Instance);
     }
 
     [Fact]
@@ -72,7 +72,7 @@ public sealed class FailingNodeTests
     [Fact]
     public async Task LeadersControllerFails_IsNamedInDegradedAndRolloutStatus_UntilTheTermEnds()
     {
-        var state = new OperatorState("cp1", _time);
+        var state = new OperatorProblemTracker("cp1", _time);
         state.LeaderFailures.ReportNow("controller rollout", "a bug");
         _reporter.Publish(Healthy with { Operator = state.Now(leads: true, leaseProblem: null) });
 
@@ -140,7 +140,7 @@ public sealed class FailingNodeTests
         node.Status!.LastHeartbeat = _time.GetUtcNow();
         _time.Advance(TimeSpan.FromSeconds(60));
 
-        Assert.Equal(ConditionReasons.AsExpected, Degraded(new NodeClocks(_time).Receive(node)).Reason);
+        Assert.Equal(ConditionReasons.AsExpected, Degraded(new NodeClockOffsetTracker(_time).Receive(node)).Reason);
     }
 
     [Theory]
@@ -150,7 +150,7 @@ public sealed class FailingNodeTests
     public async Task ClocksDiffer_AReportingNodeIsObserved(int operatorIsAhead)
     {
         var clock = new FakeTimeProvider(_time.GetUtcNow().AddSeconds(operatorIsAhead));
-        var clocks = new NodeClocks(clock);
+        var clocks = new NodeClockOffsetTracker(clock);
         await RunAsync(15);
         clocks.Receive(Node());
         clock.Advance(TimeSpan.FromSeconds(15));
@@ -266,12 +266,12 @@ public sealed class FailingNodeTests
 
     private ConditionResult Degraded(ControlPlaneNode node) => DegradedConditionRule.Decide(Inputs(node));
 
-    private StatusInputs Inputs(ControlPlaneNode node) =>
+    private ControlPlaneStatusInputs Inputs(ControlPlaneNode node) =>
         new()
         {
             ControlPlane = new ControlPlane(),
             Nodes = [node],
-            Rollout = RolloutNodeList.Read([node], new ControlPlane(), _time.GetUtcNow()),
+            Rollout = RolloutNodeStateBuilder.Read([node], new ControlPlane(), _time.GetUtcNow()),
             VersionOf = _ => null,
             Now = _time.GetUtcNow(),
         };

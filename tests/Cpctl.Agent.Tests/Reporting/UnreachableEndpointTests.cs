@@ -17,7 +17,7 @@ public sealed class UnreachableEndpointTests
     {
         var status = new ControlPlaneNodeStatus { Endpoints = [new() { Endpoint = "lb:6443", Problem = problem }] };
 
-        var patch = StatusPatch.Of(StatusDiagnostics.Of(status, TimeSpan.Zero, [], [], isApiSteady, Now));
+        var patch = StatusMergePatchBuilder.Of(NodeDiagnosticsBuilder.Of(status, TimeSpan.Zero, [], [], isApiSteady, Now));
 
         Assert.Equal(isSent, patch["status"]!.AsObject().ContainsKey("endpoints"));
     }

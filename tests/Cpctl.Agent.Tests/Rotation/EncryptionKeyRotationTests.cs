@@ -13,10 +13,10 @@ public sealed class EncryptionKeyRotationTests
         using var simulation = await SimulatedRotation.CreateAsync(3);
         simulation.Use(simulation.Nodes[0], 1);
         simulation.Use(simulation.Nodes[1], 2);
-        simulation.Request(RotationName.Encryption);
+        simulation.Request(RotationTargetNames.Encryption);
         await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
         var key = simulation.Nodes[0].Signers.Encryption;
         Assert.NotEqual(simulation.Initial.Encryption.Active.Name, key.Active.Name);
         Assert.Equal([key.Active.Name], simulation.Values.EncryptionKeysOf("secrets"));
@@ -41,7 +41,7 @@ public sealed class EncryptionKeyRotationTests
         }
 
         var key = simulation.Nodes[0].Signers.Encryption;
-        Assert.Equal((RotationSteps.Complete, RotationName.Encryption), (simulation.Rotation!.Step, simulation.Rotation.Name));
+        Assert.Equal((RotationStepNames.Complete, RotationTargetNames.Encryption), (simulation.Rotation!.Step, simulation.Rotation.Name));
         Assert.Equal([key.Active.Name], simulation.Values.EncryptionKeysOf("configmaps"));
         Assert.Equal([key.Active.Name], simulation.Values.EncryptionKeysOf("secrets"));
 
@@ -61,7 +61,7 @@ public sealed class EncryptionKeyRotationTests
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
         simulation.Encrypt("secrets", "configmaps");
-        simulation.Request(RotationName.Encryption);
+        simulation.Request(RotationTargetNames.Encryption);
         await simulation.SettleAsync();
 
         // The rotation goes on when the spec is valid, for only then there are revisions.

@@ -11,17 +11,17 @@ namespace Cpctl.Agent.Tests.Rotation;
 public sealed class ProvidedAuthorityTests
 {
     [Theory]
-    [InlineData(RotationName.Etcd, AuthorityKind.Etcd, Traits = ["Category", "Full"])]
-    [InlineData(RotationName.FrontProxy, AuthorityKind.FrontProxy, Traits = ["Category", "Full"])]
-    [InlineData(RotationName.Cluster, AuthorityKind.Cluster)]
-    public async Task Rotate_Provided_EndsWithItAlone(string name, AuthorityKind kind)
+    [InlineData(RotationTargetNames.Etcd, CaKind.Etcd, Traits = ["Category", "Full"])]
+    [InlineData(RotationTargetNames.FrontProxy, CaKind.FrontProxy, Traits = ["Category", "Full"])]
+    [InlineData(RotationTargetNames.Cluster, CaKind.Cluster)]
+    public async Task Rotate_Provided_EndsWithItAlone(string name, CaKind kind)
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
         var brought = Make(simulation, kind);
         await simulation.RequestAsync(name, brought);
         await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
         Assert.All(simulation.Nodes, node => Assert.Equal(brought.Fingerprint, Assert.Single(node.Signers[kind].Trusted).Fingerprint));
         Assert.Null(await simulation.ProvidedAsync());
         Assert.Contains(name, simulation.Cluster.ControlPlane.Status!.Rotated!.Keys);
@@ -31,8 +31,8 @@ public sealed class ProvidedAuthorityTests
     public async Task Request_Provided_KeepsTheKeySealed()
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
-        var brought = Make(simulation, AuthorityKind.Etcd);
-        await simulation.RequestAsync(RotationName.Etcd, brought);
+        var brought = Make(simulation, CaKind.Etcd);
+        await simulation.RequestAsync(RotationTargetNames.Etcd, brought);
 
         var secret = (await simulation.ProvidedAsync())!;
         Assert.Equal(simulation.Nodes.Select(node => node.Name), secret.Data!.Keys.Order(StringComparer.Ordinal));
@@ -45,12 +45,12 @@ public sealed class ProvidedAuthorityTests
     public async Task Rotate_OperatorKilledAfterPublishing_GoesOnWithWhatWasProvided()
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
-        var brought = Make(simulation, AuthorityKind.Etcd);
-        await simulation.RequestAsync(RotationName.Etcd, brought);
+        var brought = Make(simulation, CaKind.Etcd);
+        await simulation.RequestAsync(RotationTargetNames.Etcd, brought);
         await simulation.RotateAndDieAsync();
         await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
         Assert.All(simulation.Nodes, node => Assert.Equal(brought.Fingerprint, node.Signers.Etcd.Active.Fingerprint));
         Assert.Null(await simulation.ProvidedAsync());
     }
@@ -59,15 +59,15 @@ public sealed class ProvidedAuthorityTests
     public async Task Rotate_ByScheduleAfterwards_MakesItsOwn()
     {
         using var simulation = await SimulatedRotation.CreateAsync(1);
-        var brought = Make(simulation, AuthorityKind.FrontProxy);
-        await simulation.RequestAsync(RotationName.FrontProxy, brought);
+        var brought = Make(simulation, CaKind.FrontProxy);
+        await simulation.RequestAsync(RotationTargetNames.FrontProxy, brought);
         await simulation.SettleAsync();
         var controlPlane = simulation.Cluster.ControlPlane;
         controlPlane.Spec.Certificates.RotateEvery = new RotationIntervals { FrontProxy = "24h" };
         simulation.Cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, controlPlane);
         await simulation.SettleAsync();
 
-        Assert.NotEqual(RotationSteps.Refused, simulation.Rotation!.Step);
+        Assert.NotEqual(RotationStepNames.Refused, simulation.Rotation!.Step);
         Assert.NotEqual(brought.Fingerprint, simulation.Nodes[0].Signers.FrontProxy.Active.Fingerprint);
     }
 
@@ -103,19 +103,14 @@ public sealed class ProvidedAuthorityTests
         {
             "in use" => simulation.Initial.Etcd.Active,
             "another's key" => simulation.Initial.FrontProxy.Active,
-            "expired meanwhile" => Authority.Create(
-                AuthorityKind.Etcd,
-                KeyAlgorithm.EcdsaP256,
-                TimeSpan.FromMinutes(1),
-                simulation.Cluster.Time
-            ),
-            _ => Make(simulation, AuthorityKind.Etcd),
+            "expired meanwhile" => CaKeyPair.Create(CaKind.Etcd, KeyAlgorithm.EcdsaP256, TimeSpan.FromMinutes(1), simulation.Cluster.Time),
+            _ => Make(simulation, CaKind.Etcd),
         };
-        await simulation.RequestAsync(RotationName.Etcd, brought);
+        await simulation.RequestAsync(RotationTargetNames.Etcd, brought);
         await BreakAsync(simulation, fault);
         await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Refused, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Refused, simulation.Rotation!.Step);
         Assert.StartsWith(expected, simulation.Rotation.Waiting, StringComparison.Ordinal);
         Assert.NotNull(simulation.Rotation.CompletedAt);
         Assert.Null(simulation.Cluster.ControlPlane.Status!.Rotated);
@@ -124,13 +119,13 @@ public sealed class ProvidedAuthorityTests
         );
         Assert.Null(await simulation.ProvidedAsync());
 
-        simulation.Request(RotationName.Etcd);
+        simulation.Request(RotationTargetNames.Etcd);
         await simulation.SettleAsync();
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation.Step);
     }
 
-    private static Authority Make(SimulatedRotation simulation, AuthorityKind kind) =>
-        Authority.Create(kind, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(3650), simulation.Cluster.Time);
+    private static CaKeyPair Make(SimulatedRotation simulation, CaKind kind) =>
+        CaKeyPair.Create(kind, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(3650), simulation.Cluster.Time);
 
     private static async Task BreakAsync(SimulatedRotation simulation, string fault)
     {
@@ -142,7 +137,7 @@ public sealed class ProvidedAuthorityTests
                 simulation.Cluster.Time.Advance(TimeSpan.FromMinutes(2));
                 break;
             case "gone":
-                await new ProvidedAuthoritySecret(simulation.Cluster.Kubernetes).RemoveAsync(default);
+                await new UserSuppliedCaSecret(simulation.Cluster.Kubernetes).RemoveAsync(default);
                 break;
             case "the leader joined since":
                 boxes.Remove("cp1");
@@ -155,19 +150,11 @@ public sealed class ProvidedAuthorityTests
             case "exchanged":
                 // By somebody who can write Secrets and knows the request, but not what it asks for.
                 var request = RotationRequest.Of(simulation.Cluster.ControlPlane)!;
-                await new ProvidedAuthoritySecret(simulation.Cluster.Kubernetes).PutAsync(
-                    request,
-                    Make(simulation, AuthorityKind.Etcd),
-                    default
-                );
+                await new UserSuppliedCaSecret(simulation.Cluster.Kubernetes).PutAsync(request, Make(simulation, CaKind.Etcd), default);
                 break;
             case "of an earlier release":
                 var asked = RotationRequest.Of(simulation.Cluster.ControlPlane)! with { Fingerprint = "" };
-                await new ProvidedAuthoritySecret(simulation.Cluster.Kubernetes).PutAsync(
-                    asked,
-                    Make(simulation, AuthorityKind.Etcd),
-                    default
-                );
+                await new UserSuppliedCaSecret(simulation.Cluster.Kubernetes).PutAsync(asked, Make(simulation, CaKind.Etcd), default);
                 Annotate(simulation, asked.ToString());
                 break;
             case "of another request":

@@ -43,11 +43,11 @@ internal sealed class RotatingNode : IDisposable
             Paths,
             _identity,
             () => cluster.ControlPlane.Status?.Keys?.Generation,
-            new Archive(Paths, cluster.Time),
+            new NodeFileArchiver(Paths, cluster.Time),
             NullLogger.Instance
         );
         var pods = new SimulatedCri(new SimulatedNode(Paths));
-        var clients = new ExpiredClientRestarter(new PodObserver(pods, name), pods, Paths, NullLogger.Instance);
+        var clients = new ExpiredClientCertRestarter(new PodObserver(pods, name), pods, Paths, NullLogger.Instance);
         _preparation = new NodeCredentialsPreparer(Paths, _identity, follower, clients, cluster.Time, NullLogger.Instance);
     }
 
@@ -61,7 +61,7 @@ internal sealed class RotatingNode : IDisposable
 
     public bool Runs => _started.Count > 0;
 
-    public SignerSet Signers => SignerSet.TryLoad(Paths)!;
+    public ClusterKeySet Signers => ClusterKeySet.TryLoad(Paths)!;
 
     /// <summary>What etcd and the API server trust of etcd, as they read it when they started.</summary>
     public IReadOnlyList<string> EtcdTrust { get; private set; } = [];
@@ -221,7 +221,7 @@ internal sealed class RotatingNode : IDisposable
     /// <summary>What its API server reads when it starts. It never waits for a KMS plugin whose socket it does not see.</summary>
     private LoadedKeys ReadKeys()
     {
-        var volumes = Yaml.Read(ApiServerManifest)!["spec"]!["volumes"]!.AsArray();
+        var volumes = YamlJsonConverter.Read(ApiServerManifest)!["spec"]!["volumes"]!.AsArray();
         var encryption = volumes.Single(volume => (string?)volume!["name"] == "encryption")!["hostPath"]!["path"]!;
         var keys = LoadedKeys.Read(Paths, Paths.At((string)encryption!));
         Assert.All(keys.KmsEndpoints, _ => Assert.Contains("mountPath: /run/kms", ApiServerManifest, StringComparison.Ordinal));

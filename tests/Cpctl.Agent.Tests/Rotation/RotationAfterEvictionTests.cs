@@ -15,7 +15,7 @@ public sealed class RotationAfterEvictionTests
     {
         using var simulation = await SimulatedRotation.CreateAsync(4);
         var gone = simulation.Nodes[3];
-        var evicted = new EvictedNodes(simulation.Cluster.Kubernetes);
+        var evicted = new EvictedNodeStore(simulation.Cluster.Kubernetes);
         await evicted.PutAsync(
             new EvictedNode
             {
@@ -37,7 +37,7 @@ public sealed class RotationAfterEvictionTests
         Assert.Empty(Assert.Single(await evicted.ListAsync(TestContext.Current.CancellationToken)).Unrotated);
         Assert.All(simulation.Nodes, node =>
         {
-            Assert.All(Enum.GetValues<AuthorityKind>(), kind =>
+            Assert.All(Enum.GetValues<CaKind>(), kind =>
                 Assert.DoesNotContain(node.Signers[kind].Trusted, authority => authority.Fingerprint == known[kind].Active.Fingerprint)
             );
             Assert.NotEqual(known.Encryption.Active.Name, node.Signers.Encryption.Active.Name);
@@ -52,12 +52,12 @@ public sealed class RotationAfterEvictionTests
     /// </summary>
     [Theory]
     [Trait("Category", "Full")]
-    [InlineData(RotationSteps.Trusting)]
-    [InlineData(RotationSteps.Reissuing)]
+    [InlineData(RotationStepNames.Trusting)]
+    [InlineData(RotationStepNames.Reissuing)]
     public async Task Rotate_ANodeWasEvictedAndTheControlPlaneIsReplacedMeanwhile_EachKeyIsRotatedOnce(string step)
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
-        var evicted = new EvictedNodes(simulation.Cluster.Kubernetes);
+        var evicted = new EvictedNodeStore(simulation.Cluster.Kubernetes);
         await evicted.PutAsync(
             new EvictedNode
             {
@@ -66,7 +66,7 @@ public sealed class RotationAfterEvictionTests
                 Role = NodeRoles.ControlPlane,
                 EvictedAt = simulation.Cluster.Time.GetUtcNow(),
                 Generation = 0,
-                Unrotated = [RotationName.Cluster, RotationName.Etcd],
+                Unrotated = [RotationTargetNames.Cluster, RotationTargetNames.Etcd],
             },
             TestContext.Current.CancellationToken
         );

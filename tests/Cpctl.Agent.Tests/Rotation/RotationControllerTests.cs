@@ -26,7 +26,7 @@ public sealed class RotationControllerTests
         using var simulation = await SimulatedRotation.CreateAsync(2);
         var (api, token) = (simulation.Cluster.Kubernetes, TestContext.Current.CancellationToken);
         await api.DeleteAsync(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret, token);
-        simulation.Request(RotationName.FrontProxy);
+        simulation.Request(RotationTargetNames.FrontProxy);
 
         var refusal = await Assert.ThrowsAsync<InvalidOperationException>(simulation.RotateAsync);
 
@@ -35,27 +35,27 @@ public sealed class RotationControllerTests
         using var key = late.Key;
         Assert.True(await new SignersSecretStore(api).PutAsync(late.Signers, late.Name, key.PublicKey, token));
         await simulation.SettleAsync();
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
     }
 
     [Theory]
-    [InlineData(RotationName.Etcd, AuthorityKind.Etcd)]
-    [InlineData(RotationName.FrontProxy, AuthorityKind.FrontProxy)]
-    [InlineData(RotationName.Cluster, AuthorityKind.Cluster)]
-    public async Task Rotate_Asked_EndsWithTheNewAuthorityAlone(string name, AuthorityKind kind)
+    [InlineData(RotationTargetNames.Etcd, CaKind.Etcd)]
+    [InlineData(RotationTargetNames.FrontProxy, CaKind.FrontProxy)]
+    [InlineData(RotationTargetNames.Cluster, CaKind.Cluster)]
+    public async Task Rotate_Asked_EndsWithTheNewAuthorityAlone(string name, CaKind kind)
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
         simulation.Request(name);
         await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
         Assert.Null(simulation.Rotation.Waiting);
         Assert.NotNull(simulation.Rotation.CompletedAt);
         foreach (var node in simulation.Nodes)
         {
             Assert.NotEqual(simulation.Initial[kind].Active.Fingerprint, node.Signers[kind].Active.Fingerprint);
             Assert.Single(node.Signers[kind].Trusted);
-            Assert.All(Enum.GetValues<AuthorityKind>().Where(other => other != kind), other =>
+            Assert.All(Enum.GetValues<CaKind>().Where(other => other != kind), other =>
                 Assert.Equal(simulation.Initial[other].Active.Fingerprint, node.Signers[other].Active.Fingerprint)
             );
         }
@@ -63,8 +63,8 @@ public sealed class RotationControllerTests
 
     /// <summary>`kubectl replace --force`, or a tool that deletes and creates: the request comes along, the status does not.</summary>
     [Theory]
-    [InlineData(RotationName.Cluster)]
-    [InlineData(RotationName.Etcd, Traits = ["Category", "Full"])]
+    [InlineData(RotationTargetNames.Cluster)]
+    [InlineData(RotationTargetNames.Etcd, Traits = ["Category", "Full"])]
     public async Task Rotate_TheControlPlaneIsMadeAgainAfterwards_NothingIsRotatedAgain(string name)
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
@@ -85,7 +85,7 @@ public sealed class RotationControllerTests
         await simulation.WorkAsync(rounds: 8);
 
         Assert.Equal(before.Generation, simulation.Nodes[0].Signers.Generation);
-        Assert.Equal((RotationSteps.Complete, name), (simulation.Rotation!.Step, simulation.Rotation.Name));
+        Assert.Equal((RotationStepNames.Complete, name), (simulation.Rotation!.Step, simulation.Rotation.Name));
         Assert.Equivalent(keys, simulation.Cluster.ControlPlane.Status!.Keys, strict: true);
         Assert.Equal(revisions, simulation.Cluster.Revisions().Count);
     }
@@ -95,10 +95,10 @@ public sealed class RotationControllerTests
     public async Task Rotate_AnEarlierRequestIsAppliedAgain_NothingIsRotatedAgain()
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
-        simulation.Request(RotationName.FrontProxy);
+        simulation.Request(RotationTargetNames.FrontProxy);
         await simulation.SettleAsync();
         var saved = simulation.Cluster.ControlPlane.Metadata.Annotations;
-        simulation.Request(RotationName.Etcd);
+        simulation.Request(RotationTargetNames.Etcd);
         await simulation.SettleAsync();
         var before = simulation.Nodes[0].Signers.Generation;
         var now = simulation.Cluster.ControlPlane;
@@ -106,7 +106,7 @@ public sealed class RotationControllerTests
         await simulation.WorkAsync(rounds: 8);
 
         Assert.Equal(before, simulation.Nodes[0].Signers.Generation);
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
     }
 
     /// <summary>Under a new name, or in place of a node's own box: the node whose box is gone is waited for then.</summary>
@@ -115,10 +115,10 @@ public sealed class RotationControllerTests
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
         using var intruder = await simulation.PatchInABoxAsync("cp9");
-        simulation.Request(RotationName.FrontProxy);
+        simulation.Request(RotationTargetNames.FrontProxy);
         await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
         Assert.DoesNotContain((await simulation.PublishedAsync()).Data!.Values, box =>
             SealedBox.RecipientOf(box) == intruder.PublicKey.Fingerprint
         );
@@ -132,7 +132,7 @@ public sealed class RotationControllerTests
         await simulation.PatchSignersAsync(
             new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { ["cpctl.dev/signed-boxes"] = null } } }
         );
-        simulation.Request(RotationName.FrontProxy);
+        simulation.Request(RotationTargetNames.FrontProxy);
         await simulation.SettleAsync();
 
         Assert.Null(simulation.Rotation);
@@ -149,10 +149,10 @@ public sealed class RotationControllerTests
         Assert.All(simulation.Nodes, node => Assert.True(node.Signers.IsAuthenticated));
         Assert.All(simulation.Nodes, node => Assert.Equal(0, node.Signers.Generation));
 
-        simulation.Request(RotationName.Cluster);
+        simulation.Request(RotationTargetNames.Cluster);
         await simulation.SettleAsync();
 
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
         Assert.All(simulation.Nodes, node =>
             Assert.NotEqual(simulation.Initial.Cluster.Active.Fingerprint, Assert.Single(node.Signers.Cluster.Trusted).Fingerprint)
         );
@@ -162,13 +162,13 @@ public sealed class RotationControllerTests
     public async Task RotateServiceAccount_Asked_WaitsUntilTokensHaveEnded()
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
-        simulation.Request(RotationName.ServiceAccount);
+        simulation.Request(RotationTargetNames.ServiceAccount);
         await simulation.WorkAsync(rounds: 6);
-        Assert.Equal(RotationSteps.Reissuing, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Reissuing, simulation.Rotation!.Step);
         Assert.Equal("the old key is still needed for tokens until 2026-01-02 13:00:00Z", simulation.Rotation.Waiting);
 
         await simulation.SettleAsync();
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation.Step);
         var key = simulation.Nodes[0].Signers.ServiceAccounts.Active.PublicKeyPem();
         Assert.NotEqual(simulation.Initial.ServiceAccounts.Active.PublicKeyPem(), key);
         Assert.All(simulation.Nodes, node => Assert.Equal((key, key), (Assert.Single(node.Loaded!.Accepts), node.Loaded.SignsWith)));
@@ -178,7 +178,7 @@ public sealed class RotationControllerTests
     public async Task Rotate_ANodeDoesNotReport_WaitsForItByNameAndGoesOn()
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
-        simulation.Request(RotationName.Etcd);
+        simulation.Request(RotationTargetNames.Etcd);
         for (var round = 0; round < 5; round++)
         {
             await simulation.RotateAsync();
@@ -191,33 +191,33 @@ public sealed class RotationControllerTests
             }
         }
 
-        Assert.Equal(RotationSteps.Trusting, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Trusting, simulation.Rotation!.Step);
         Assert.Equal("the next key is not accepted yet by cp3", simulation.Rotation.Waiting);
         await simulation.SettleAsync();
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation.Step);
     }
 
     [Fact]
     public async Task Rotate_TheNodeItWaitsForIsRemoved_GoesOn()
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
-        simulation.Request(RotationName.Etcd);
+        simulation.Request(RotationTargetNames.Etcd);
         await simulation.RotateAsync();
         await simulation.RemoveAsync(simulation.Nodes[2]);
         await simulation.SettleAsync();
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
     }
 
     [Fact]
     public async Task Rotate_AnotherAskedMeanwhile_IsDoneAfterwards()
     {
         using var simulation = await SimulatedRotation.CreateAsync(1);
-        simulation.Request(RotationName.Etcd);
+        simulation.Request(RotationTargetNames.Etcd);
         await simulation.RotateAndDieAsync();
-        simulation.Request(RotationName.FrontProxy);
+        simulation.Request(RotationTargetNames.FrontProxy);
         await simulation.SettleAsync();
-        Assert.Equal((RotationName.FrontProxy, RotationSteps.Complete), (simulation.Rotation!.Name, simulation.Rotation.Step));
-        Assert.All([AuthorityKind.Etcd, AuthorityKind.FrontProxy], kind =>
+        Assert.Equal((RotationTargetNames.FrontProxy, RotationStepNames.Complete), (simulation.Rotation!.Name, simulation.Rotation.Step));
+        Assert.All([CaKind.Etcd, CaKind.FrontProxy], kind =>
         {
             Assert.NotEqual(simulation.Initial[kind].Active.Fingerprint, simulation.Nodes[0].Signers[kind].Active.Fingerprint);
             Assert.Single(simulation.Nodes[0].Signers[kind].Trusted);
@@ -228,13 +228,13 @@ public sealed class RotationControllerTests
     public async Task Rotate_Done_TellsNoKeyAnywhere()
     {
         using var simulation = await SimulatedRotation.CreateAsync(2);
-        simulation.Request(RotationName.Etcd);
+        simulation.Request(RotationTargetNames.Etcd);
         await simulation.SettleAsync();
         var told = simulation.Cluster.Kubernetes.Everything();
         foreach (var node in simulation.Nodes)
         {
             foreach (
-                var key in Enum.GetValues<AuthorityKind>()
+                var key in Enum.GetValues<CaKind>()
                     .SelectMany(kind => node.Signers[kind].Trusted)
                     .Select(authority => authority.Key.ToPem())
             )

@@ -26,11 +26,11 @@ public sealed class RotationProperties
                     }
 
                     if (simulation.Rotation is null)
-                        simulation.Request(RotationName.Etcd);
+                        simulation.Request(RotationTargetNames.Etcd);
 
                     await simulation.SettleAsync();
                     await simulation.SettleAsync();
-                    Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+                    Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
                     Assert.All(simulation.Nodes, node => Assert.Equal(simulation.Nodes[0].Signers.Generation, node.Signers.Generation));
                     Assert.All(simulation.Nodes, node =>
                         Assert.All(node.EtcdTrust.Concat(node.ClusterTrust), bundle => Assert.Single(Certificates(bundle)))
@@ -45,7 +45,7 @@ public sealed class RotationProperties
         switch (what)
         {
             case 0 when simulation.Rotation is null or { CompletedAt: not null }:
-                simulation.Request(RotationName.All[which % RotationName.All.Count]);
+                simulation.Request(RotationTargetNames.All[which % RotationTargetNames.All.Count]);
                 break;
             case 1:
                 await simulation.RotateAndDieAsync();

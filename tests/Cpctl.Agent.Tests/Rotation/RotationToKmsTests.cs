@@ -27,7 +27,7 @@ public sealed class RotationToKmsTests
 
         simulation.Nodes[1].KmsProblem = null;
         await RestartingAsync();
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
         var key = simulation.Nodes[0].Signers.Encryption.Active;
         Assert.StartsWith("vault-", key.Name, StringComparison.Ordinal);
         Assert.Equal([$"{key.Name}.secrets"], simulation.Values.EncryptionKeysOf("secrets"));
@@ -74,7 +74,7 @@ public sealed class RotationToKmsTests
         }
 
         await simulation.WorkAsync(rounds: 1);
-        Assert.Equal(RotationSteps.Trusting, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Trusting, simulation.Rotation!.Step);
         Assert.Equal([RotatingNode.KmsEndpoint], simulation.Cluster.ControlPlane.Status!.Keys!.KmsEndpoints);
 
         simulation.EncryptBy(null);
@@ -82,13 +82,13 @@ public sealed class RotationToKmsTests
         Assert.Null(simulation.Cluster.ControlPlane.Status!.Keys!.KmsEndpoints);
         Assert.All(simulation.Nodes, node => Assert.DoesNotContain("/run/kms", node.ApiServerManifest, StringComparison.Ordinal));
 
-        for (var round = 0; round < 20 && simulation.Rotation!.Step != RotationSteps.Complete; round++)
+        for (var round = 0; round < 20 && simulation.Rotation!.Step != RotationStepNames.Complete; round++)
         {
             simulation.Cluster.Time.Advance(TimeSpan.FromSeconds(40));
             await simulation.WorkAsync(rounds: 1);
         }
 
-        Assert.Equal(RotationSteps.Complete, simulation.Rotation!.Step);
+        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
         var key = simulation.Nodes[0].Signers.Encryption.Active;
         Assert.Null(key.Kms);
         Assert.Equal([key.Name], simulation.Values.EncryptionKeysOf("secrets"));

@@ -42,16 +42,21 @@ internal sealed class SimulatedRotation : IDisposable
 
     public KeyRotationStatus? Rotation => Cluster.ControlPlane.Status?.Rotation;
 
-    public SignerSet Initial { get; private set; } = null!;
+    public ClusterKeySet Initial { get; private set; } = null!;
 
     public static async Task<SimulatedRotation> CreateAsync(int nodes, string version = "v1.20.2")
     {
         var simulation = new SimulatedRotation(version);
-        simulation.Initial = SignerSet.Create(
+        simulation.Initial = ClusterKeySet.Create(
             PkiSettings.From(simulation.Cluster.ControlPlane.Spec, RotatingNode.TestEndpoint),
             simulation.Cluster.Time
         );
-        var info = ClusterInfo.Of("kubernetes", RotatingNode.TestEndpoint, simulation.Initial.Cluster.Bundle, simulation.Initial.ClusterId);
+        var info = ClusterInfoConfigMap.Of(
+            "kubernetes",
+            RotatingNode.TestEndpoint,
+            simulation.Initial.Cluster.Bundle,
+            simulation.Initial.ClusterId
+        );
         simulation.Cluster.Kubernetes.Put(ResourceTypes.ConfigMaps, info.Deserialize(ResourceTypes.ConfigMaps.Json)!);
         await simulation.Cluster.ReconcileRevisionsAsync();
         for (var i = 0; i < nodes; i++)
@@ -83,10 +88,10 @@ internal sealed class SimulatedRotation : IDisposable
     }
 
     /// <summary>Requests a rotation to a provided CA, as `cpctl certs rotate --authorities` does.</summary>
-    public async Task RequestAsync(string name, Authority brought)
+    public async Task RequestAsync(string name, CaKeyPair brought)
     {
         var request = new RotationRequest(name, (++_requests).ToString(), brought.Fingerprint);
-        await new ProvidedAuthoritySecret(Cluster.Kubernetes).PutAsync(request, brought, default);
+        await new UserSuppliedCaSecret(Cluster.Kubernetes).PutAsync(request, brought, default);
         var controlPlane = Cluster.ControlPlane;
         var annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [WellKnownNames.RotateAnnotation] = request.ToString() };
         Cluster.Kubernetes.Put(
@@ -127,7 +132,7 @@ internal sealed class SimulatedRotation : IDisposable
                 caches.ControlPlanes,
                 caches.Nodes,
                 new ReencryptionClients(Values, work => work(Cluster.Kubernetes)),
-                number => caches.Revisions.Find(number) is { } revision ? RevisionKeys.Of(revision) : null,
+                number => caches.Revisions.Find(number) is { } revision ? RevisionKeyFingerprints.Of(revision) : null,
                 new OperatorNodeIdentity(_nodes[0].Name, () => _nodes[0].Key, () => _nodes[0].Signers, RotatingNode.TestEndpoint),
                 Cluster.Time,
                 NullLogger<RotationController>.Instance
@@ -204,7 +209,7 @@ internal sealed class SimulatedRotation : IDisposable
         );
         var old = JsonNode.Parse(Initial.ToJson())!.AsObject();
         old.Remove("authenticated");
-        var signers = SignerSet.FromJson(Encoding.UTF8.GetBytes(old.ToJsonString()));
+        var signers = ClusterKeySet.FromJson(Encoding.UTF8.GetBytes(old.ToJsonString()));
         var boxes = new JsonObject();
         foreach (var node in _nodes)
         {
@@ -327,7 +332,7 @@ internal sealed class SimulatedRotation : IDisposable
         Values.Write(path, running[path.Length % running.Count]);
     }
 
-    private async Task<bool> JoinAsync(SignerSet signers)
+    private async Task<bool> JoinAsync(ClusterKeySet signers)
     {
         var node = new RotatingNode(Cluster, $"cp{++_names}", signers.ClusterId);
         using var key = node.Key;

@@ -26,7 +26,7 @@ internal sealed class ServedPort(CertifiedNode node, Func<IFeatureCollection, Ta
 
     public async Task<EndPoint> StartAsync(MetricsPortTls tls)
     {
-        var listener = new ScrapeListener(new IPEndPoint(IPAddress.Loopback, 0), tls, Time, NullLogger.Instance);
+        var listener = new MetricsPortListener(new IPEndPoint(IPAddress.Loopback, 0), tls, Time, NullLogger.Instance);
         _server = await listener.StartAsync(this);
         return listener.EndPoint;
     }

@@ -4,7 +4,7 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Agent.Tests.Scraping;
 
 /// <summary>A fake API server for token and access reviews, which knows some tokens and allows some users.</summary>
-internal sealed class SimulatedReviews : IAccessReviews
+internal sealed class SimulatedReviews : IAccessReviewClient
 {
     /// <summary>The only user who may read metrics.</summary>
     public const string Reader = "system:serviceaccount:monitoring:prometheus";

@@ -10,7 +10,7 @@ namespace Cpctl.Agent.Tests.Simulated;
 /// <summary>
 /// This node's member and an operator that admits, promotes and removes. The pod that runs longest owns the data; others wait.
 /// </summary>
-internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
+internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcdMember
 {
     private const int OperatorTicks = 3;
 
@@ -66,7 +66,7 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
     }
 
     public Task<ObservedEtcdMember> ObserveAsync(
-        IReadOnlyList<RuntimePod> pods,
+        IReadOnlyList<ObservedStaticPod> pods,
         EtcdObserverInputs hints,
         CancellationToken cancellationToken
     ) =>
@@ -80,12 +80,12 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcd
                     !HasQuorum ? EtcdMemberListState.Unknown
                     : HasIdentity || Listed == EtcdMemberListState.NotListed ? Listed
                     : EtcdMemberListState.Invited,
-                Refusal = HasIdentity && IsForeignData ? EtcdStartRefusal.ForeignData : EtcdStartRefusal.None,
+                Refusal = HasIdentity && IsForeignData ? EtcdDataDirectoryRejection.ForeignData : EtcdDataDirectoryRejection.None,
                 Health = Owner is not null && HasQuorum ? PodHealth.Good : PodHealth.Bad("it does not answer"),
                 IsLeader = IsLeader && Serves,
                 HasOtherVoters = true,
                 Backends = ["https://10.0.0.2:2379"],
-                Gate = GateIsShut ? GateDecision.Refuse("another voter is down") : GateDecision.Allow("fine"),
+                Gate = GateIsShut ? DisruptionCheckResult.Refuse("another voter is down") : DisruptionCheckResult.Allow("fine"),
                 BootstrapMemberIsGone = !BootstrapMember,
             }
         );

@@ -7,12 +7,12 @@ using Cpctl.NodeLocal.Images;
 namespace Cpctl.Agent.Tests.Simulated;
 
 /// <summary>Fake single-layer images, whose kubelet file contains just its answer to --version.</summary>
-internal sealed class SimulatedImages : IImageContent
+internal sealed class SimulatedImages : IImageContentReader
 {
     private readonly Dictionary<string, byte[]> _blobs = new(StringComparer.Ordinal);
 
     /// <summary>What the kubelet of an image answers; by default what the tag says.</summary>
-    public Func<string, string> Answer { get; set; } = image => $"Kubernetes v{ImageTag.Version(image)}";
+    public Func<string, string> Answer { get; set; } = image => $"Kubernetes v{ImageTagParser.Version(image)}";
 
     /// <summary>The path of the kubelet in the images.</summary>
     public string Place { get; set; } = "usr/local/bin/kubelet";

@@ -17,7 +17,7 @@ internal sealed class SimulatedNetwork
     public VirtualIPCheck Proof =>
         new(spec => new Handle(spec, this), (address, _) => Task.FromResult(Served.Contains(address)), () => IsHolder);
 
-    private sealed record Handle(VirtualIPSpec Spec, SimulatedNetwork Network) : IVirtualAddress
+    private sealed record Handle(VirtualIPSpec Spec, SimulatedNetwork Network) : ILocalVirtualIP
     {
         public bool IsConnected => true;
 

@@ -5,7 +5,7 @@ using Cpctl.Api.Contract.Configuration;
 namespace Cpctl.Agent.Tests.Simulated;
 
 /// <summary>Simulates the redirect of port 6443, and checks that it never leads to an unhealthy API server.</summary>
-internal sealed class SimulatedSlots(SimulatedNode node) : IApiServerSlots
+internal sealed class SimulatedSlots(SimulatedNode node) : IApiServerPortSwitch
 {
     private int? _slot;
     private bool _wentWithTheMember;

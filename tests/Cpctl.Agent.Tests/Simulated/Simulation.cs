@@ -37,7 +37,7 @@ internal sealed class Simulation : IDisposable
     private readonly string _root = TemporaryFolder.CreateInMemory().FullName;
     private readonly CrashingTime _time = new();
     private readonly Meter _meter = new("Cpctl.Simulation");
-    private Journal? _journal;
+    private PhaseJournal? _journal;
     private AgentStateStore? _memory;
     private AgentLoop? _loop;
     private string _self;
@@ -88,11 +88,11 @@ internal sealed class Simulation : IDisposable
     /// <summary>The memory of the running agent.</summary>
     public AgentStateStore Memory => _memory!;
 
-    public NodeReport? Report { get; private set; }
+    public AgentNodeReport? Report { get; private set; }
 
     /// <summary>Steps done so far, in order, by the journal.</summary>
     public IReadOnlyList<string> Steps =>
-        [.. Journal.Read(Paths.AgentJournal).Where(entry => entry.State == PhaseJournalState.Done).Select(entry => entry.Step!)];
+        [.. PhaseJournal.Read(Paths.AgentJournal).Where(entry => entry.State == PhaseJournalState.Done).Select(entry => entry.Step!)];
 
     public static Revision First { get; } = Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts));
 
@@ -154,7 +154,7 @@ internal sealed class Simulation : IDisposable
     public string? Undo(bool dryRun = false)
     {
         _loop ??= Start();
-        return new RevisionReverter(_memory!, new StagedRevisions(Paths, TestSpecs.Node)).Undo("nobody leads", dryRun);
+        return new RevisionReverter(_memory!, new StagedRevisionStore(Paths, TestSpecs.Node)).Undo("nobody leads", dryRun);
     }
 
     /// <summary>Kills the agent; the next turn starts a new one.</summary>
@@ -265,7 +265,7 @@ internal sealed class Simulation : IDisposable
 
     public FailureTracker Failures { get; private set; } = null!;
 
-    private AgentStatusView? LastView { get; set; }
+    private AgentStatusCache? LastView { get; set; }
 
     /// <summary>Writes the standby marker for a second agent pod, once that pod runs.</summary>
     private void StandBy()
@@ -288,26 +288,26 @@ internal sealed class Simulation : IDisposable
     {
         var node = TestSpecs.Node;
         INodeCredentialsPreparer preparation = HasRealFiles ? StartWithRealFiles(node) : Preparation;
-        _journal = new Journal(Paths.AgentJournal, _time, HasRealFiles ? 1 << 20 : null);
+        _journal = new PhaseJournal(Paths.AgentJournal, _time, HasRealFiles ? 1 << 20 : null);
         _memory = new AgentStateStore(Paths);
-        LastView = new AgentStatusView(_time);
-        var store = new StagedRevisions(Paths, node);
+        LastView = new AgentStatusCache(_time);
+        var store = new StagedRevisionStore(Paths, node);
         var parts = new NodeDependencies
         {
-            Shutdown = new ShutdownRequest(() => false, new Wakeup(_time), _time),
+            Shutdown = new ShutdownRequest(() => false, new WakeupSignal(_time), _time),
             Paths = Paths,
             Manifests = new ManifestDirectory(Paths, _time),
             Cri = Node.Cri,
             Preparation = preparation,
             ControlPlane = new ControlPlaneDependencies(Node.Etcd, Node.Slots, Node.Failover),
-            Gate = new NodeDisruptionGate(node.Name, Api, new GateClient(Gate, Gate.Time), () => []),
+            Gate = new NodeDisruptionGate(node.Name, Api, new DisruptionGateClient(Gate, Gate.Time), () => []),
             Leftovers = new TemporaryEtcdCleaner(Paths, node, Node.Cri, _time),
-            KmsPlugins = new KmsPlugins(
+            KmsPlugins = new KmsPluginObserver(
                 (endpoint, _, _, _) => Task.FromResult(new KmsPluginStatus { Endpoint = endpoint, Problem = KmsProblem }),
                 _time
             ),
             KubeletRollbackGuard = new KubeletRollbackGuard(Paths, () => _time.GetUtcNow() - DateTimeOffset.UnixEpoch),
-            KubeletBinaries = new KubeletBinaries(Paths, Node.Cri, Node.Images, _time),
+            KubeletBinaries = new KubeletBinaryStore(Paths, Node.Cri, Node.Images, _time),
             Registries = new RegistryHostsWriter(new ContainerdRegistryConfig(Paths, _time), Node.Cri, _time, NullLogger.Instance),
             Checks = new RevisionPreflightChecks(Paths, _ => Task.FromResult(Room()), Network.Proof, Failures = new FailureTracker(_time)),
             Memory = _memory,
@@ -317,24 +317,24 @@ internal sealed class Simulation : IDisposable
                 ? new NodeFileMaintenance(Paths, node, _memory, store, preparation, Failures, _time, NullLogger.Instance)
                 : null,
         };
-        var progress = new NodeEvents(node, () => Api.Node, Events, new AgentStepMetrics(_meter, _time));
+        var progress = new NodeEventRecorder(node, () => Api.Node, Events, new AgentStepMetrics(_meter, _time));
         return new AgentLoop(
             parts,
-            new RevisionSource(store, Api, Node.Slots, parts.Manifests, _memory, NullLogger.Instance),
+            new StagedRevisionProvider(store, Api, Node.Slots, parts.Manifests, _memory, NullLogger.Instance),
             new NodeObserver(parts, new PodObserver(Node.Cri, node.Name), new SimulatedHealth(Node), new StandbyAgentMarker(Paths), _self),
-            new StepExecutor(parts, store, new ExitedContainerCleanup(Node.Cri, node.Name), new FailureDescriber(Node.Cri, Paths)),
+            new StepExecutor(parts, store, new ExitedContainerCleanup(Node.Cri, node.Name), new RevisionFailureDescriber(Node.Cri, Paths)),
             Api,
             new NodeStatusReporter(
                 node,
                 parts,
-                new StatusReporter(Api, Failures, _time, NullLogger.Instance),
+                new BackgroundStatusSender(Api, Failures, _time, NullLogger.Instance),
                 LastView,
                 progress,
                 new AgentStatusSources(() => null, () => null, () => [], () => null, () => AgentCapabilities.All, "test"),
                 _time,
                 NullLogger.Instance
             ),
-            new Wakeup(_time),
+            new WakeupSignal(_time),
             _time,
             NullLogger.Instance
         );
@@ -348,14 +348,14 @@ internal sealed class Simulation : IDisposable
             var files = NodePlaceholders.Fill(First, node, 6444);
             foreach (var file in files.Where(file => file is { IsManifest: false, Component: ComponentNames.ApiServer }))
                 Write(Paths.At(file.Path), file.Text);
-            SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), node.Endpoint), _time).Save(Paths);
+            ClusterKeySet.Create(PkiSettings.From(TestSpecs.Spec(), node.Endpoint), _time).Save(Paths);
             SealingKey.LoadOrCreate(Paths).Dispose();
             SealingKey.LoadOrCreate(Paths.MachineSealingKeyFile).Dispose();
         }
 
         new NodeFileRepair(Paths, _time, _ => { }).Run(node);
-        var signers = new SigningKeysFetcher(Kubernetes, Paths, node, () => null, new Archive(Paths, _time), NullLogger.Instance);
-        var expired = new ExpiredClientRestarter(new PodObserver(Node.Cri, node.Name), Node.Cri, Paths, NullLogger.Instance);
+        var signers = new SigningKeysFetcher(Kubernetes, Paths, node, () => null, new NodeFileArchiver(Paths, _time), NullLogger.Instance);
+        var expired = new ExpiredClientCertRestarter(new PodObserver(Node.Cri, node.Name), Node.Cri, Paths, NullLogger.Instance);
         return new NodeCredentialsPreparer(Paths, node, signers, expired, _time, NullLogger.Instance);
     }
 

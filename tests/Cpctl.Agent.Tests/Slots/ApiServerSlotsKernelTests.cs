@@ -19,15 +19,15 @@ public sealed class ApiServerSlotsKernelTests : IDisposable
     public async Task RedirectAsync_FlippedRepeatedRemoved_KernelAgrees()
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        var slots = new ApiServerSlots([.. _network.Enter, "nft"], () => Service, TimeProvider.System);
+        var slots = new ApiServerPortSwitch([.. _network.Enter, "nft"], () => Service, TimeProvider.System);
         Assert.Null(await slots.CurrentAsync(cancellationToken));
 
-        Assert.True(await slots.RedirectAsync(ApiServerSlots.First, cancellationToken));
-        Assert.Equal(ApiServerSlots.First, await slots.CurrentAsync(cancellationToken));
-        Assert.False(await slots.RedirectAsync(ApiServerSlots.First, cancellationToken));
+        Assert.True(await slots.RedirectAsync(ApiServerPortSwitch.First, cancellationToken));
+        Assert.Equal(ApiServerPortSwitch.First, await slots.CurrentAsync(cancellationToken));
+        Assert.False(await slots.RedirectAsync(ApiServerPortSwitch.First, cancellationToken));
 
-        Assert.True(await slots.RedirectAsync(ApiServerSlots.Second, cancellationToken));
-        Assert.Equal(ApiServerSlots.Second, await slots.CurrentAsync(cancellationToken));
+        Assert.True(await slots.RedirectAsync(ApiServerPortSwitch.Second, cancellationToken));
+        Assert.Equal(ApiServerPortSwitch.Second, await slots.CurrentAsync(cancellationToken));
 
         await slots.RemoveAsync(cancellationToken);
         await slots.RemoveAsync(cancellationToken);
@@ -49,9 +49,9 @@ public sealed class ApiServerSlotsKernelTests : IDisposable
             """;
         var cancellationToken = TestContext.Current.CancellationToken;
         var folder = TemporaryFolder.Create();
-        var plain = new ApiServerSlots([.. _network.Enter, "nft"], () => Service, TimeProvider.System);
-        await plain.RedirectAsync(ApiServerSlots.First, cancellationToken);
-        var slots = new ApiServerSlots(
+        var plain = new ApiServerPortSwitch([.. _network.Enter, "nft"], () => Service, TimeProvider.System);
+        await plain.RedirectAsync(ApiServerPortSwitch.First, cancellationToken);
+        var slots = new ApiServerPortSwitch(
             [.. _network.Enter, "sh", "-c", slowFirstListing, folder.FullName],
             () => Service,
             TimeProvider.System
@@ -60,9 +60,9 @@ public sealed class ApiServerSlotsKernelTests : IDisposable
         var renewal = slots.RenewAsync(leadsService: true, cancellationToken);
         while (folder.GetDirectories().Length == 0)
             await Task.Delay(10, cancellationToken);
-        await Task.WhenAll(renewal, slots.RedirectAsync(ApiServerSlots.Second, cancellationToken));
+        await Task.WhenAll(renewal, slots.RedirectAsync(ApiServerPortSwitch.Second, cancellationToken));
 
-        Assert.Equal(ApiServerSlots.Second, await plain.CurrentAsync(cancellationToken));
+        Assert.Equal(ApiServerPortSwitch.Second, await plain.CurrentAsync(cancellationToken));
         folder.Delete(recursive: true);
     }
 
@@ -70,14 +70,14 @@ public sealed class ApiServerSlotsKernelTests : IDisposable
     public async Task RedirectAsync_ToASlot_LocalConnectionsArriveThere()
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        var slots = new ApiServerSlots([.. _network.Enter, "nft"], () => Service, TimeProvider.System);
-        using var first = StartListener(ApiServerSlots.First, "first");
-        using var second = StartListener(ApiServerSlots.Second, "second");
+        var slots = new ApiServerPortSwitch([.. _network.Enter, "nft"], () => Service, TimeProvider.System);
+        using var first = StartListener(ApiServerPortSwitch.First, "first");
+        using var second = StartListener(ApiServerPortSwitch.Second, "second");
 
-        await slots.RedirectAsync(ApiServerSlots.First, cancellationToken);
+        await slots.RedirectAsync(ApiServerPortSwitch.First, cancellationToken);
         Assert.Equal("first", await ConnectAsync("127.0.0.1", ComponentPorts.ApiServer, cancellationToken));
 
-        await slots.RedirectAsync(ApiServerSlots.Second, cancellationToken);
+        await slots.RedirectAsync(ApiServerPortSwitch.Second, cancellationToken);
         Assert.Equal("second", await ConnectAsync("127.0.0.1", ComponentPorts.ApiServer, cancellationToken));
     }
 
@@ -87,11 +87,11 @@ public sealed class ApiServerSlotsKernelTests : IDisposable
         var cancellationToken = TestContext.Current.CancellationToken;
         using var network = Run(["sh", "-c", "ip addr add 10.0.0.1/32 dev lo && ip addr add fd00::1/128 dev lo nodad && echo done"]);
         Assert.Equal("done", await network.StandardOutput.ReadLineAsync(cancellationToken));
-        using var first = StartListener(ApiServerSlots.First, "first");
+        using var first = StartListener(ApiServerPortSwitch.First, "first");
 
         var route = Service with { Second = IPAddress.Parse("fd00::1") };
-        await new ApiServerSlots([.. _network.Enter, "nft"], () => route, TimeProvider.System).RedirectAsync(
-            ApiServerSlots.First,
+        await new ApiServerPortSwitch([.. _network.Enter, "nft"], () => route, TimeProvider.System).RedirectAsync(
+            ApiServerPortSwitch.First,
             cancellationToken
         );
 
@@ -105,13 +105,13 @@ public sealed class ApiServerSlotsKernelTests : IDisposable
         var cancellationToken = TestContext.Current.CancellationToken;
         using var network = Run(["sh", "-c", "ip addr add 10.0.0.1/32 dev lo && ip addr add 10.0.0.10/32 dev lo && echo done"]);
         Assert.Equal("done", await network.StandardOutput.ReadLineAsync(cancellationToken));
-        using var first = StartListener(ApiServerSlots.First, "first");
+        using var first = StartListener(ApiServerPortSwitch.First, "first");
         var route = Service with { Virtual = [IPAddress.Parse("10.0.0.10"), IPAddress.Parse("10.0.0.11")] };
-        var slots = new ApiServerSlots([.. _network.Enter, "nft"], () => route, TimeProvider.System);
+        var slots = new ApiServerPortSwitch([.. _network.Enter, "nft"], () => route, TimeProvider.System);
 
-        await slots.RedirectAsync(ApiServerSlots.First, cancellationToken);
+        await slots.RedirectAsync(ApiServerPortSwitch.First, cancellationToken);
 
-        Assert.Equal(ApiServerSlots.First, await slots.CurrentAsync(cancellationToken));
+        Assert.Equal(ApiServerPortSwitch.First, await slots.CurrentAsync(cancellationToken));
         Assert.Equal("first", await ConnectAsync("10.0.0.10", ComponentPorts.ApiServer, cancellationToken));
         Assert.Equal("", await ConnectAsync("10.0.0.11", ComponentPorts.ApiServer, cancellationToken));
     }
@@ -130,14 +130,14 @@ public sealed class ApiServerSlotsKernelTests : IDisposable
             $"ip addr add 10.0.0.1/32 dev lo && ip route add 10.96.0.0/12 dev lo && nft '{proxy}' && echo done",
         ]);
         Assert.Equal("done", await network.StandardOutput.ReadLineAsync(cancellationToken));
-        using var second = StartListener(ApiServerSlots.Second, "second");
+        using var second = StartListener(ApiServerPortSwitch.Second, "second");
 
         // An earlier release has led the port there by NAT, without a rule for the service.
-        var byNat = NftScript.Redirect(ComponentPorts.ApiServer, ApiServerSlots.Second, null, []);
-        await new Nft([.. _network.Enter, "nft"], TimeProvider.System).ApplyAsync(byNat, cancellationToken);
+        var byNat = NftScript.Redirect(ComponentPorts.ApiServer, ApiServerPortSwitch.Second, null, []);
+        await new NftCli([.. _network.Enter, "nft"], TimeProvider.System).ApplyAsync(byNat, cancellationToken);
         Assert.Equal("", await ConnectAsync("10.96.0.1", 443, cancellationToken));
 
-        await new ApiServerSlots([.. _network.Enter, "nft"], () => Service, TimeProvider.System).RenewAsync(
+        await new ApiServerPortSwitch([.. _network.Enter, "nft"], () => Service, TimeProvider.System).RenewAsync(
             leadsService: true,
             cancellationToken
         );

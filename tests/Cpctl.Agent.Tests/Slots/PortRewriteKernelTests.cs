@@ -58,7 +58,7 @@ public sealed class PortRewriteKernelTests : IAsyncLifetime
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    private ApiServerSlots Slots => new([.. _node.Enter, "nft"], () => Route, TimeProvider.System);
+    private ApiServerPortSwitch Slots => new([.. _node.Enter, "nft"], () => Route, TimeProvider.System);
 
     public async ValueTask InitializeAsync()
     {
@@ -193,7 +193,7 @@ public sealed class PortRewriteKernelTests : IAsyncLifetime
             case $script in *"dport set"*) echo 'Error: Could not process rule: Operation not permitted' >&2; exit 1;; esac
             echo "$script" | nft -f -
             """;
-        var slots = new ApiServerSlots([.. _node.Enter, "sh", "-c", refusing, "nft"], () => Route, TimeProvider.System);
+        var slots = new ApiServerPortSwitch([.. _node.Enter, "sh", "-c", refusing, "nft"], () => Route, TimeProvider.System);
 
         await slots.RedirectAsync(6445, Cancellation);
 
@@ -215,7 +215,7 @@ public sealed class PortRewriteKernelTests : IAsyncLifetime
     private Process Connect(NetworkNamespace from, string address, int port = 6443, string seconds = "60") =>
         Start(from, "python3", "-c", Client, address, $"{port}", seconds);
 
-    private Task NftAsync(string script) => new Nft([.. _node.Enter, "nft"], TimeProvider.System).ApplyAsync(script, Cancellation);
+    private Task NftAsync(string script) => new NftCli([.. _node.Enter, "nft"], TimeProvider.System).ApplyAsync(script, Cancellation);
 
     private async Task ShellAsync(NetworkNamespace network, string script)
     {

@@ -160,5 +160,5 @@ public sealed class AgentStateTests
         Assert.Equal(isThere ? epoch : 1, arrived.Epoch);
     }
 
-    private static Successor Successor(long epoch) => new(epoch, "https://10.0.0.9:2379", "10.0.0.9:6443");
+    private static ReplacementClusterInfo Successor(long epoch) => new(epoch, "https://10.0.0.9:2379", "10.0.0.9:6443");
 }

@@ -53,7 +53,7 @@ public sealed class RevisionPathCheckTests : IDisposable
     public void TryLoad_IndexThatLeadsElsewhere_IsRefused(string path)
     {
         var paths = new NodePaths(_root.FullName);
-        new StagedRevisions(paths, TestSpecs.Node).Stage(Simulation.First, 6444, previous: null);
+        new StagedRevisionStore(paths, TestSpecs.Node).Stage(Simulation.First, 6444, previous: null);
         var index = Path.Combine(paths.Revision(1), "staged.json");
         File.WriteAllBytes(
             index,
@@ -63,7 +63,7 @@ public sealed class RevisionPathCheckTests : IDisposable
             )
         );
 
-        Assert.Throws<InvalidDataException>(() => new StagedRevisions(paths, TestSpecs.Node).TryLoad(1));
+        Assert.Throws<InvalidDataException>(() => new StagedRevisionStore(paths, TestSpecs.Node).TryLoad(1));
     }
 
     [Fact]

@@ -18,8 +18,8 @@ namespace Cpctl.Agent.Tests.State;
 public sealed class SignedRevisionTests : IDisposable
 {
     private static readonly PkiSettings Settings = PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint);
-    private static readonly SignerSet Signers = SignerSet.Create(Settings, TimeProvider.System);
-    private static readonly Authority Later = NewAuthority();
+    private static readonly ClusterKeySet Signers = ClusterKeySet.Create(Settings, TimeProvider.System);
+    private static readonly CaKeyPair Later = NewAuthority();
     private static readonly Revision First = Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts));
 
     /// <summary>A revision that no operator rendered. None of this class's edits produces the same content.</summary>
@@ -40,18 +40,20 @@ public sealed class SignedRevisionTests : IDisposable
     [Fact]
     public void Verdict_SignedByThisCluster_IsGenuine() =>
         Assert.Equal(
-            new RevisionSignatureResult.Genuine(IsSignedByAll: true),
+            new RevisionSignatureResult.VerifiedRevision(IsSignedByAll: true),
             RevisionSignatureResult.Of(RevisionSecret.Of(First, Signers), First, Signers)
         );
 
     [Fact]
     public void Verdict_UnsignedWhereEverythingIsSigned_IsForeign() =>
-        Assert.IsType<RevisionSignatureResult.Foreign>(RevisionSignatureResult.Of(RevisionSecret.Of(First, signers: null), First, Signers));
+        Assert.IsType<RevisionSignatureResult.UntrustedRevision>(
+            RevisionSignatureResult.Of(RevisionSecret.Of(First, signers: null), First, Signers)
+        );
 
     [Fact]
     public void Verdict_ByAnotherCluster_IsForeign() =>
-        Assert.IsType<RevisionSignatureResult.Foreign>(
-            RevisionSignatureResult.Of(RevisionSecret.Of(First, SignerSet.Create(Settings, TimeProvider.System)), First, Signers)
+        Assert.IsType<RevisionSignatureResult.UntrustedRevision>(
+            RevisionSignatureResult.Of(RevisionSecret.Of(First, ClusterKeySet.Create(Settings, TimeProvider.System)), First, Signers)
         );
 
     [Fact]
@@ -63,7 +65,7 @@ public sealed class SignedRevisionTests : IDisposable
             Metadata = secret.Metadata with { Annotations = RevisionSecret.Of(First, Signers).Metadata.Annotations },
         };
 
-        Assert.IsType<RevisionSignatureResult.Foreign>(RevisionSignatureResult.Of(stolen, Forged, Signers));
+        Assert.IsType<RevisionSignatureResult.UntrustedRevision>(RevisionSignatureResult.Of(stolen, Forged, Signers));
         Assert.Contains(
             "revision-1 is not used",
             Assert.Throws<InvalidDataException>(() => RevisionSecret.ReadVerified(stolen, Signers)).Message,
@@ -74,14 +76,14 @@ public sealed class SignedRevisionTests : IDisposable
     [Fact]
     public void Verdict_BeforeAndAfterARotation_NeedsTheSignatureOfTheOneThatStays()
     {
-        var both = Signers.With(AuthorityKind.Cluster, new AuthorityKeyRing { Active = Signers.Cluster.Active, Next = Later });
-        var after = both.With(AuthorityKind.Cluster, new AuthorityKeyRing { Active = Later });
+        var both = Signers.With(CaKind.Cluster, new CaKeyRing { Active = Signers.Cluster.Active, Next = Later });
+        var after = both.With(CaKind.Cluster, new CaKeyRing { Active = Later });
         var old = RevisionSecret.Of(First, Signers);
 
-        Assert.Equal(new RevisionSignatureResult.Genuine(IsSignedByAll: false), RevisionSignatureResult.Of(old, First, both));
-        Assert.IsType<RevisionSignatureResult.Foreign>(RevisionSignatureResult.Of(old, First, after));
-        Assert.IsType<RevisionSignatureResult.Genuine>(RevisionSignatureResult.Of(RevisionSecret.Of(First, both), First, Signers));
-        Assert.IsType<RevisionSignatureResult.Genuine>(RevisionSignatureResult.Of(RevisionSecret.Of(First, both), First, after));
+        Assert.Equal(new RevisionSignatureResult.VerifiedRevision(IsSignedByAll: false), RevisionSignatureResult.Of(old, First, both));
+        Assert.IsType<RevisionSignatureResult.UntrustedRevision>(RevisionSignatureResult.Of(old, First, after));
+        Assert.IsType<RevisionSignatureResult.VerifiedRevision>(RevisionSignatureResult.Of(RevisionSecret.Of(First, both), First, Signers));
+        Assert.IsType<RevisionSignatureResult.VerifiedRevision>(RevisionSignatureResult.Of(RevisionSecret.Of(First, both), First, after));
     }
 
     [Fact]
@@ -158,7 +160,7 @@ public sealed class SignedRevisionTests : IDisposable
                     var cluster = new FakeCluster(TestSpecs.Spec()) { Signers = Signers };
                     var rendered = new HashSet<string>(StringComparer.Ordinal);
                     var edits = 0;
-                    SignerSet before = Signers;
+                    ClusterKeySet before = Signers;
                     foreach (var happening in happenings)
                     {
                         switch (happening)
@@ -199,29 +201,25 @@ public sealed class SignedRevisionTests : IDisposable
                 iter: 60
             );
 
-    private static void AssertNotForged(Secret secret, SignerSet own)
+    private static void AssertNotForged(Secret secret, ClusterKeySet own)
     {
-        if (RevisionSignatureResult.Of(secret, RevisionSecret.Read(secret), own) is not RevisionSignatureResult.Foreign)
+        if (RevisionSignatureResult.Of(secret, RevisionSecret.Read(secret), own) is not RevisionSignatureResult.UntrustedRevision)
             Assert.NotEqual(Forged.Content.Hash, RevisionSecret.Read(secret).Content.Hash);
     }
 
-    private static SignerSet Rotated(SignerSet signers) =>
+    private static ClusterKeySet Rotated(ClusterKeySet signers) =>
         signers.With(
-            AuthorityKind.Cluster,
+            CaKind.Cluster,
             signers.Cluster switch
             {
-                { Next: { } next } => new AuthorityKeyRing { Active = next, Retired = [signers.Cluster.Active] },
-                { Retired: [_, ..] } => new AuthorityKeyRing { Active = signers.Cluster.Active },
-                _ => new AuthorityKeyRing
-                {
-                    Active = signers.Cluster.Active,
-                    Next = signers.Cluster.Active == Later ? NewAuthority() : Later,
-                },
+                { Next: { } next } => new CaKeyRing { Active = next, Retired = [signers.Cluster.Active] },
+                { Retired: [_, ..] } => new CaKeyRing { Active = signers.Cluster.Active },
+                _ => new CaKeyRing { Active = signers.Cluster.Active, Next = signers.Cluster.Active == Later ? NewAuthority() : Later },
             }
         );
 
-    private static Authority NewAuthority() =>
-        Authority.Create(AuthorityKind.Cluster, Settings.KeyAlgorithm, Settings.AuthorityValidity, TimeProvider.System);
+    private static CaKeyPair NewAuthority() =>
+        CaKeyPair.Create(CaKind.Cluster, Settings.KeyAlgorithm, Settings.AuthorityValidity, TimeProvider.System);
 
     private static ControlPlaneSpec Changed(string eventTtl)
     {
@@ -254,5 +252,5 @@ public sealed class SignedRevisionTests : IDisposable
     private Secret Secret(long number) =>
         _cluster.Kubernetes.Get(ResourceTypes.Secrets, RevisionSecret.Namespace, RevisionSecret.NameOf(number));
 
-    private void Stage() => new StagedRevisions(_paths, TestSpecs.Node).Stage(First, 6444, previous: null);
+    private void Stage() => new StagedRevisionStore(_paths, TestSpecs.Node).Stage(First, 6444, previous: null);
 }

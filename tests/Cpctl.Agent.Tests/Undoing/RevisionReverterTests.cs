@@ -174,7 +174,7 @@ public sealed class RevisionReverterTests : IDisposable
 
     private async Task PassAsync(AgentStateStore memory, int minutes, Action<int> eachLook, int rank = 0)
     {
-        var undo = new RevisionReverter(memory, new StagedRevisions(_node.Paths, TestSpecs.Node));
+        var undo = new RevisionReverter(memory, new StagedRevisionStore(_node.Paths, TestSpecs.Node));
         var watch = new OperatorLeaseWatchdog(_api, memory, undo, () => rank, () => _takesReports, () => { }, _time, NullLogger.Instance);
         for (var check = 0; check <= minutes * 4; check++)
         {

@@ -106,7 +106,7 @@ public sealed class ExpiringAddressKernelTests : IDisposable
         }
     }
 
-    private static ExpiringAddress Address(string address) =>
+    private static ExpiringIpAddress Address(string address) =>
         new(IPAddress.Parse(address), NetworkLink.All.Single(link => link.Name == "v0"), TimeProvider.System);
 
     /// <summary>Runs work on a thread in the first network namespace, so that sockets that it opens synchronously belong there.</summary>

@@ -10,7 +10,7 @@ namespace Cpctl.Agent.Tests.VirtualIP;
 /// <summary>
 /// Simulates a node that may hold the virtual IP. Its kernel removes addresses late, and its agent can freeze in the middle of a renewal.
 /// </summary>
-internal sealed class SimulatedHolder : IVirtualAddress, IVirtualIPLease
+internal sealed class SimulatedHolder : ILocalVirtualIP, IVirtualIPLease
 {
     private readonly FakeTimeProvider _time;
     private readonly SharedRecord _etcd;
@@ -46,7 +46,7 @@ internal sealed class SimulatedHolder : IVirtualAddress, IVirtualIPLease
 
     public VirtualIPSpec? Spec { get; set; } = new() { Address = "10.0.0.10" };
 
-    public List<EventText> Events { get; } = [];
+    public List<EventContent> Events { get; } = [];
 
     public VirtualIPStatus? Status => _holder.Status;
 

@@ -19,9 +19,9 @@ public sealed class ClusterObjectsTests
         if (exists)
             api.Put(ResourceTypes.Namespaces, new Namespace { Metadata = new ObjectMeta { Name = "default" } });
         using var node = new TemporaryNode();
-        using var journal = new Journal(node.Paths.BootstrapJournal, time);
+        using var journal = new PhaseJournal(node.Paths.BootstrapJournal, time);
         var record = new SavedBootstrapSettings("cp1", "10.0.0.1", new ControlPlane(), new ControlPlane());
-        using var installation = new Installation(record, journal, node.Paths, new FakeHost(), new FakeCri(), time) { Api = api };
+        using var installation = new InstallContext(record, journal, node.Paths, new FakeHost(), new FakeCri(), time) { Api = api };
 
         await new InitialClusterObjects(installation, new ApiStartupRetry(time)).EnsureFoundationAsync(
             TestContext.Current.CancellationToken

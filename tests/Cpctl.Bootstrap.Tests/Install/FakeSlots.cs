@@ -3,7 +3,7 @@ using Cpctl.Agent.Slots;
 namespace Cpctl.Bootstrap.Tests.Install;
 
 /// <summary>A fake of the nftables redirect from port 6443 to an API server's own port.</summary>
-internal sealed class FakeSlots : IApiServerSlots
+internal sealed class FakeSlots : IApiServerPortSwitch
 {
     public int? Slot { get; set; } = 6444;
 

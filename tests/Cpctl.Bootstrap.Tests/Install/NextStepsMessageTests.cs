@@ -23,7 +23,7 @@ public sealed class NextStepsMessageTests : IDisposable
     [InlineData(Plugin, "No DNS, No scheduled backups")]
     [InlineData(Dns, "No network plugin, No scheduled backups")]
     public void Missing_Manifests_CountForWhatTheyHold(string manifest, string expected) =>
-        Assert.Equal(expected, Titles([ManifestFiles.ToConfigMap("a.yaml", manifest)]));
+        Assert.Equal(expected, Titles([ManifestFileLoader.ToConfigMap("a.yaml", manifest)]));
 
     [Theory]
     [InlineData("10-bridge.conflist", "")]
@@ -41,7 +41,7 @@ public sealed class NextStepsMessageTests : IDisposable
 
     [Fact]
     public void Paragraphs_InALineForTheTerminal_KeepTheirLineBreaks() =>
-        Assert.Equal("end\n\none\n  two", TerminalLine.Of($"end{NextStepsMessage.Paragraphs(["one\n  two"])}"));
+        Assert.Equal("end\n\none\n  two", EscapedTerminalLine.Of($"end{NextStepsMessage.Paragraphs(["one\n  two"])}"));
 
     private string Titles(ConfigMap[] manifests, bool isRestored = false) =>
         string.Join(", ", NextStepsMessage.Missing(_spec, manifests, _node.Paths, isRestored).Select(text => text.Split(':')[0]));

@@ -65,13 +65,15 @@ public sealed class SavedBootstrapSettingsTests : IDisposable
     public void Drift_OtherManifest_NamesItsFile()
     {
         const string Manifest = "{apiVersion: v1, kind: Namespace, metadata: {name: a}}";
-        (Record("v1.20.2") with { Manifests = [ManifestFiles.ToConfigMap("net.yaml", Manifest)] }).Save(_node.Paths);
+        (Record("v1.20.2") with { Manifests = [ManifestFileLoader.ToConfigMap("net.yaml", Manifest)] }).Save(_node.Paths);
         var loaded = SavedBootstrapSettings.TryLoad(_node.Paths)!;
 
-        Assert.Empty(loaded.DriftTo(Record("v1.20.2") with { Manifests = [ManifestFiles.ToConfigMap("net.yaml", Manifest)] }));
+        Assert.Empty(loaded.DriftTo(Record("v1.20.2") with { Manifests = [ManifestFileLoader.ToConfigMap("net.yaml", Manifest)] }));
         Assert.StartsWith(
             "--manifest.net.yaml: ",
-            Assert.Single(loaded.DriftTo(Record("v1.20.2") with { Manifests = [ManifestFiles.ToConfigMap("net.yaml", Manifest + "\n")] })),
+            Assert.Single(
+                loaded.DriftTo(Record("v1.20.2") with { Manifests = [ManifestFileLoader.ToConfigMap("net.yaml", Manifest + "\n")] })
+            ),
             StringComparison.Ordinal
         );
     }

@@ -60,7 +60,7 @@ public sealed class NeededImagesTests
         var said = new List<string>();
         using var node = new TemporaryNode();
         TemporaryNode.Write(node.Paths.RegistryCredentialsFile, """{"auths": {"registry.example.org": {"auth": "dTpw"}}}""");
-        await new ImagePull(new ImagePuller(_cri, node.Paths.RegistryCredentialsFile)).PullAsync(
+        await new RuntimeImagePuller(new ImagePuller(_cri, node.Paths.RegistryCredentialsFile)).PullAsync(
             [
                 new NeededImage("registry.example.org/a:1", null, IsPresent: true),
                 new NeededImage("registry.example.org/b:1", null, IsPresent: false),
@@ -78,7 +78,11 @@ public sealed class NeededImagesTests
         _cri.Fault = new CriException("401 Unauthorized", isUnreachable: false);
         NeededImage[] images = [new("a.example.org/a:1", null, IsPresent: false), new("b.example.org/b:1", null, IsPresent: false)];
         var error = await Assert.ThrowsAsync<CpctlException>(() =>
-            new ImagePull(new ImagePuller(_cri, "/nonexistent.json")).PullAsync(images, _ => { }, TestContext.Current.CancellationToken)
+            new RuntimeImagePuller(new ImagePuller(_cri, "/nonexistent.json")).PullAsync(
+                images,
+                _ => { },
+                TestContext.Current.CancellationToken
+            )
         );
         Assert.Equal(2, _cri.Pulled.Count);
         Assert.Contains("2 of 2", error.What, StringComparison.Ordinal);

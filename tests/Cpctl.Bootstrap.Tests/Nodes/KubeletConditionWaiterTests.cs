@@ -101,7 +101,10 @@ public sealed class KubeletConditionWaiterTests : IDisposable
         const string pinned = $"{Image}@sha256:5f1e";
         _cri.Images.Add(Image);
         TemporaryNode.Write(_node.Paths.Manifest(Pod), $"spec:\n  containers:\n  - image: {pinned}\n");
-        var pods = new StaticPodState(_cri, _node.Paths, "cp1") { PullFailures = new Dictionary<string, string> { [pinned] = "timeout" } };
+        var pods = new StaticPodStateDescriber(_cri, _node.Paths, "cp1")
+        {
+            PullFailures = new Dictionary<string, string> { [pinned] = "timeout" },
+        };
 
         Assert.Equal($"{Pod}: its image {pinned} is not on this node, and can't be pulled: timeout", await pods.DescribeAsync(Pod, Token));
         _cri.Images.Add(pinned);
@@ -114,7 +117,7 @@ public sealed class KubeletConditionWaiterTests : IDisposable
     public async Task Describe_ContainerExited_QuotesItsLogUnlessThePowerWasCut(string reason, string expected)
     {
         Container(CriContainerState.Exited, 255, reason);
-        Assert.Equal($"{Pod}: {expected}", await new StaticPodState(_cri, _node.Paths, "cp1").DescribeAsync(Pod, Token));
+        Assert.Equal($"{Pod}: {expected}", await new StaticPodStateDescriber(_cri, _node.Paths, "cp1").DescribeAsync(Pod, Token));
     }
 
     private void Container(CriContainerState state, int exitCode, string reason)
@@ -143,7 +146,7 @@ public sealed class KubeletConditionWaiterTests : IDisposable
     }
 
     private KubeletConditionWaiter Wait() =>
-        new(new NodeServices(_time, _host, _node.Paths), _cri, new Polling(_time, TimeSpan.Zero), ["cpctl-agent"]);
+        new(new NodeCommandDependencies(_time, _host, _node.Paths), _cri, new Polling(_time, TimeSpan.Zero), ["cpctl-agent"]);
 
     /// <summary>Runs a wait that must fail, with a kubelet that has already restarted 500 times, and returns the error.</summary>
     private Task<CpctlException> FailAsync(int restartsPerLook, string state = "active")

@@ -47,7 +47,7 @@ public sealed class OrdinaryMachineTests : IDisposable
         var finding = Assert.Single(await RunAsync());
         Assert.Equal(check, finding.Check);
         Assert.Contains(remedy, finding.Remedy, StringComparison.Ordinal);
-        Assert.True(finding.Severity >= PreflightCatalog.All.Single(known => known.Name == check).Worst);
+        Assert.True(finding.Severity >= PreflightCheckCatalog.All.Single(known => known.Name == check).Worst);
     }
 
     [Theory]
@@ -95,7 +95,7 @@ public sealed class OrdinaryMachineTests : IDisposable
         TemporaryNode.Write(_node.Paths.At("proc/sys/kernel/panic"), "0\n");
         Assert.Empty(await RunAsync());
         var finding = Assert.Single(await RunAsync(Subject("""{"protectKernelDefaults": true}""")));
-        Assert.Equal(Severity.Error, finding.Severity);
+        Assert.Equal(FindingSeverity.Error, finding.Severity);
         Assert.Contains("kernel.panic = 10", finding.Remedy, StringComparison.Ordinal);
     }
 
@@ -131,7 +131,7 @@ public sealed class OrdinaryMachineTests : IDisposable
     public void Runtime_ContainerdBefore2_IsTooOldForTheKubeletsFrom138On(string kubelet, bool found) =>
         Assert.Equal(
             found ? ["containerd 1.7.27 is too old for the kubelet (v1.38.0)"] : [],
-            RuntimeCheck.TooOld("1.7.27", kubelet).Select(one => one.What)
+            ContainerRuntimeCheck.TooOld("1.7.27", kubelet).Select(one => one.What)
         );
 
     [Theory]
@@ -252,12 +252,12 @@ public sealed class OrdinaryMachineTests : IDisposable
     }
 
     [Theory]
-    [InlineData(null, Reachability.Silent, false)]
-    [InlineData(null, Reachability.UnknownName, true)]
-    [InlineData("lb.example.org:6443", Reachability.Silent, true)]
-    [InlineData("lb.example.org:6443", Reachability.Refuses, true)]
-    [InlineData("lb.example.org:6443", Reachability.Answers, false)]
-    public async Task Run_Endpoint_HasToAnswerOnlyWhoJoins(string? joins, Reachability reach, bool found)
+    [InlineData(null, TcpConnectResult.Silent, false)]
+    [InlineData(null, TcpConnectResult.UnknownName, true)]
+    [InlineData("lb.example.org:6443", TcpConnectResult.Silent, true)]
+    [InlineData("lb.example.org:6443", TcpConnectResult.Refuses, true)]
+    [InlineData("lb.example.org:6443", TcpConnectResult.Answers, false)]
+    public async Task Run_Endpoint_HasToAnswerOnlyWhoJoins(string? joins, TcpConnectResult reach, bool found)
     {
         _host.Reachable["lb.example.org:6443"] = reach;
         var subject = Subject("{}");
@@ -276,7 +276,7 @@ public sealed class OrdinaryMachineTests : IDisposable
         TemporaryNode.Write(_node.Paths.AdminKubeconfig);
         var findings = await RunAsync(Subject("{}") with { Ignored = ["nft", "leftovers"] });
         Assert.Equal(
-            [("leftovers", Severity.Harm, false), ("nft", Severity.Warning, true)],
+            [("leftovers", FindingSeverity.Harm, false), ("nft", FindingSeverity.Warning, true)],
             findings.Select(finding => (finding.Check, finding.Severity, finding.IsIgnored))
         );
         Assert.Equal(ExitCode.Refused, new PreflightReport(findings).Code);
@@ -296,7 +296,7 @@ public sealed class OrdinaryMachineTests : IDisposable
             },
         };
 
-    private async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput? subject = null) =>
+    private async Task<IReadOnlyList<CheckFinding>> RunAsync(PreflightInput? subject = null) =>
         (
             await PreflightRunner
                 .Standard(_host, _cri, new FakeTimeProvider(BuildInfo.BuiltAt))

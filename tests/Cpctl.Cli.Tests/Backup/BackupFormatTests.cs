@@ -86,7 +86,7 @@ public sealed class BackupFormatTests : IDisposable
 
         Assert.Equal(
             code,
-            await CommandLine.RunAsync(
+            await CommandLineRunner.RunAsync(
                 ["backup", "inspect", "-"],
                 new CliServices(console, TimeProvider.System, new FakeHost(), _node.Paths),
                 TestContext.Current.CancellationToken

@@ -22,7 +22,7 @@ public sealed class AuthorityCaseTests : IDisposable
     {
         var folder = Copy(name);
 
-        Assert.Contains(AuthorityFolderReader.Read(folder, Now).Problems, problem => problem.Contains(reason, StringComparison.Ordinal));
+        Assert.Contains(CaDirectoryReader.Read(folder, Now).Problems, problem => problem.Contains(reason, StringComparison.Ordinal));
         var run = await CommandRun.OfAsync(_node, new FakeHost(), "certs", "inspect", Path.Combine(folder, "ca.crt"));
         Assert.Equal(1, run.ExitCode);
         Assert.Contains(reason, run.Output, StringComparison.Ordinal);
@@ -31,7 +31,7 @@ public sealed class AuthorityCaseTests : IDisposable
     [Fact]
     public void Authority_WhoseTextSpeaksOfEncryption_IsTaken()
     {
-        var import = AuthorityFolderReader.Read(Copy("good-text-says-encrypted"), Now);
+        var import = CaDirectoryReader.Read(Copy("good-text-says-encrypted"), Now);
 
         Assert.Empty(import.Problems);
         Assert.Single(import.Authorities);

@@ -75,7 +75,7 @@ public sealed class DatabaseCaseTests : IDisposable
         var content = Restore(torn);
 
         Assert.True(content.Keys > 0);
-        Assert.Equal(SnapshotFile.ReadDatabase(torn, TestContext.Current.CancellationToken).Keys, content.Keys);
+        Assert.Equal(SnapshotFileInspector.ReadDatabase(torn, TestContext.Current.CancellationToken).Keys, content.Keys);
     }
 
     [Theory]
@@ -93,11 +93,11 @@ public sealed class DatabaseCaseTests : IDisposable
     {
         Directory.CreateDirectory(Path.GetDirectoryName(_node.Paths.EtcdDataDirectory)!);
         var member = new RestoredMember("cp1", "https://10.0.0.1:2380", "token");
-        return RestoredDirBuilder.Build(
+        return RestoredDataDirectoryBuilder.Build(
             source,
             _node.Paths.EtcdDataDirectory,
             member,
-            new RevisionBump(RestoredDirBuilder.Bump),
+            new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump),
             (_, _) => RestoreKeyAction.Keep,
             TestContext.Current.CancellationToken
         );

@@ -13,7 +13,7 @@ namespace Cpctl.Cli.Tests.Certs;
 public sealed class BreakGlassTests : IDisposable
 {
     private readonly TemporaryNode _node = new();
-    private readonly SignerSet _signers = SignerSet.Create(new PkiSettings { Endpoint = "127.0.0.1:1" }, TimeProvider.System);
+    private readonly ClusterKeySet _signers = ClusterKeySet.Create(new PkiSettings { Endpoint = "127.0.0.1:1" }, TimeProvider.System);
 
     public BreakGlassTests()
     {
@@ -40,7 +40,7 @@ public sealed class BreakGlassTests : IDisposable
             TimeSpan.Zero,
             TimeProvider.System.GetUtcNow().AddMinutes(31) - DateTimeOffset.UnixEpoch
         );
-        Assert.Contains("system:masters", Journal.Read(_node.Paths.BreakGlassJournal)[^1].Detail, StringComparison.Ordinal);
+        Assert.Contains("system:masters", PhaseJournal.Read(_node.Paths.BreakGlassJournal)[^1].Detail, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -60,7 +60,7 @@ public sealed class BreakGlassTests : IDisposable
 
         Assert.Contains(
             "https://10.0.0.1:6443",
-            (string?)Yaml.ReadAll(run.Output)[0]!["clusters"]![0]!["cluster"]!["server"],
+            (string?)YamlJsonConverter.ReadAll(run.Output)[0]!["clusters"]![0]!["cluster"]!["server"],
             StringComparison.Ordinal
         );
     }
@@ -74,7 +74,7 @@ public sealed class BreakGlassTests : IDisposable
         var run = await CommandRun.OfAsync(_node, new FakeHost(), ["certs", "break-glass", "--valid-for", validFor]);
 
         Assert.Equal((2, ""), (run.ExitCode, run.Output));
-        Assert.Empty(Journal.Read(_node.Paths.BreakGlassJournal));
+        Assert.Empty(PhaseJournal.Read(_node.Paths.BreakGlassJournal));
     }
 
     [Theory]
@@ -86,7 +86,7 @@ public sealed class BreakGlassTests : IDisposable
         var run = await CommandRun.OfAsync(_node, new FakeHost(), ["certs", "break-glass", "--server", server]);
 
         Assert.Equal((2, ""), (run.ExitCode, run.Output));
-        Assert.Empty(Journal.Read(_node.Paths.BreakGlassJournal));
+        Assert.Empty(PhaseJournal.Read(_node.Paths.BreakGlassJournal));
     }
 
     [Fact]
@@ -112,7 +112,9 @@ public sealed class BreakGlassTests : IDisposable
     private static X509Certificate2 CertificateIn(string kubeconfig) =>
         X509Certificate2.CreateFromPem(
             Encoding.UTF8.GetString(
-                Convert.FromBase64String((string)Yaml.ReadAll(kubeconfig)[0]!["users"]![0]!["user"]!["client-certificate-data"]!)
+                Convert.FromBase64String(
+                    (string)YamlJsonConverter.ReadAll(kubeconfig)[0]!["users"]![0]!["user"]!["client-certificate-data"]!
+                )
             )
         );
 }

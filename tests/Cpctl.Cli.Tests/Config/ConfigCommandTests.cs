@@ -62,7 +62,7 @@ public sealed class ConfigCommandTests : IDisposable
                 "spec.updates.windows[0].schedule \"0 22 * * 6\" (UTC)",
                 "  next: Sat 2027-03-20T22:00:00Z, Sat 2027-03-27T22:00:00Z, Sat 2027-04-03T22:00:00Z",
             ],
-            CronScheduleText.Lines(spec, new DateTimeOffset(2027, 3, 15, 0, 0, 0, TimeSpan.Zero))
+            CronScheduleFormatter.Lines(spec, new DateTimeOffset(2027, 3, 15, 0, 0, 0, TimeSpan.Zero))
         );
     }
 
@@ -115,8 +115,8 @@ public sealed class ConfigCommandTests : IDisposable
         var run = await RunAsync("print", Write(Head), "--node-ip", "10.0.0.7");
 
         Assert.Equal(0, run.ExitCode);
-        Assert.Equal("cpctl.dev/v1beta1", (string?)Yaml.Read(run.Output)!["apiVersion"]);
-        var spec = Yaml.Read(run.Output)!["spec"]!;
+        Assert.Equal("cpctl.dev/v1beta1", (string?)YamlJsonConverter.Read(run.Output)!["apiVersion"]);
+        var spec = YamlJsonConverter.Read(run.Output)!["spec"]!;
         Assert.Equal(
             ("10.0.0.7:6443", "10.244.0.0/16"),
             ((string?)spec["controlPlaneEndpoint"], (string?)spec["networking"]!["podSubnet"])

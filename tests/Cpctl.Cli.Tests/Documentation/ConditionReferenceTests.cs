@@ -28,7 +28,7 @@ public sealed partial class ConditionReferenceTests
             .. Constants(typeof(BackupEventReasons)),
             SignersSecretStore.RefusedReason,
             BreakGlassKubeconfig.EventReason,
-            .. RotationSteps.All.Append(RotationSteps.Refused).Select(step => $"Rotation{step}"),
+            .. RotationStepNames.All.Append(RotationStepNames.Refused).Select(step => $"Rotation{step}"),
         ];
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed partial class ConditionReferenceTests
     [Fact]
     public void Gate_Rules_AreThoseOfTheCode() =>
         Assert.Equal(
-            Enum.GetNames<DisruptionBlocker>().Except([nameof(DisruptionBlocker.None)]).ToHashSet(StringComparer.Ordinal),
+            Enum.GetNames<DisruptionDenialReason>().Except([nameof(DisruptionDenialReason.None)]).ToHashSet(StringComparer.Ordinal),
             Reasons(Repository.Read("docs/rollouts.md"))
         );
 

@@ -72,9 +72,9 @@ public sealed class ReleasedCommandTests
         List<string> arguments = [.. line.Split(' ').Select(word => word.StartsWith('/') ? release.Paths.At(word) : word)];
         var command = CommandTree.Build(services).Parse(arguments).CommandResult.Command;
         var offered = await File.ReadAllLinesAsync(ReleaseFixture.PathOf(commit, "interface.txt"), TestContext.Current.CancellationToken);
-        if (offered.Contains($"option cpctl {CommandPath.Of(command)} --kubeconfig", StringComparer.Ordinal))
+        if (offered.Contains($"option cpctl {CommandNameFormatter.Of(command)} --kubeconfig", StringComparer.Ordinal))
             arguments.AddRange(["--kubeconfig", release.Paths.AdminKubeconfig]);
-        var code = await CommandLine.RunAsync([.. arguments], services, TestContext.Current.CancellationToken);
+        var code = await CommandLineRunner.RunAsync([.. arguments], services, TestContext.Current.CancellationToken);
         return new CommandRun(code, output.ToString(), error.ToString());
     }
 
@@ -83,13 +83,13 @@ public sealed class ReleasedCommandTests
     {
         var info = new EtcdMemberListEntry(1, "cp1", ["https://cp1:2380"], ["https://cp1:2379"], IsLearner: false);
         var status = new MemberStatus(2, 1, "3.5.30", 4096, 4096, 1, 1, 1, 1, IsLearner: false, 1, []);
-        var view = new ClusterView
+        var view = new EtcdClusterView
         {
             ClusterId = 2,
             IsLinearizable = true,
             Members = [new ObservedMember(info, status, true, null)],
         };
-        return new CommandRun(0, EtcdMembersText.ToJson(view).ToJsonString(), line);
+        return new CommandRun(0, EtcdMembersFormatter.ToJson(view).ToJsonString(), line);
     }
 
     /// <summary>The path of every field, and the path with the type where the field is not null.</summary>

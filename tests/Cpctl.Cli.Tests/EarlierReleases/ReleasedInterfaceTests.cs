@@ -82,7 +82,7 @@ public sealed class ReleasedInterfaceTests
         ];
 
     private static IEnumerable<string> Metrics() =>
-        MetricReference
+        MetricCatalog
             .Agent.Union(OperatorMetrics.All)
             .SelectMany(metric =>
                 metric

@@ -16,9 +16,11 @@ public sealed class CommandTourTests
     public void EveryCommand_IsInTheTourInAllItsWays_OrRunsOnlyOnANode()
     {
         var root = CommandTree.Build(CliServices.OfProcess());
-        var steps = CommandTour.All.ToLookup(step => CommandPath.Of(root.Parse(step.Arguments(overSsh: false)).CommandResult.Command));
+        var steps = CommandTour.All.ToLookup(step =>
+            CommandNameFormatter.Of(root.Parse(step.Arguments(overSsh: false)).CommandResult.Command)
+        );
 
-        var wrong = CommandPlacements.All.Where(row =>
+        var wrong = CommandPlacementTable.All.Where(row =>
             row.Value.Place switch
             {
                 CommandLocation.OnlyOnNode => steps.Contains(row.Key),

@@ -34,17 +34,17 @@ public sealed class PlacementTests : IDisposable
             .Commands(CommandTree.Build(Services))
             .Select(entry => entry.Command)
             .Where(command => command.Action is not null)
-            .ToDictionary(CommandPath.Of, StringComparer.Ordinal);
+            .ToDictionary(CommandNameFormatter.Of, StringComparer.Ordinal);
 
     public void Dispose() => _machine.Dispose();
 
     [Fact]
     public void EveryCommand_IsInTheTable_AndFewRunOnlyOnANode()
     {
-        Assert.Equal(Commands.Keys.Order(StringComparer.Ordinal), CommandPlacements.All.Keys.Order(StringComparer.Ordinal));
+        Assert.Equal(Commands.Keys.Order(StringComparer.Ordinal), CommandPlacementTable.All.Keys.Order(StringComparer.Ordinal));
         Assert.Equal(
             ["bootstrap", "join", "preflight"],
-            CommandPlacements
+            CommandPlacementTable
                 .All.Where(row => row.Value.Place == CommandLocation.OnlyOnNode)
                 .Select(row => row.Key)
                 .Order(StringComparer.Ordinal)
@@ -56,7 +56,7 @@ public sealed class PlacementTests : IDisposable
     {
         var unknown =
             from command in Commands
-            let row = CommandPlacements.All[command.Key]
+            let row = CommandPlacementTable.All[command.Key]
             from name in row.Inputs.Concat([row.Output, row.OnlyWith?.Flag]).OfType<string>()
             where !command.Value.Options.Concat<Symbol>(command.Value.Arguments).Any(symbol => symbol.Name == name)
             select $"{command.Key} {name}";
@@ -80,7 +80,7 @@ public sealed class PlacementTests : IDisposable
     [InlineData("Here", "file cluster", "Local")]
     public void Routing_FollowsThePlaceAndTheOptions(string place, string facts, string route)
     {
-        var chosen = CommandRouting.Of(Enum.Parse<CommandLocation>(place), Has("node"), Has("cluster"), Has("file"), Has("on"));
+        var chosen = CommandRouter.Of(Enum.Parse<CommandLocation>(place), Has("node"), Has("cluster"), Has("file"), Has("on"));
 
         Assert.Equal(Enum.Parse<CommandRoute>(route), chosen);
 
@@ -98,10 +98,10 @@ public sealed class PlacementTests : IDisposable
     public async Task ForwardedCommand_HasNeitherKeysNorTheChoiceOfANode(string line, string sent, string inputs, int? result)
     {
         var parsed = FormerOptionNames.Parse(CommandTree.Build(Services), line.Split(' '));
-        var carried = new ForwardedCommand(
+        var carried = new CommandForwarder(
             Services,
             parsed,
-            CommandPlacements.All[CommandPath.Of(parsed.CommandResult.Command)],
+            CommandPlacementTable.All[CommandNameFormatter.Of(parsed.CommandResult.Command)],
             ["--node"]
         );
 
@@ -116,10 +116,10 @@ public sealed class PlacementTests : IDisposable
     [InlineData("--dry-run", false)]
     public async Task ForwardedCommand_Continues_UnlessItIsADryRun(string flag, bool continues)
     {
-        var carried = new ForwardedCommand(
+        var carried = new CommandForwarder(
             Services,
             CommandTree.Build(Services).Parse(["eject", flag]),
-            CommandPlacements.All["eject"],
+            CommandPlacementTable.All["eject"],
             []
         );
 
@@ -238,7 +238,7 @@ public sealed class PlacementTests : IDisposable
         else
             Assert.Equal(chosen, Choose());
 
-        string Choose() => NodeSelection.Choose(labelled, Names(members), Names(running), Names(backup));
+        string Choose() => TargetNodeSelector.Choose(labelled, Names(members), Names(running), Names(backup));
 
         static string[] Names(string text) => text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
     }

@@ -211,7 +211,7 @@ public sealed class AddOnRolloutPlannerTests
         Array.ForEach(_nodes, node => PutLoad(node.Metadata.Name!, "0"));
     }
 
-    private async Task<AddOnDecision> DecideAsync(ControlPlane cluster)
+    private async Task<AddOnRolloutDecision> DecideAsync(ControlPlane cluster)
     {
         _rollouts ??= new AddOnRolloutPlanner(
             _kubernetes.For(AddOnController.Declaration),

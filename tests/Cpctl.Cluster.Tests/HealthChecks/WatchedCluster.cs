@@ -71,7 +71,7 @@ internal sealed class WatchedCluster
     public static PodStatus Waiting(string reason) =>
         new() { ContainerStatuses = [new ContainerStatus { State = new() { Waiting = new() { Reason = reason } } }] };
 
-    public ClusterHealthRule NewRule() => new(Api.For(ClusterHealthWatch.Declaration), () => Reapplied++, Time);
+    public ClusterHealthRule NewRule() => new(Api.For(ClusterHealthMonitor.Declaration), () => Reapplied++, Time);
 
     public KubeNode AddKubeNode(string name)
     {

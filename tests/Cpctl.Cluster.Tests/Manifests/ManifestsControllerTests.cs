@@ -15,8 +15,8 @@ public sealed class ManifestsControllerTests
     [Fact]
     public async Task Reconcile_ConfigMapChangesDuringAPause_IsReportedAndAppliedAfterwards()
     {
-        _cluster.Progress.Waves.Publish(BatchRolloutSource.Nodes, []);
-        _cluster.Progress.Waves.Publish(BatchRolloutSource.AddOns, []);
+        _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.Nodes, []);
+        _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.AddOns, []);
 
         Assert.Equal((BatchRolloutSummary.Complete, 1), await ReconcileAsync("old", isPaused: false));
         Assert.Equal((BatchRolloutSummary.Paused, 0), await ReconcileAsync("new", isPaused: true));
@@ -26,8 +26,8 @@ public sealed class ManifestsControllerTests
     [Fact]
     public async Task Reconcile_FirstInstall_WaitsUntilTheNodeHasCommittedItsRevision()
     {
-        _cluster.Progress.Waves.Publish(BatchRolloutSource.Nodes, []);
-        _cluster.Progress.Waves.Publish(BatchRolloutSource.AddOns, []);
+        _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.Nodes, []);
+        _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.AddOns, []);
 
         _cluster.PutNode("cp1", target: 1);
         Assert.Equal((BatchRolloutSummary.RollingOut, 0), await ReconcileAsync("a", isPaused: false));

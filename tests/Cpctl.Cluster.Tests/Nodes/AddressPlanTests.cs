@@ -13,14 +13,14 @@ public sealed class AddressPlanTests
     [InlineData("10.0.0.1", null)]
     [InlineData("10.0.0.9", "10.0.0.9")]
     public void For_WhatTheAgentSays_IsTakenOver(string? said, string? expected) =>
-        Assert.Equal((expected, null), NodeAddressChangePlan.For(Node("cp1", "10.0.0.1", said), [Node("cp1", "10.0.0.1", said), Other]));
+        Assert.Equal((expected, null), NodeAddressChangePlanner.For(Node("cp1", "10.0.0.1", said), [Node("cp1", "10.0.0.1", said), Other]));
 
     [Fact]
     public void For_AnothersAddress_IsRefused()
     {
         var node = Node("cp1", "10.0.0.1", "10.0.0.2");
 
-        Assert.Equal((null, "10.0.0.2 is the address of cp2"), NodeAddressChangePlan.For(node, [node, Other]));
+        Assert.Equal((null, "10.0.0.2 is the address of cp2"), NodeAddressChangePlanner.For(node, [node, Other]));
     }
 
     [Fact]
@@ -28,7 +28,7 @@ public sealed class AddressPlanTests
     {
         var node = Node("cp1", "10.0.0.1", "10.0.0.2");
 
-        Assert.Equal(("10.0.0.2", null), NodeAddressChangePlan.For(node, [node, Node("cp2", "10.0.0.2", "10.0.0.7")]));
+        Assert.Equal(("10.0.0.2", null), NodeAddressChangePlanner.For(node, [node, Node("cp2", "10.0.0.2", "10.0.0.7")]));
     }
 
     [Fact]
@@ -37,7 +37,7 @@ public sealed class AddressPlanTests
         var worker = Node("w1", "10.0.0.1", "10.0.0.9");
         worker = worker with { Spec = worker.Spec with { Role = NodeRoles.Worker } };
 
-        Assert.Equal((null, null), NodeAddressChangePlan.For(worker, [worker, Other]));
+        Assert.Equal((null, null), NodeAddressChangePlanner.For(worker, [worker, Other]));
     }
 
     private static ControlPlaneNode Node(string name, string ip, string? said) =>

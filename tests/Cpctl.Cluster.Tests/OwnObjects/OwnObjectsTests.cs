@@ -16,7 +16,7 @@ public sealed class OwnObjectsTests
     [InlineData("1.0.0-rc.1/a", "1.0.0/b", true)]
     [InlineData("nonsense/a", "0.1.0/b", true)]
     public void IsDue_ByWhoMadeThemLast(string? stored, string own, bool expected) =>
-        Assert.Equal(expected, CrdRbacVersion.IsDue(stored is null ? null : Mark(stored), Mark(own)));
+        Assert.Equal(expected, AppliedCrdRbacVersion.IsDue(stored is null ? null : Mark(stored), Mark(own)));
 
     [Fact]
     public async Task Apply_AllOfThem_MarkComesLast()
@@ -32,7 +32,7 @@ public sealed class OwnObjectsTests
         Assert.Equal("ConfigMap", kinds[^1]);
         Assert.Equal(
             own,
-            CrdRbacVersion.Of(
+            AppliedCrdRbacVersion.Of(
                 new ConfigMap { Data = api.Applied[^1]["data"]!.AsObject().ToDictionary(pair => pair.Key, pair => (string)pair.Value!) }
             )
         );
@@ -45,5 +45,5 @@ public sealed class OwnObjectsTests
             CrdRbacManifests.VersionOf("0.2.0", CrdRbacManifests.For(null))
         );
 
-    private static CrdRbacVersion Mark(string text) => new(text.Split('/')[0], text.Split('/')[1]);
+    private static AppliedCrdRbacVersion Mark(string text) => new(text.Split('/')[0], text.Split('/')[1]);
 }

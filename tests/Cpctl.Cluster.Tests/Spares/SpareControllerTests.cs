@@ -26,7 +26,7 @@ public sealed class SpareControllerTests
         Assert.Null(cluster.Node("cp3").Spec.Leave);
         Assert.Equal(
             [NoticeReasons.RoleChangePending, NoticeReasons.NoSpareLeft],
-            new SpareNoticeRule().Notices(cluster.ControlPlane, SpareCase.Now).Select(notice => notice.Reason)
+            new SpareNodeNoticeRule().Notices(cluster.ControlPlane, SpareCase.Now).Select(notice => notice.Reason)
         );
     }
 

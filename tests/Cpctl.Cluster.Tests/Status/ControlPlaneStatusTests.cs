@@ -20,8 +20,8 @@ public class ControlPlaneStatusTests
     {
         await _cluster.WellAsync();
         await _cluster.ReconcilePoolsAsync();
-        _cluster.Progress.Waves.Publish(BatchRolloutSource.AddOns, []);
-        _cluster.Progress.Waves.Publish(BatchRolloutSource.Manifests, []);
+        _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.AddOns, []);
+        _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.Manifests, []);
         await _cluster.ReconcileStatusAsync();
 
         var status = _cluster.ControlPlane.Status!;
@@ -146,7 +146,7 @@ public class ControlPlaneStatusTests
         _cluster.SetSpec(StatusSteps.Changed("2h"));
         await _cluster.ReconcileRevisionsAsync();
         _cluster.PutNode("cp1", target: 2, runs: 1, failed: 2);
-        _cluster.Progress.Step = new RolloutStep.Stopped("cp1", 2, "revision 2 failed on cp1");
+        _cluster.Progress.Step = new RolloutStep.RevisionRolloutFailed("cp1", 2, "revision 2 failed on cp1");
         await _cluster.ReconcileStatusAsync();
 
         var degraded = _cluster.Condition(ConditionTypes.Degraded);

@@ -16,7 +16,7 @@ public class ManifestsAppliedRuleTests
         _cluster.PutNode("cp1", target: 1, runs: 1);
         await _cluster.ReconcileStatusAsync();
         var before = _cluster.ControlPlane.Status!.Conditions;
-        _cluster.Manifests = new ManifestsReport(2, 7, ["a", "b", "c", "d", "e"], []);
+        _cluster.Manifests = new ManifestReconcileResult(2, 7, ["a", "b", "c", "d", "e"], []);
         await _cluster.ReconcileStatusAsync();
 
         var after = _cluster.ControlPlane.Status!.Conditions;
@@ -39,7 +39,7 @@ public class ManifestsAppliedRuleTests
     )]
     public async Task Reconcile_Report_GivesTheCondition(int sets, int applied, string kept, string? expected)
     {
-        _cluster.Manifests = new ManifestsReport(sets, applied, [], kept.Length == 0 ? [] : [kept]);
+        _cluster.Manifests = new ManifestReconcileResult(sets, applied, [], kept.Length == 0 ? [] : [kept]);
         await _cluster.ReconcileStatusAsync();
 
         var condition = _cluster.ControlPlane.Status!.Conditions.SingleOrDefault(one => one.Type == ConditionTypes.ManifestsApplied);
@@ -53,7 +53,10 @@ public class ManifestsAppliedRuleTests
     [Fact]
     public async Task Reconcile_WorkloadWithoutPods_IsTold()
     {
-        _cluster.Manifests = new ManifestsReport(1, 4, [], []) { Stopped = ["DaemonSet kube-system/kube-proxy has 0 of 3 pods available"] };
+        _cluster.Manifests = new ManifestReconcileResult(1, 4, [], [])
+        {
+            Stopped = ["DaemonSet kube-system/kube-proxy has 0 of 3 pods available"],
+        };
         await _cluster.ReconcileStatusAsync();
 
         var condition = _cluster.ControlPlane.Status!.Conditions.Single(one => one.Type == ConditionTypes.ManifestsApplied);
@@ -68,7 +71,10 @@ public class ManifestsAppliedRuleTests
     [Fact]
     public async Task Reconcile_WorkloadWithoutPods_HidesNoObjectThatIsKept()
     {
-        _cluster.Manifests = new ManifestsReport(1, 4, [], ["Namespace n"]) { Stopped = ["Deployment a/b has 0 of 1 pods available"] };
+        _cluster.Manifests = new ManifestReconcileResult(1, 4, [], ["Namespace n"])
+        {
+            Stopped = ["Deployment a/b has 0 of 1 pods available"],
+        };
         await _cluster.ReconcileStatusAsync();
 
         var condition = _cluster.ControlPlane.Status!.Conditions.Single(one => one.Type == ConditionTypes.ManifestsApplied);
@@ -80,7 +86,7 @@ public class ManifestsAppliedRuleTests
     [Fact]
     public async Task Reconcile_KeptSet_IsANoticeWithTheCommandAlsoUnderANewLeader()
     {
-        _cluster.Manifests = new ManifestsReport(0, 0, [], []) { KeptSets = [new RetainedManifestSet("net", "kubectl delete it")] };
+        _cluster.Manifests = new ManifestReconcileResult(0, 0, [], []) { KeptSets = [new RetainedManifestSet("net", "kubectl delete it")] };
         await _cluster.ReconcileStatusAsync();
         _cluster.Manifests = null;
         await _cluster.ReconcileStatusAsync();
@@ -94,7 +100,7 @@ public class ManifestsAppliedRuleTests
     [Fact]
     public async Task Reconcile_AnotherOperatorLeads_RepeatsTheConditionUntilItKnows()
     {
-        _cluster.Manifests = new ManifestsReport(1, 1, [], []);
+        _cluster.Manifests = new ManifestReconcileResult(1, 1, [], []);
         await _cluster.ReconcileStatusAsync();
         _cluster.Manifests = null;
         await _cluster.ReconcileStatusAsync();

@@ -39,7 +39,7 @@ public class OperatorDownStatusBuilderTests
     public void Standing_LeadsAndNeverCameToWrite_SaysSoAfterAWhile()
     {
         var time = new FakeTimeProvider();
-        var sut = new OperatorState("cp1", time);
+        var sut = new OperatorProblemTracker("cp1", time);
         sut.Begins();
         Assert.Null(sut.Now(leads: true, null).Problem);
         time.Advance(TimeSpan.FromSeconds(16));
@@ -55,7 +55,7 @@ public class OperatorDownStatusBuilderTests
     public void Standing_LeaseRefused_SaysSoWhoeverLeads() =>
         Assert.Contains(
             "webhook",
-            new OperatorState("cp1", new FakeTimeProvider()).Now(leads: false, "failed calling webhook \"all\"").Problem,
+            new OperatorProblemTracker("cp1", new FakeTimeProvider()).Now(leads: false, "failed calling webhook \"all\"").Problem,
             StringComparison.Ordinal
         );
 }

@@ -11,7 +11,7 @@ public sealed class StatusReportBuilderTests
     public void OfCluster_AllWell_IsHealthy()
     {
         var report = StatusReportBuilder.OfCluster(ReportedControlPlane(), [Node("cp2"), Node("cp1")], Now);
-        Assert.Equal(Health.Healthy, report.Health);
+        Assert.Equal(ClusterHealthState.Healthy, report.Health);
         Assert.Empty(report.Problems);
         Assert.Equal(["cp1", "cp2"], report.Nodes.Select(node => node.Name));
         Assert.Equal(["leader", null], report.Nodes.Select(node => node.Etcd));
@@ -74,7 +74,7 @@ public sealed class StatusReportBuilderTests
                 Message = "why",
             },
         ];
-        Assert.Equal(Health.Healthy, StatusReportBuilder.OfCluster(cluster, [Node("cp1")], Now).Health);
+        Assert.Equal(ClusterHealthState.Healthy, StatusReportBuilder.OfCluster(cluster, [Node("cp1")], Now).Health);
     }
 
     [Fact]
@@ -111,7 +111,7 @@ public sealed class StatusReportBuilderTests
         node.Status!.LastHeartbeat = Now - TimeSpan.FromHours(3);
         node.Status.Certificates = [Certificate(Now + TimeSpan.FromMinutes(30))];
 
-        Assert.Equal(Health.Healthy, StatusReportBuilder.OfCluster(ReportedControlPlane(), [node], Now).Health);
+        Assert.Equal(ClusterHealthState.Healthy, StatusReportBuilder.OfCluster(ReportedControlPlane(), [node], Now).Health);
     }
 
     [Fact]
@@ -142,8 +142,8 @@ public sealed class StatusReportBuilderTests
     [Fact]
     public void OfNode_ApiDown_IsDegradedAndSaysWhy()
     {
-        var report = StatusReportBuilder.OfNode(new NodeReport { Time = Now, Node = Node("cp1") }, "connection refused");
-        Assert.Equal((StatusSource.Agent, Health.Degraded), (report.Source, report.Health));
+        var report = StatusReportBuilder.OfNode(new AgentNodeReport { Time = Now, Node = Node("cp1") }, "connection refused");
+        Assert.Equal((StatusReportSource.Agent, ClusterHealthState.Degraded), (report.Source, report.Health));
         Assert.Contains("connection refused", Assert.Single(report.Problems), StringComparison.Ordinal);
     }
 
@@ -186,7 +186,7 @@ public sealed class StatusReportBuilderTests
                 Message = "kube-scheduler on cp1 is not ready",
             },
         ];
-        var local = new NodeReport
+        var local = new AgentNodeReport
         {
             Time = Now,
             Node = Node("cp1"),
@@ -218,7 +218,7 @@ public sealed class StatusReportBuilderTests
                     [Node("cp1")],
                     Now,
                     null,
-                    new NodeReport
+                    new AgentNodeReport
                     {
                         Time = Now,
                         Node = Node("cp1"),
@@ -239,7 +239,7 @@ public sealed class StatusReportBuilderTests
                     [Node("cp1")],
                     Now,
                     null,
-                    new NodeReport
+                    new AgentNodeReport
                     {
                         Time = Now,
                         Node = Node("cp1"),
@@ -273,7 +273,7 @@ public sealed class StatusReportBuilderTests
         node.Status!.Components = [new ComponentStatus { Name = "kube-controller-manager" }];
         var problems = StatusReportBuilder
             .OfNode(
-                new NodeReport
+                new AgentNodeReport
                 {
                     Time = Now,
                     Node = node,
@@ -289,7 +289,7 @@ public sealed class StatusReportBuilderTests
     private static void ExpectProblem(string expected, ControlPlane cluster, ControlPlaneNode node)
     {
         var report = StatusReportBuilder.OfCluster(cluster, [node], Now);
-        Assert.Equal(Health.Degraded, report.Health);
+        Assert.Equal(ClusterHealthState.Degraded, report.Health);
         Assert.Contains(report.Problems, problem => problem.Contains(expected, StringComparison.Ordinal));
     }
 }

@@ -14,16 +14,14 @@ public sealed class QuorumTests(FreshNodes nodes)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public Task Recover_TheOthersBootAgainAndThenAreDestroyed_TheThirdServesAndAllJoinIt() =>
-        WithClusterAsync(3, async all =>
+    public Task Recover_TheOthersBootAgainAndThenAreDestroyed_TheThirdServesAndAllJoinIt() => WithClusterAsync(3, async all =>
         {
             await Log.Progress.StepAsync("the old majority boots after the recovery", () => OldMajorityYieldsAsync(all));
             await Log.Progress.StepAsync("two of three are destroyed", () => NewNodesJoinAsync(all));
         });
 
     [Fact]
-    public Task Recover_KilledInEveryPhase_FinishesWithTheSameCommandAndLosesNothing() =>
-        WithClusterAsync(2, async all =>
+    public Task Recover_KilledInEveryPhase_FinishesWithTheSameCommandAndLosesNothing() => WithClusterAsync(2, async all =>
         {
             var (left, other) = (all[0], all[1]);
             var writes = await WriteAsync(left, left, "before");
@@ -46,8 +44,7 @@ public sealed class QuorumTests(FreshNodes nodes)
         });
 
     [Fact]
-    public Task Recover_TheOthersComeBackOrStillServe_IsRefused() =>
-        WithClusterAsync(3, async all =>
+    public Task Recover_TheOthersComeBackOrStillServe_IsRefused() => WithClusterAsync(3, async all =>
         {
             await Log.Progress.StepAsync("the others come back during the recovery", () => RecoveryIsAbortedAsync(all));
             await Log.Progress.StepAsync("only the own member is down", () => OwnMemberIsDownAsync(all));

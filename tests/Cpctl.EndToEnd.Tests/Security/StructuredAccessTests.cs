@@ -116,12 +116,14 @@ public sealed class StructuredAccessTests(SharedCluster cluster)
                   contexts: [{name: policy, context: {cluster: policy} }]
                   current-context: policy
             """;
-        return Yaml.Read(settings)!.AsObject();
+        return YamlJsonConverter.Read(settings)!.AsObject();
     }
 
     private Task RemoveAsync()
     {
-        var none = Yaml.Read("apiServer: {authenticationConfiguration: null, authorizationConfiguration: null, extraFiles: null}");
+        var none = YamlJsonConverter.Read(
+            "apiServer: {authenticationConfiguration: null, authorizationConfiguration: null, extraFiles: null}"
+        );
         return cluster.Edit().PatchAsync(none!.AsObject(), Cancellation);
     }
 

@@ -10,27 +10,27 @@ namespace Cpctl.Etcd.Tests.Consistency;
 public sealed class CorruptionDiagnosisTests
 {
     [Theory]
-    [InlineData("8", "7 7", "7 7", MajorityAgreement.Minority, "the other 2 voters hold the same")]
-    [InlineData(null, "- -", "7 7", MajorityAgreement.Minority, "the other 2 voters hold the same")]
-    [InlineData("7", "8 7", "8 7", MajorityAgreement.Majority, "it and 1 other voter hold the same keys at revision 100, and cp2 not")] // the peer is wrong
-    [InlineData("7", "8 9", "8 9", MajorityAgreement.Unknown, "cp2 against cp3")]
-    [InlineData("7", "8 -", "8 -", MajorityAgreement.Unknown, "no 2 of 3 voters")]
-    [InlineData("7", "- 7", "- 7", MajorityAgreement.Majority, "it and 1 other voter hold the same keys at revision 100")]
-    [InlineData(null, "- -", "8 7", MajorityAgreement.Unknown, "did not report")]
-    [InlineData("7", "- -", "- -", MajorityAgreement.Unknown, "no other voter")]
-    [InlineData("7", "8", "8", MajorityAgreement.Unknown, "no 2 of 2 voters")] // two voters have no majority
+    [InlineData("8", "7 7", "7 7", MajorityHashMatch.Minority, "the other 2 voters hold the same")]
+    [InlineData(null, "- -", "7 7", MajorityHashMatch.Minority, "the other 2 voters hold the same")]
+    [InlineData("7", "8 7", "8 7", MajorityHashMatch.Majority, "it and 1 other voter hold the same keys at revision 100, and cp2 not")] // the peer is wrong
+    [InlineData("7", "8 9", "8 9", MajorityHashMatch.Unknown, "cp2 against cp3")]
+    [InlineData("7", "8 -", "8 -", MajorityHashMatch.Unknown, "no 2 of 3 voters")]
+    [InlineData("7", "- 7", "- 7", MajorityHashMatch.Majority, "it and 1 other voter hold the same keys at revision 100")]
+    [InlineData(null, "- -", "8 7", MajorityHashMatch.Unknown, "did not report")]
+    [InlineData("7", "- -", "- -", MajorityHashMatch.Unknown, "no other voter")]
+    [InlineData("7", "8", "8", MajorityHashMatch.Unknown, "no 2 of 2 voters")] // two voters have no majority
     [InlineData(
         "7",
         "8 7 7 7",
         "8 7 7 7",
-        MajorityAgreement.Majority,
+        MajorityHashMatch.Majority,
         "it and 3 other voters hold the same keys at revision 100, and cp2 not"
     )]
-    [InlineData("9", "8 7 7 7", "8 7 7 7", MajorityAgreement.Minority, "cp3, cp4, cp5")]
-    [InlineData("7", "8 8 7 -", "8 8 7 -", MajorityAgreement.Unknown, "no 3 of 5 voters")]
-    [InlineData("7", "8 8 7", "8 8 7", MajorityAgreement.Unknown, "no 3 of 4 voters")]
-    [InlineData("7", "8 8 8", "8 8 8", MajorityAgreement.Minority, "the other 3 voters")]
-    public void Of_Hashes_TheMajorityOfVotersDecides(string? own, string then, string now, MajorityAgreement side, string reason)
+    [InlineData("9", "8 7 7 7", "8 7 7 7", MajorityHashMatch.Minority, "cp3, cp4, cp5")]
+    [InlineData("7", "8 8 7 -", "8 8 7 -", MajorityHashMatch.Unknown, "no 3 of 5 voters")]
+    [InlineData("7", "8 8 7", "8 8 7", MajorityHashMatch.Unknown, "no 3 of 4 voters")]
+    [InlineData("7", "8 8 8", "8 8 8", MajorityHashMatch.Minority, "the other 3 voters")]
+    public void Of_Hashes_TheMajorityOfVotersDecides(string? own, string then, string now, MajorityHashMatch side, string reason)
     {
         var verdict = CorruptionDiagnosis.Of(
             then.Split(' ').Length + 1,
@@ -46,18 +46,20 @@ public sealed class CorruptionDiagnosisTests
     [Fact]
     public void Of_PeerHasCompactedFurther_SaysNothingAboutThem() =>
         Assert.Equal(
-            MajorityAgreement.Unknown,
-            CorruptionDiagnosis.Of(3, Hash("7", 100), [new ContentHash("cp2", new EtcdHash(7, 100, 60))], Hashes("8 9", 200)).Side
+            MajorityHashMatch.Unknown,
+            CorruptionDiagnosis
+                .Of(3, Hash("7", 100), [new MemberDataHash("cp2", new EtcdHashKvResult(7, 100, 60))], Hashes("8 9", 200))
+                .Side
         );
 
-    private static EtcdHash Hash(string hash, long revision) => new(uint.Parse(hash), revision, 50);
+    private static EtcdHashKvResult Hash(string hash, long revision) => new(uint.Parse(hash), revision, 50);
 
-    private static List<ContentHash> Hashes(string hashes, long revision) =>
+    private static List<MemberDataHash> Hashes(string hashes, long revision) =>
         [
             .. hashes
                 .Split(' ')
                 .Select((hash, i) => (Name: $"cp{i + 2}", Hash: hash))
                 .Where(hash => hash.Hash != "-")
-                .Select(hash => new ContentHash(hash.Name, Hash(hash.Hash, revision))),
+                .Select(hash => new MemberDataHash(hash.Name, Hash(hash.Hash, revision))),
         ];
 }

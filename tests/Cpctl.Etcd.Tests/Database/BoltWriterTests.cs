@@ -134,11 +134,11 @@ public sealed class BoltWriterTests
         Assert.Throws<InvalidDataException>(() => writer.Add("a"u8, "2"u8));
     }
 
-    private static (Listing Found, DamageList Damage) Read(byte[] file)
+    private static (Listing Found, DatabaseDamageCollector Damage) Read(byte[] file)
     {
         var source = new MemoryBytes(file);
         var meta = BoltMeta.Read(source);
-        var (found, damage) = (new Listing(), new DamageList(meta.PageSize));
+        var (found, damage) = (new Listing(), new DatabaseDamageCollector(meta.PageSize));
         new BoltWalker(source, meta, found, damage).Run(Cancellation);
         Assert.False(meta.IsAlone);
         return (found, damage);

@@ -9,7 +9,7 @@ public sealed class WalTailTests : IDisposable
 {
     private readonly DirectoryInfo _directory = TemporaryFolder.Create();
 
-    private string Log => Path.Combine(Data, "member", "wal", RaftStartFiles.LogFile);
+    private string Log => Path.Combine(Data, "member", "wal", InitialRaftFilesWriter.LogFile);
 
     private string Data => Path.Combine(_directory.FullName, "data");
 
@@ -91,7 +91,7 @@ public sealed class WalTailTests : IDisposable
     {
         Write(Records(3, committed: 1));
         Directory.CreateDirectory(Path.Combine(Copy + ".copying", "member", "wal"));
-        File.WriteAllText(Path.Combine(Copy + ".copying", "member", "wal", RaftStartFiles.LogFile), "half");
+        File.WriteAllText(Path.Combine(Copy + ".copying", "member", "wal", InitialRaftFilesWriter.LogFile), "half");
 
         CommittedWalCopier.Make(Data, Copy, TestContext.Current.CancellationToken);
 

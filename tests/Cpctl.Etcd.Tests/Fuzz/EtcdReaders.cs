@@ -158,16 +158,16 @@ internal sealed class EtcdReaders : IDisposable
             ),
             new("stored pair", [FuzzSeed.Of(value.ToByteArray())], input => StoredKeyValue.Parse(input), typeof(InvalidDataException)),
             new("key of a resource", FuzzedReader.Texts("/registry/example.com/widgets/default/one"), input =>
-                _ = ResourceKey.IsDecidedByParent(input) | ResourceKey.Parse(input).Type.Length > 0
+                _ = ParsedRegistryKey.IsDecidedByParent(input) | ParsedRegistryKey.Parse(input).Type.Length > 0
             ),
             new("successor", FuzzedReader.Texts("""{"epoch":3,"etcd":"https://10.0.0.1:2379","api":"lb:6443"}"""), input =>
-                Successor.TryParse(Encoding.UTF8.GetString(input))
+                ReplacementClusterInfo.TryParse(Encoding.UTF8.GetString(input))
             )
             {
                 Kept = ["""{"epoch":3,"epoch":3,"etcd":"https://10.0.0.1:2379","api":"lb:6443"}"""],
             },
             new("epoch", FuzzedReader.Texts("""{"metadata":{"name":"cluster"},"status":{"etcd":{"epoch":3}}}"""), input =>
-                ClusterEpochProbe.EpochIn(new EtcdValue("/registry/a", input, 1, 1, 1))
+                ClusterEpochProbe.EpochIn(new EtcdKeyValue("/registry/a", input, 1, 1, 1))
             ),
             new(
                 "member identity",
@@ -182,7 +182,7 @@ internal sealed class EtcdReaders : IDisposable
                     File.WriteAllBytes(Identity, input);
                     var identity = MemberIdentity.Load(Identity);
                     _ = identity.At("https://10.0.0.2:2380").ClientUrlsOfInitialCluster().ToList();
-                    _ = new DataDirectory(_directory.FullName).Check(identity);
+                    _ = new DataDirectoryValidator(_directory.FullName).Check(identity);
                 },
                 typeof(InvalidDataException)
             )
@@ -200,8 +200,10 @@ internal sealed class EtcdReaders : IDisposable
                 ),
                 input =>
                 {
-                    File.WriteAllBytes(Path.Combine(_directory.FullName, DataDirectoryStamp.FileName), input);
-                    _ = new DataDirectory(_directory.FullName).Check(MemberIdentity.First("cp1", "https://10.0.0.1:2380", 1, "token"));
+                    File.WriteAllBytes(Path.Combine(_directory.FullName, DataDirectoryOwner.FileName), input);
+                    _ = new DataDirectoryValidator(_directory.FullName).Check(
+                        MemberIdentity.First("cp1", "https://10.0.0.1:2380", 1, "token")
+                    );
                 }
             ),
             new("version", FuzzedReader.Texts("3.5.30", "v3.6.0-rc.1"), input => ReleaseVersion.TryParse(Encoding.UTF8.GetString(input))),

@@ -12,7 +12,7 @@ public sealed class CatchUpLimitTests
         var time = new FakeTimeProvider();
         using var log = new StringWriter();
 
-        var run = LearnerCatchUpRun.RunAsync(["/bin/sh", "-c", "exec sleep 600"], () => 0, log, time);
+        var run = LearnerCatchUpRunner.RunAsync(["/bin/sh", "-c", "exec sleep 600"], () => 0, log, time);
         time.Advance(TimeSpan.FromSeconds(30));
 
         Assert.Null(await run);

@@ -81,7 +81,7 @@ public sealed class MemberLatencyMonitorTests
     public async Task Probe_AMember_CountsItsStallsAndNotTheNetwork(int roundTrip, int stall)
     {
         var requests = 0;
-        var measuring = StallProbe.MeasureAsync(AskAsync, new SkippingTime(_time), TestContext.Current.CancellationToken);
+        var measuring = MemberProcessStallProbe.MeasureAsync(AskAsync, new SkippingTime(_time), TestContext.Current.CancellationToken);
 
         Assert.Equal(TimeSpan.FromMilliseconds(stall), await measuring);
 

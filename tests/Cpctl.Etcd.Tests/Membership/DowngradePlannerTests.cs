@@ -41,7 +41,7 @@ public sealed class DowngradePlannerTests
     public void Next_NodeJoinsDuringADowngrade_IsAddedToPreparedDataAndStartsWithoutTheDowngrade()
     {
         var requests = Requests(Stays(1), Joins(2)) with { Release = ReleaseVersion.Parse("3.6.13") };
-        MembershipStep Step(params ObservedMember[] members) => MembershipPlan.Next(Of(members), requests, Clock());
+        MembershipStep Step(params ObservedMember[] members) => MembershipPlanner.Next(Of(members), requests, Clock());
 
         Assert.IsType<MembershipStep.EnableDowngrade>(Step(Storing(1, "3.7.0")));
         Assert.IsType<MembershipStep.Wait>(Step(Storing(1, "3.7.0", "3.6.0")));
@@ -55,8 +55,8 @@ public sealed class DowngradePlannerTests
         Assert.Equal("nothing to do", Next("3.6.13", Storing(1, "3.7.0"), Storing(2, "3.7.0", "3.6.0", applied: 5_001), Voter(3)));
 
     private static string Next(string? wanted, params ObservedMember[] members) =>
-        MemberStepText.Of(
-            MembershipPlan.Next(
+        MembershipStepFormatter.Of(
+            MembershipPlanner.Next(
                 Of(members),
                 Requests(Stays(1), Stays(2), Stays(3)) with
                 {

@@ -31,10 +31,10 @@ public sealed class ManualEtcdChangesRuleTests
             voter => Assert.Contains("voter cp8", voter, StringComparison.Ordinal),
             learner => Assert.Contains("learner cp9", learner, StringComparison.Ordinal)
         );
-        var step = MembershipPlan.Next(view, Three, Clock(learnerFor: TimeSpan.FromDays(1), unhealthyFor: TimeSpan.FromDays(1)));
+        var step = MembershipPlanner.Next(view, Three, Clock(learnerFor: TimeSpan.FromDays(1), unhealthyFor: TimeSpan.FromDays(1)));
         Assert.IsType<MembershipStep.Wait>(step);
         Assert.Equal(
-            DisruptionBlocker.SetByHand,
+            DisruptionDenialReason.SetByHand,
             QuorumRules.MayRestart(Of(Voter(1), Voter(2), Voter(3), Voter(8)) with { SetByHand = found }, 1).Rule
         );
     }

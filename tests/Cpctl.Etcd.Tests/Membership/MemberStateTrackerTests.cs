@@ -44,7 +44,7 @@ public sealed class MemberStateTrackerTests
         for (var minute = 0; minute < 20; minute++)
         {
             var requests = Requests(Stays(1), Stays(2) with { ReceivedBytes = minute * 1_000_000 });
-            step = MembershipPlan.Next(view, requests, history.Observe(view, requests));
+            step = MembershipPlanner.Next(view, requests, history.Observe(view, requests));
             Assert.IsType<MembershipStep.Wait>(step);
             _time.Advance(TimeSpan.FromMinutes(1));
         }
@@ -53,7 +53,7 @@ public sealed class MemberStateTrackerTests
         foreach (var received in new[] { 5_000_000, 9_000_000, 18_000_000 })
         {
             var requests = Requests(Stays(1), Stays(2) with { ReceivedBytes = received });
-            step = MembershipPlan.Next(view, requests, history.Observe(view, requests));
+            step = MembershipPlanner.Next(view, requests, history.Observe(view, requests));
             _time.Advance(TimeSpan.FromMinutes(1));
         }
 
@@ -68,7 +68,7 @@ public sealed class MemberStateTrackerTests
         {
             var view = Of(Voter(1, applied: 90_000, committed: 90_000), Learner(2, minute * 1_000));
             Assert.IsType<MembershipStep.Wait>(
-                MembershipPlan.Next(view, Requests(Stays(1), Stays(2)), history.Observe(view, Requests(Stays(1), Stays(2))))
+                MembershipPlanner.Next(view, Requests(Stays(1), Stays(2)), history.Observe(view, Requests(Stays(1), Stays(2))))
             );
             _time.Advance(TimeSpan.FromMinutes(1));
         }
@@ -76,7 +76,7 @@ public sealed class MemberStateTrackerTests
         _time.Advance(TimeSpan.FromMinutes(1));
         var late = Of(Voter(1, applied: 90_000, committed: 90_000), Learner(2, 60_000));
         Assert.IsType<MembershipStep.RemoveStaleLearner>(
-            MembershipPlan.Next(late, Requests(Stays(1), Stays(2)), history.Observe(late, Requests(Stays(1), Stays(2))))
+            MembershipPlanner.Next(late, Requests(Stays(1), Stays(2)), history.Observe(late, Requests(Stays(1), Stays(2))))
         );
     }
 

@@ -9,12 +9,12 @@ public sealed class SuccessorTests
     [Fact]
     public void Of_WhatWasWritten_IsReadAgain()
     {
-        var successor = new Successor(3, "https://10.0.0.9:2379", "10.0.0.9:6443");
-        Assert.Equal(successor, Successor.Of(Told(successor.ToText())));
+        var successor = new ReplacementClusterInfo(3, "https://10.0.0.9:2379", "10.0.0.9:6443");
+        Assert.Equal(successor, ReplacementClusterInfo.Of(Told(successor.ToText())));
     }
 
     [Fact]
-    public void Of_NotTakenOver_Null() => Assert.Null(Successor.Of(new ControlPlane()));
+    public void Of_NotTakenOver_Null() => Assert.Null(ReplacementClusterInfo.Of(new ControlPlane()));
 
     [Theory]
     [InlineData("")]
@@ -23,13 +23,13 @@ public sealed class SuccessorTests
     [InlineData("""{"epoch":"x","etcd":"https://10.0.0.9:2379","api":"10.0.0.9:6443"}""")]
     [InlineData("""{"epoch":3,"etcd":"http://10.0.0.9:2379","api":"10.0.0.9:6443"}""")]
     [InlineData("""{"epoch":3,"etcd":"https://10.0.0.9:2379"}""")]
-    public void Of_SomethingElse_Null(string text) => Assert.Null(Successor.Of(Told(text)));
+    public void Of_SomethingElse_Null(string text) => Assert.Null(ReplacementClusterInfo.Of(Told(text)));
 
     [Fact]
     public void KnownEndpoints_OfAClusterThatWasTakenOver_IncludeItsSuccessor() =>
         Assert.Contains(
             "https://10.0.0.9:2379",
-            KnownEtcdEndpoints.Of([], Told(new Successor(3, "https://10.0.0.9:2379", "10.0.0.9:6443").ToText()))
+            KnownEtcdEndpoints.Of([], Told(new ReplacementClusterInfo(3, "https://10.0.0.9:2379", "10.0.0.9:6443").ToText()))
         );
 
     private static ControlPlane Told(string text) =>
@@ -37,7 +37,7 @@ public sealed class SuccessorTests
         {
             Metadata = new ObjectMeta
             {
-                Annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [Successor.Annotation] = text },
+                Annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [ReplacementClusterInfo.Annotation] = text },
             },
         };
 }

@@ -13,31 +13,31 @@ public sealed class ClusterChoiceTests
 
     [Fact]
     public void Of_OnlyTheOwnClusterAnswers_AllEndpointsStay() =>
-        Is(Old, 1, ["e1", "e2", "e3"], ClusterChoice.Of([At("e1", Old), At("e2", Old), Silent("e3")], Old, 1));
+        Is(Old, 1, ["e1", "e2", "e3"], AuthoritativeEtcdCluster.Of([At("e1", Old), At("e2", Old), Silent("e3")], Old, 1));
 
     [Fact]
     public void Of_AMajorityOfBeforeAndOneOfALaterEpoch_TheLaterOneCounts() =>
-        Is(New, 2, ["e1"], ClusterChoice.Of([At("e1", New, 2), At("e2", Old), At("e3", Old)], Old, 1));
+        Is(New, 2, ["e1"], AuthoritativeEtcdCluster.Of([At("e1", New, 2), At("e2", Old), At("e3", Old)], Old, 1));
 
     [Fact]
     public void Of_AskedByTheLaterOne_TheOldOnesAreLeftOut() =>
-        Is(New, 2, ["e1"], ClusterChoice.Of([At("e1", New), At("e2", Old, 1), At("e3", Old, 1)], New, 2));
+        Is(New, 2, ["e1"], AuthoritativeEtcdCluster.Of([At("e1", New), At("e2", Old, 1), At("e3", Old, 1)], New, 2));
 
     [Fact]
     public void Of_TheOtherClusterHasNoQuorum_TheOwnCounts() =>
-        Is(Old, 1, ["e2"], ClusterChoice.Of([At("e1", New), At("e2", Old)], Old, 1));
+        Is(Old, 1, ["e2"], AuthoritativeEtcdCluster.Of([At("e1", New), At("e2", Old)], Old, 1));
 
     [Fact]
     public void Of_OfNoCluster_TheHighestEpochThatIsNotBelowTheKnownOne()
     {
-        Is(New, 2, ["e1"], ClusterChoice.Of([At("e1", New, 2), At("e2", Old, 1)], own: null, 1));
-        Is(New, 2, ["e1"], ClusterChoice.Of([At("e1", New, 2), At("e2", Old, 1)], own: null, 2));
-        Is(null, 3, [], ClusterChoice.Of([At("e1", New, 2), At("e2", Old, 1)], own: null, 3));
+        Is(New, 2, ["e1"], AuthoritativeEtcdCluster.Of([At("e1", New, 2), At("e2", Old, 1)], own: null, 1));
+        Is(New, 2, ["e1"], AuthoritativeEtcdCluster.Of([At("e1", New, 2), At("e2", Old, 1)], own: null, 2));
+        Is(null, 3, [], AuthoritativeEtcdCluster.Of([At("e1", New, 2), At("e2", Old, 1)], own: null, 3));
     }
 
     [Fact]
     public void Of_OfNoClusterAndToldOfALaterEpoch_NobodyWhoseEpochIsNotKnownIsAsked() =>
-        Is(null, 2, ["e2"], ClusterChoice.Of([At("e1", Old), Silent("e2")], own: null, 2));
+        Is(null, 2, ["e2"], AuthoritativeEtcdCluster.Of([At("e1", Old), Silent("e2")], own: null, 2));
 
     /// <summary>An endpoint that was silent a moment ago may belong to a node of before that has booted since.</summary>
     [Theory]
@@ -55,14 +55,14 @@ public sealed class ClusterChoiceTests
             ServesQuorumReads: true,
             null
         );
-        var view = new ClusterView
+        var view = new EtcdClusterView
         {
             ClusterId = answering,
             IsLinearizable = true,
             Members = [member],
         };
 
-        Assert.Equal(isBelieved, ClusterChoice.Of(answers, own: null, epoch).Of(view).IsLinearizable);
+        Assert.Equal(isBelieved, AuthoritativeEtcdCluster.Of(answers, own: null, epoch).Of(view).IsLinearizable);
     }
 
     [Fact]
@@ -75,7 +75,7 @@ public sealed class ClusterChoiceTests
                     var answers = clusters
                         .Select((at, i) => new EndpointClusterEpoch($"e{i}", at.Item1, at.Item2 == 0 ? null : at.Item2))
                         .ToList();
-                    var choice = ClusterChoice.Of(answers, own: null, told);
+                    var choice = AuthoritativeEtcdCluster.Of(answers, own: null, told);
                     return answers
                             .Where(answer => answer.Epoch < told)
                             .All(answer => answer.ClusterId == choice.ClusterId || !choice.Endpoints.Contains(answer.Endpoint))
@@ -87,11 +87,11 @@ public sealed class ClusterChoiceTests
 
     [Fact]
     public void Of_AClusterBeingInstalled_HasNoEpochAndIsAskedAllTheSame() =>
-        Is(null, 1, ["e1", "e2"], ClusterChoice.Of([At("e1", New), Silent("e2")], own: null, 1));
+        Is(null, 1, ["e1", "e2"], AuthoritativeEtcdCluster.Of([At("e1", New), Silent("e2")], own: null, 1));
 
     [Fact]
     public void Of_TheSameEpochElsewhere_IsNoReasonToYield() =>
-        Is(Old, 1, ["e2"], ClusterChoice.Of([At("e1", New, 1), At("e2", Old)], Old, 1));
+        Is(Old, 1, ["e2"], AuthoritativeEtcdCluster.Of([At("e1", New, 1), At("e2", Old)], Old, 1));
 
     [Theory]
     [InlineData("""{"status":{"etcd":{"epoch":7}}}""", 7L)]
@@ -99,9 +99,9 @@ public sealed class ClusterChoiceTests
     [InlineData("""{"status":1}""", null)]
     [InlineData("k8s:enc:secretbox", null)]
     public void EpochIn_StoredControlPlane_WhatItSays(string value, long? epoch) =>
-        Assert.Equal(epoch, ClusterEpochProbe.EpochIn(new EtcdValue("key", Encoding.UTF8.GetBytes(value), 1, 1, 1)));
+        Assert.Equal(epoch, ClusterEpochProbe.EpochIn(new EtcdKeyValue("key", Encoding.UTF8.GetBytes(value), 1, 1, 1)));
 
-    private static void Is(ulong? cluster, long epoch, string[] endpoints, ClusterChoice choice)
+    private static void Is(ulong? cluster, long epoch, string[] endpoints, AuthoritativeEtcdCluster choice)
     {
         Assert.Equal((cluster, epoch), (choice.ClusterId, choice.Epoch));
         Assert.Equal(endpoints, choice.Endpoints);

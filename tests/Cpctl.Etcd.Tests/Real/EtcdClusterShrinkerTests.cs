@@ -39,7 +39,7 @@ public sealed class EtcdClusterShrinkerTests
         {
             try
             {
-                return await fence.TakeAsync(Cancellation) is ShrinkToOneStep.Closed;
+                return await fence.TakeAsync(Cancellation) is ShrinkToSingleMemberStep.ShrinkCompleted;
             }
             catch (EtcdException)
             {

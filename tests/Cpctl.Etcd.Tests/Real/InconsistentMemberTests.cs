@@ -23,7 +23,7 @@ public sealed class InconsistentMemberTests
 
         var verdict = await RestartedAsync(cluster, "cp2");
 
-        Assert.Equal(MajorityAgreement.Minority, verdict.Side);
+        Assert.Equal(MajorityHashMatch.Minority, verdict.Side);
     }
 
     [Theory]
@@ -36,7 +36,7 @@ public sealed class InconsistentMemberTests
 
         var verdict = await RestartedAsync(cluster, "cp1");
 
-        Assert.True(verdict.Side == MajorityAgreement.Majority, $"{verdict} {cluster.Node("cp1").Process.Log}");
+        Assert.True(verdict.Side == MajorityHashMatch.Majority, $"{verdict} {cluster.Node("cp1").Process.Log}");
         Assert.Contains(", and cp2 not", verdict.Reason, StringComparison.Ordinal);
 
         // Its agent then lets it start, and with it the majority is there that says who is wrong.
@@ -74,7 +74,12 @@ public sealed class InconsistentMemberTests
             var view = await cluster.ObserveAsync();
             if (view.HealthyVoters < 2)
                 return false;
-            verdict = await new ContentHasher(cluster.Pool).JudgeAsync(view, id, HashMismatchLogParser.OwnHash(lines), Cancellation);
+            verdict = await new MemberDataHashCollector(cluster.Pool).JudgeAsync(
+                view,
+                id,
+                HashMismatchLogParser.OwnHash(lines),
+                Cancellation
+            );
             return true;
         });
         return verdict!;

@@ -18,7 +18,7 @@ public sealed class LaunchTests
         var node = cluster.Node("cp1");
 
         Assert.Equal("etcd", node.Process.Program);
-        Assert.True(File.Exists(Path.Combine(node.DataDirectory, DataDirectoryStamp.FileName)));
+        Assert.True(File.Exists(Path.Combine(node.DataDirectory, DataDirectoryOwner.FileName)));
         await node.Process.TerminateAsync();
         Assert.Contains("closed etcd server", node.Process.Log, StringComparison.Ordinal);
     }
@@ -76,7 +76,7 @@ public sealed class LaunchTests
         var node = cluster.Node("cp1");
         await node.Process.TerminateAsync();
 
-        await File.WriteAllBytesAsync(new DataDirectory(node.DataDirectory).Database, [], Cancellation);
+        await File.WriteAllBytesAsync(new DataDirectoryValidator(node.DataDirectory).Database, [], Cancellation);
 
         Assert.Equal((int)LaunchExitCode.LostData, await node.Launch().ExitCodeAsync(Soon));
     }

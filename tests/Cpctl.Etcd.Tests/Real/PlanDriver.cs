@@ -46,7 +46,7 @@ internal sealed class PlanDriver(TestCluster cluster, MembershipLimits? limits =
         {
             var view = await cluster.ObserveAsync();
             Assert.True(view.Learners.Count() <= 1, "two learners");
-            var step = MembershipPlan.Next(
+            var step = MembershipPlanner.Next(
                 view,
                 new MembershipRequests([.. _requests.Values], BootstrapMayGo),
                 _history.Observe(view),
@@ -59,13 +59,13 @@ internal sealed class PlanDriver(TestCluster cluster, MembershipLimits? limits =
         });
     }
 
-    private async Task TryAsync(MembershipExecutor executor, ClusterView view, MembershipStep step)
+    private async Task TryAsync(MembershipExecutor executor, EtcdClusterView view, MembershipStep step)
     {
         try
         {
             await executor.ExecuteAsync(view, step, TestContext.Current.CancellationToken);
             Steps.Add(step);
-            Timeline.Add($"{TimeProvider.System.GetElapsedTime(_start).TotalSeconds:0.00} s {MemberStepText.Of(step)}");
+            Timeline.Add($"{TimeProvider.System.GetElapsedTime(_start).TotalSeconds:0.00} s {MembershipStepFormatter.Of(step)}");
         }
         catch (EtcdException e)
         {

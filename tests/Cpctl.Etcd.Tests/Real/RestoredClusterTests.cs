@@ -38,9 +38,9 @@ public sealed class RestoredClusterTests
         await cluster.Node("cp1").Process.TerminateAsync();
 
         var content = Restore(cluster, snapshot);
-        var database = new DataDirectory(cluster.Node(Name).DataDirectory).Database;
+        var database = new DataDirectoryValidator(cluster.Node(Name).DataDirectory).Database;
         var told = await control.StatusAsync(database);
-        var found = (await SnapshotFile.InspectAsync(database, Cancellation)).Database;
+        var found = (await SnapshotFileInspector.InspectAsync(database, Cancellation)).Database;
         Assert.Equal(
             (content.Keys, found.TotalEntries, found.Hash),
             (found.Keys, told["totalKey"]!.GetValue<long>(), told["hash"]!.GetValue<uint>())
@@ -59,7 +59,7 @@ public sealed class RestoredClusterTests
             "the keys differ"
         );
         var status = await member.StatusAsync(Cancellation);
-        Assert.True(status.Revision >= content.OldRevision + RestoredDirBuilder.Bump, $"revision {status.Revision}");
+        Assert.True(status.Revision >= content.OldRevision + RestoredDataDirectoryBuilder.Bump, $"revision {status.Revision}");
         Assert.Empty(await member.AlarmsAsync(Cancellation));
         var compacted = await Assert.ThrowsAnyAsync<Xunit.Sdk.XunitException>(() =>
             restored.ClientAsync("get", "/registry/configmaps/default/c1", $"--rev={old}")
@@ -97,8 +97,8 @@ public sealed class RestoredClusterTests
         Restore(cluster, snapshot);
 
         var ours = cluster.Node(Name).DataDirectory;
-        var log = await File.ReadAllBytesAsync(Path.Combine(ours, "member/wal", RaftStartFiles.LogFile), Cancellation);
-        Assert.Equal(await File.ReadAllBytesAsync(Path.Combine(theirs, "member/wal", RaftStartFiles.LogFile), Cancellation), log);
+        var log = await File.ReadAllBytesAsync(Path.Combine(ours, "member/wal", InitialRaftFilesWriter.LogFile), Cancellation);
+        Assert.Equal(await File.ReadAllBytesAsync(Path.Combine(theirs, "member/wal", InitialRaftFilesWriter.LogFile), Cancellation), log);
         Assert.Equal(Stored(theirs, "members"), Stored(ours, "members"));
         foreach (var key in new[] { "consistent_index", "term" })
         {
@@ -172,13 +172,13 @@ public sealed class RestoredClusterTests
         var old = (await cluster.Client("cp1").StatusAsync(Cancellation)).Revision;
         await cluster.Node("cp1").Process.TerminateAsync();
 
-        var content = Restore(cluster, snapshot, rule: new RevisionBump(RestoredDirBuilder.Bump + 5000, RenewsKeys: true));
+        var content = Restore(cluster, snapshot, rule: new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump + 5000, RenewsKeys: true));
         await StartAsync(cluster);
         var member = cluster.Client(Name);
         var all = (await member.RangeAsync("/registry/", null, 10_000, 0, Cancellation)).Values;
         Assert.Equal(content.Keys, all.Count);
         Assert.All(all, value => Assert.Equal(content.Revision, value.ModRevision));
-        Assert.Equal(content.OldRevision + RestoredDirBuilder.Bump + 5000, content.Revision);
+        Assert.Equal(content.OldRevision + RestoredDataDirectoryBuilder.Bump + 5000, content.Revision);
         await WatchIsRefusedAsync(new EtcdControl(cluster, Name), old);
 
         var written = await member.PutAsync(all[0].Key, "again"u8.ToArray(), Cancellation);
@@ -194,15 +194,15 @@ public sealed class RestoredClusterTests
         await AgreeAsync(cluster);
     }
 
-    private static RestoredDbSummary Restore(TestCluster cluster, string snapshot, string name = Name, RevisionBump? rule = null)
+    private static RestoredDbSummary Restore(TestCluster cluster, string snapshot, string name = Name, RevisionBumpOptions? rule = null)
     {
         using var file = new FileByteSource(snapshot);
         var node = cluster.Node(name);
-        return RestoredDirBuilder.Build(
+        return RestoredDataDirectoryBuilder.Build(
             file,
             node.DataDirectory,
             First(node),
-            rule ?? new RevisionBump(RestoredDirBuilder.Bump),
+            rule ?? new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump),
             (_, _) => RestoreKeyAction.Keep,
             Cancellation
         );
@@ -221,11 +221,11 @@ public sealed class RestoredClusterTests
         var first = First(node);
         var identity = MemberIdentity.First(node.Name, node.PeerUrl, epoch: 1, first.Token) with
         {
-            ClusterId = MemberId.ToText(first.ClusterId),
-            MemberId = MemberId.ToText(first.MemberId),
+            ClusterId = EtcdIdFormatter.ToText(first.ClusterId),
+            MemberId = EtcdIdFormatter.ToText(first.MemberId),
             HasStarted = true,
         };
-        new DataDirectory(node.DataDirectory).Stamp(identity);
+        new DataDirectoryValidator(node.DataDirectory).Stamp(identity);
         node.Launch(identity);
         await cluster.ServingAsync(node);
         var status = await cluster.Client(name).StatusAsync(Cancellation);
@@ -275,7 +275,7 @@ public sealed class RestoredClusterTests
 
     private static JsonNode Root(string directory)
     {
-        var file = File.ReadAllBytes(Path.Combine(directory, "member/snap", RaftStartFiles.SnapshotFile));
+        var file = File.ReadAllBytes(Path.Combine(directory, "member/snap", InitialRaftFilesWriter.SnapshotFile));
         var outer = new ProtoReader(file);
         while (outer.Next() && outer.Field != 2) { }
 
@@ -289,7 +289,7 @@ public sealed class RestoredClusterTests
         using var file = new FileByteSource(Path.Combine(directory, "member/snap/db"));
         var meta = BoltMeta.Read(file);
         var entries = new BucketEntries(bucket);
-        new BoltWalker(file, meta, entries, new DamageList(meta.PageSize)).Run(Cancellation);
+        new BoltWalker(file, meta, entries, new DatabaseDamageCollector(meta.PageSize)).Run(Cancellation);
         return entries.Found;
     }
 

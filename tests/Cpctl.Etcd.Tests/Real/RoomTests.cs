@@ -24,12 +24,12 @@ public sealed class RoomTests
         node.Launch(identity);
         await cluster.ServingAsync(node);
         var (member, time, tooLarge) = (cluster.Client("cp1"), new FakeTimeProvider(), new byte[Quota]);
-        var poller = new EtcdRoomPoller(cluster.Pool, time);
+        var poller = new TemporaryQuotaPoller(cluster.Pool, time);
         var calm = await cluster.ObserveAsync();
         Assert.Null(await poller.ObserveAsync(calm, hasRoom: false, Cancellation));
         Assert.True((await Assert.ThrowsAsync<EtcdException>(() => member.PutAsync("/large", tooLarge, Cancellation))).IsNoSpace);
 
-        var request = new RoomRequest(8 * Quota, DateTimeOffset.UnixEpoch);
+        var request = new TemporaryQuotaRequest(8 * Quota, DateTimeOffset.UnixEpoch);
         await member.AddRoleAsync(request.RoleName, Cancellation);
 
         // Only an alarm makes the poller ask again before its interval has passed.

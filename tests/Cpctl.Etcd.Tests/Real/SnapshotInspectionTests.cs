@@ -24,7 +24,7 @@ public sealed class SnapshotInspectionTests
         var control = new EtcdControl(cluster, "cp1");
         await control.SaveAsync(snapshot);
 
-        var report = await SnapshotFile.InspectAsync(snapshot, Cancellation);
+        var report = await SnapshotFileInspector.InspectAsync(snapshot, Cancellation);
 
         var status = await control.StatusAsync(snapshot);
         Assert.Empty(report.Damage);
@@ -53,17 +53,17 @@ public sealed class SnapshotInspectionTests
         await using (var output = File.Create(streamed))
             await member.SnapshotAsync(output, Cancellation);
 
-        var sent = await SnapshotFile.InspectAsync(streamed, Cancellation);
+        var sent = await SnapshotFileInspector.InspectAsync(streamed, Cancellation);
         Assert.Empty(sent.Damage);
         Assert.True(sent.TrailerMatches);
         Assert.Equal((database.Revision, database.Keys), (sent.Database.Revision, sent.Database.Keys));
 
         // The stopped member's own directory says the same, and whose it is.
         var node = cluster.Node("cp1");
-        Assert.True(new DataDirectory(node.DataDirectory).IsInUse);
+        Assert.True(new DataDirectoryValidator(node.DataDirectory).IsInUse);
         await node.Process.TerminateAsync();
-        Assert.False(new DataDirectory(node.DataDirectory).IsInUse);
-        var stopped = await SnapshotFile.InspectAsync(new DataDirectory(node.DataDirectory).Database, Cancellation);
+        Assert.False(new DataDirectoryValidator(node.DataDirectory).IsInUse);
+        var stopped = await SnapshotFileInspector.InspectAsync(new DataDirectoryValidator(node.DataDirectory).Database, Cancellation);
         Assert.Empty(stopped.Damage);
         Assert.Null(stopped.TrailerMatches);
         Assert.Equal((database.Revision, database.Keys), (stopped.Database.Revision, stopped.Database.Keys));
@@ -83,7 +83,7 @@ public sealed class SnapshotInspectionTests
         {
             bytes[place] ^= 4;
             await File.WriteAllBytesAsync(snapshot, bytes, Cancellation);
-            Assert.False((await SnapshotFile.InspectAsync(snapshot, Cancellation)).IsIntact, $"byte {place}");
+            Assert.False((await SnapshotFileInspector.InspectAsync(snapshot, Cancellation)).IsIntact, $"byte {place}");
             bytes[place] ^= 4;
         }
     }

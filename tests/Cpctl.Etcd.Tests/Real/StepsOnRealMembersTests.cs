@@ -144,7 +144,7 @@ public sealed class StepsOnRealMembersTests
         Assert.Equal(2, view.Members.Count);
         Assert.Equal(0, view.HealthyVoters);
         Assert.IsType<MembershipStep.Wait>(
-            MembershipPlan.Next(
+            MembershipPlanner.Next(
                 view,
                 new MembershipRequests([], BootstrapMayGo: true),
                 new MemberStateTracker(TimeProvider.System).Observe(view)

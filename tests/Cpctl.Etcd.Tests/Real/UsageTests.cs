@@ -28,14 +28,14 @@ public sealed class UsageTests
             await member.SnapshotAsync(output, Cancellation);
         using var snapshot = new FileByteSource(cluster.Scratch("usage.db"));
 
-        var usage = UsageTally.Read(snapshot, Cancellation);
+        var usage = EtcdUsageCalculator.Read(snapshot, Cancellation);
 
         var live = (await member.RangeAsync("/", after: null, limit: 100, revision: 0, Cancellation)).Values;
         long hot = Hot.Length + Value("loop", 1).Length;
         Assert.Equal((10L, live.Sum(one => (long)one.Key.Length + one.Value.Length)), (usage.Objects, usage.Bytes));
         Assert.Equal(new UsageRow("loop", 1, hot, 29 * hot, 29), usage.Writers[0]);
-        Assert.Equal(new UsageSource("loop", "configmaps", "shop", 30 * hot), usage.Top);
-        Assert.Equal(new UsageObject(Hot, "loop", hot, 29), Assert.Single(usage.MostRewritten));
+        Assert.Equal(new WriterResourceUsage("loop", "configmaps", "shop", 30 * hot), usage.Top);
+        Assert.Equal(new ObjectUsage(Hot, "loop", hot, 29), Assert.Single(usage.MostRewritten));
         Assert.Equal((29L, 29 * hot), (usage.Growth!.Seconds, usage.Growth.WrittenBytes));
     }
 
@@ -46,18 +46,18 @@ public sealed class UsageTests
     {
         await using var cluster = await TestCluster.StartAsync(suite, "cp1");
         var member = cluster.Client("cp1");
-        var keys = Enumerable.Range(10, (int)(PinnedDatabase.SmallestBytes >> 20)).Select(i => $"{Hot}{i}").ToList();
+        var keys = Enumerable.Range(10, (int)(ConsistentLiveDatabaseSource.SmallestBytes >> 20)).Select(i => $"{Hot}{i}").ToList();
         await ReplaceAsync(1 << 20);
-        var file = new DataDirectory(cluster.Node("cp1").DataDirectory).Database;
+        var file = new DataDirectoryValidator(cluster.Node("cp1").DataDirectory).Database;
 
-        var usage = await PinnedDatabase.ReadAsync(
+        var usage = await ConsistentLiveDatabaseSource.ReadAsync(
             member,
             file,
             database =>
             {
                 Task.Run(() => ReplaceAsync(1 << 10), Cancellation).Wait(Cancellation);
                 Task.Run(() => ReplaceAsync(1 << 19), Cancellation).Wait(Cancellation);
-                return UsageTally.Read(database, Cancellation);
+                return EtcdUsageCalculator.Read(database, Cancellation);
             },
             Cancellation
         );
@@ -79,7 +79,7 @@ public sealed class UsageTests
         await using var cluster = await TestCluster.StartAsync("trixie", "cp1");
         var (member, time, published) = (cluster.Client("cp1"), new FakeTimeProvider(), new List<EtcdGrowthStatus?>());
         var controlPlane = new ControlPlane { Status = new ControlPlaneStatus { Etcd = new EtcdClusterStatus() } };
-        var monitor = new GrowthMonitor(PublishAsync, time);
+        var monitor = new DatabaseGrowthMonitor(PublishAsync, time);
         await FillAsync(member);
         var status = await member.StatusAsync(Cancellation);
 

@@ -108,13 +108,13 @@ public sealed class WholeLogTests
             await alone.ServeAndEndAsync(Cancellation);
         var node = cluster.Node(name);
         var first = new RestoredMember(node.Name, node.PeerUrl, $"another-cluster-{name}");
-        using (var database = new FileByteSource(new DataDirectory(copy).Database))
+        using (var database = new FileByteSource(new DataDirectoryValidator(copy).Database))
         {
-            RestoredDirBuilder.Build(
+            RestoredDataDirectoryBuilder.Build(
                 database,
                 node.DataDirectory,
                 first,
-                new RevisionBump(RestoredDirBuilder.Bump),
+                new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump),
                 (_, _) => RestoreKeyAction.Keep,
                 Cancellation
             );
@@ -122,11 +122,11 @@ public sealed class WholeLogTests
 
         var identity = MemberIdentity.First(node.Name, node.PeerUrl, epoch: 2, first.Token) with
         {
-            ClusterId = MemberId.ToText(first.ClusterId),
-            MemberId = MemberId.ToText(first.MemberId),
+            ClusterId = EtcdIdFormatter.ToText(first.ClusterId),
+            MemberId = EtcdIdFormatter.ToText(first.MemberId),
             HasStarted = true,
         };
-        new DataDirectory(node.DataDirectory).Stamp(identity);
+        new DataDirectoryValidator(node.DataDirectory).Stamp(identity);
         node.Launch(identity);
         await cluster.ServingAsync(node);
         return cluster.Client(name);

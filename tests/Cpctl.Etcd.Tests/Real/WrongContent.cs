@@ -24,7 +24,7 @@ internal static class WrongContent
             await cluster.Client(name).GetFromThisMemberAsync("/registry/changed", Cancellation) is not null
         );
         await node.Process.TerminateAsync();
-        var database = new DataDirectory(node.DataDirectory).Database;
+        var database = new DataDirectoryValidator(node.DataDirectory).Database;
         var bytes = await File.ReadAllBytesAsync(database, Cancellation);
         var changed = 0;
         for (
@@ -63,7 +63,7 @@ internal static class WrongContent
     {
         var files = cluster.Certificates.Client;
         return (GrpcChannel)
-            EtcdChannel.Create(
+            EtcdGrpcChannelFactory.Create(
                 new Uri(cluster.Node(name).ClientUrl),
                 EtcdCredentials.Load(files.Authority, files.Certificate, files.Key),
                 EtcdTimeouts.Default,

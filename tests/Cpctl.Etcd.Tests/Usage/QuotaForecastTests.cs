@@ -30,7 +30,7 @@ public sealed class QuotaForecastTests
     [InlineData(6_000, 0, 100_000, null)]
     [InlineData(6_000, 60, 100_000, 100_000L)]
     public void SecondsToFill_Rewrites_CountOnlyIfNoCompactionComesFirst(long written, long added, long room, long? expected) =>
-        Assert.Equal(expected, new UsageGrowth(60, written, added).SecondsToFill(room));
+        Assert.Equal(expected, new UsageSinceCompaction(60, written, added).SecondsToFill(room));
 
     private static List<double> Warnings(int minutes, Func<double, double> megabytes)
     {

@@ -56,7 +56,7 @@ public sealed class PeriodicLoopTests
             if (pauses.Count < 7 && throws)
                 throw new IOException("disk full");
             if (pauses.Count < 7)
-                Attempt.Fail("disk full");
+                TrackedWorkAttempt.Fail("disk full");
             return Task.FromResult(pauses.Count < 8 ? Hour : PeriodicLoop.End);
         }
     }
@@ -66,10 +66,13 @@ public sealed class PeriodicLoopTests
     {
         FailureTracker.Current = _failures;
 
-        var whileBlocked = await new Attempt("writing", Attempt.DefaultLimit, _time) { Step = "write the manifest" }.RunAsync(
+        var whileBlocked = await new TrackedWorkAttempt("writing", TrackedWorkAttempt.DefaultLimit, _time)
+        {
+            Step = "write the manifest",
+        }.RunAsync(
             _ =>
             {
-                _time.Advance(Attempt.DefaultLimit);
+                _time.Advance(TrackedWorkAttempt.DefaultLimit);
                 return Task.FromResult(_failures.Lasting);
             },
             Cancellation
@@ -83,12 +86,12 @@ public sealed class PeriodicLoopTests
     public async Task Attempt_WorkNeverEnds_IsCancelledAndStaysReported()
     {
         FailureTracker.Current = _failures;
-        var running = new Attempt("waiting", Attempt.DefaultLimit, _time).RunAsync(
+        var running = new TrackedWorkAttempt("waiting", TrackedWorkAttempt.DefaultLimit, _time).RunAsync(
             token => new TaskCompletionSource<bool>().Task.WaitAsync(token),
             Cancellation
         );
 
-        _time.Advance(Attempt.DefaultLimit * 4);
+        _time.Advance(TrackedWorkAttempt.DefaultLimit * 4);
 
         await Assert.ThrowsAsync<TimeoutException>(() => running);
         Assert.StartsWith("it was cancelled after 3m", Assert.Single(_failures.Lasting).Error, StringComparison.Ordinal);

@@ -20,7 +20,7 @@ public sealed class NodeImageRegistriesTests
             expected,
             string.Join(
                 ", ",
-                RegistryOrigins
+                RegistrySettingOrigins
                     .Of(Parse(cluster), node)
                     .Select(one => $"{one.Registry.Host}={string.Join(' ', one.Registry.Mirrors)} {one.From}")
             )

@@ -10,15 +10,15 @@ namespace Cpctl.Machines.Tests.Pools;
 public sealed class LabelRolloutTests
 {
     [Theory]
-    [InlineData("proven", "bare bare bare", "Give w2 w3")]
-    [InlineData("proven", "tainted bare bare bare", "Give w4")]
-    [InlineData("proven", "tainted-down bare", "Wait w2")]
-    [InlineData("proven", "tainted-off bare bare", "Give w3")]
-    [InlineData("proven", "tainted-down tainted-down tainted bare", "Give")]
-    [InlineData("proven", "tainted-down bare-down", "Give")]
-    [InlineData("paused", "tainted bare bare-joining", "Paused w2")]
-    [InlineData("refused", "bare bare", "Wait w1 w2")]
-    [InlineData("paused", "tainted tainted-down", "Settled")]
+    [InlineData("proven", "bare bare bare", "AssignSettingsToNodes w2 w3")]
+    [InlineData("proven", "tainted bare bare bare", "AssignSettingsToNodes w4")]
+    [InlineData("proven", "tainted-down bare", "RolloutWaiting w2")]
+    [InlineData("proven", "tainted-off bare bare", "AssignSettingsToNodes w3")]
+    [InlineData("proven", "tainted-down tainted-down tainted bare", "AssignSettingsToNodes")]
+    [InlineData("proven", "tainted-down bare-down", "AssignSettingsToNodes")]
+    [InlineData("paused", "tainted bare bare-joining", "RolloutPaused w2")]
+    [InlineData("refused", "bare bare", "RolloutWaiting w1 w2")]
+    [InlineData("paused", "tainted tainted-down", "RolloutComplete")]
     public void Of_NewTaint_LeavesTheseNodesWaiting(string state, string nodes, string expected)
     {
         var pool = new NodePoolSpec { MaxUnavailable = 2, Taints = [new() { Key = "gpu", Effect = "NoSchedule" }] };
@@ -37,11 +37,11 @@ public sealed class LabelRolloutTests
     }
 
     [Theory]
-    [InlineData("tainted", 4, "Wait 1")]
-    [InlineData("tainted", 5, "Settled 0")]
-    [InlineData("tainted-down", 299, "Wait 1")]
-    [InlineData("tainted-down", 300, "Stopped 1")]
-    [InlineData("tainted-off", 300, "Settled 0")]
+    [InlineData("tainted", 4, "RolloutWaiting 1")]
+    [InlineData("tainted", 5, "RolloutComplete 0")]
+    [InlineData("tainted-down", 299, "RolloutWaiting 1")]
+    [InlineData("tainted-down", 300, "RolloutFailed 1")]
+    [InlineData("tainted-off", 300, "RolloutComplete 0")]
     public void Of_FirstNodeOnTrial_IsJudgedByItsReadyCondition(string state, int seconds, string expected)
     {
         var (pool, node) = (new NodePoolSpec { Taints = [new() { Key = "gpu", Effect = "NoSchedule" }] }, Waves.Worker("w1"));

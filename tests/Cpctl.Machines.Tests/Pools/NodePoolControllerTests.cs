@@ -137,7 +137,7 @@ public sealed class NodePoolControllerTests
         {
             var now = node.Status!.LastHeartbeat = _cluster.Time.GetUtcNow();
             (node.Status.RegistriesId, node.Status.Diagnostics) = (
-                RegistryRollout.IdOf("[]"),
+                RegistrySettingsRollout.IdOf("[]"),
                 new() { ReportedAt = now, ObservedAt = now }
             );
             _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
@@ -145,11 +145,11 @@ public sealed class NodePoolControllerTests
 
         var secret = new Secret
         {
-            Metadata = new() { Name = RegistryRollout.CredentialsSecret, Namespace = "cpctl-system" },
+            Metadata = new() { Name = RegistrySettingsRollout.CredentialsSecret, Namespace = "cpctl-system" },
         };
         _cluster.Kubernetes.Put(ResourceTypes.Secrets, secret);
-        _cluster.Progress.Waves.Publish(BatchRolloutSource.AddOns, []);
-        _cluster.Progress.Waves.Publish(BatchRolloutSource.Manifests, []);
+        _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.AddOns, []);
+        _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.Manifests, []);
         await _cluster.ReconcilePoolsAsync();
 
         Assert.Equal(["w1"], _cluster.Progress.Waves.Lines!.Single(line => line.Name == BatchRolloutSummary.Registries).Changing);
@@ -325,7 +325,7 @@ public sealed class NodePoolControllerTests
             _cluster.Node(name) with
             {
                 Status = failure is null
-                    ? new ControlPlaneNodeStatus { Phase = AgentPhases.Ready, PoolKubeletId = PoolKubelet.IdOf(Given(name)) }
+                    ? new ControlPlaneNodeStatus { Phase = AgentPhases.Ready, PoolKubeletId = NodePoolKubeletOverrides.IdOf(Given(name)) }
                     : new ControlPlaneNodeStatus { Phase = AgentPhases.Failed, FailureReason = failure },
             }
         );

@@ -14,33 +14,33 @@ public sealed class WorkerSettingsRolloutTests
     private static readonly string Settings = WorkerSettings.Write(Waves.Cluster().Spec, "");
 
     [Theory]
-    [InlineData("g1 old; g2 old; w1 old", "Give g1")]
-    [InlineData("g1 given; g2 old; w1 old", "Wait")]
-    [InlineData("g1 new; g2 old; g3 old; g4 old; w1 old; w2 old", "Give w1, g2, g3")]
-    [InlineData("g1 new; g2 given; g3 old; g4 old", "Give g3")]
-    [InlineData("g1 new; g2 failed; w1 old", "Stopped")]
-    [InlineData("g1 corrected; w1 old", "Wait")]
-    [InlineData("g1 new silent; w1 old", "Wait")]
-    [InlineData("g1 old silent; w1 old", "Give w1")]
-    [InlineData("g1 old silent; w1 new", "Wait")]
-    [InlineData("g1 earlier; w1 new", "Wait")]
-    [InlineData("g1 earlier silent; w1 old", "Give w1")]
-    [InlineData("w1 new; w2 old rebooting; w3 old", "Wait")]
-    [InlineData("g1 new; w1 new", "Settled")]
+    [InlineData("g1 old; g2 old; w1 old", "AssignSettingsToNodes g1")]
+    [InlineData("g1 given; g2 old; w1 old", "RolloutWaiting")]
+    [InlineData("g1 new; g2 old; g3 old; g4 old; w1 old; w2 old", "AssignSettingsToNodes w1, g2, g3")]
+    [InlineData("g1 new; g2 given; g3 old; g4 old", "AssignSettingsToNodes g3")]
+    [InlineData("g1 new; g2 failed; w1 old", "RolloutFailed")]
+    [InlineData("g1 corrected; w1 old", "RolloutWaiting")]
+    [InlineData("g1 new silent; w1 old", "RolloutWaiting")]
+    [InlineData("g1 old silent; w1 old", "AssignSettingsToNodes w1")]
+    [InlineData("g1 old silent; w1 new", "RolloutWaiting")]
+    [InlineData("g1 earlier; w1 new", "RolloutWaiting")]
+    [InlineData("g1 earlier silent; w1 old", "AssignSettingsToNodes w1")]
+    [InlineData("w1 new; w2 old rebooting; w3 old", "RolloutWaiting")]
+    [InlineData("g1 new; w1 new", "RolloutComplete")]
     public void Of_ProvenSpec_ReachesOneWorkerAndThenBatches(string workers, string expected) =>
         Assert.Equal(expected, Text(Wave(Waves.Cluster(), Workers(workers)).Step));
 
     [Theory]
-    [InlineData("paused", "Paused")]
-    [InlineData("refused", "Wait")]
-    [InlineData("unchecked", "Wait")]
-    [InlineData("unproven", "Wait")]
+    [InlineData("paused", "RolloutPaused")]
+    [InlineData("refused", "RolloutWaiting")]
+    [InlineData("unchecked", "RolloutWaiting")]
+    [InlineData("unproven", "RolloutWaiting")]
     public void Of_HeldSpec_ReachesNoWorker(string state, string expected) =>
         Assert.Equal(expected, Text(Wave(Waves.Cluster(state), Workers("w1 old")).Step));
 
     [Theory]
-    [InlineData(1, "Wait")]
-    [InlineData(2, "Give w1")]
+    [InlineData(1, "RolloutWaiting")]
+    [InlineData(2, "AssignSettingsToNodes w1")]
     public void Of_ControlPlaneNode_GoesBeforeEveryWorker(int committed, string expected)
     {
         var node = Waves.Worker("cp1");
@@ -50,16 +50,16 @@ public sealed class WorkerSettingsRolloutTests
     }
 
     [Theory]
-    [InlineData(90, "w1 failed silent; w2 old", "Stopped")]
-    [InlineData(1, "w1 failed silent; w2 old", "Give w2")]
-    [InlineData(1, "w1 corrected silent; w2 new; w3 old", "Give w3")]
-    [InlineData(1, "w1 given silent; w2 old", "Wait")]
+    [InlineData(90, "w1 failed silent; w2 old", "RolloutFailed")]
+    [InlineData(1, "w1 failed silent; w2 old", "AssignSettingsToNodes w2")]
+    [InlineData(1, "w1 corrected silent; w2 new; w3 old", "AssignSettingsToNodes w3")]
+    [InlineData(1, "w1 given silent; w2 old", "RolloutWaiting")]
     public void Of_Retry_PassesOverAWorkerThatFailedAndWentOff(int minutesAgo, string workers, string expected) =>
         Assert.Equal(expected, Text(Wave(Waves.Retried(minutesAgo), Workers(workers)).Step));
 
     [Theory]
-    [InlineData("cp1 w1", "Give w2")]
-    [InlineData("w1", "Wait")]
+    [InlineData("cp1 w1", "AssignSettingsToNodes w2")]
+    [InlineData("w1", "RolloutWaiting")]
     public void Of_WorkerWithoutANetwork_IsHealthyOnlyIfTheControlPlaneHasNone(string without, string expected)
     {
         var first = Waves.Worker("cp1");
@@ -144,5 +144,7 @@ public sealed class WorkerSettingsRolloutTests
     }
 
     private static string Text(BatchRolloutStep step) =>
-        step is BatchRolloutStep.Give give ? $"Give {string.Join(", ", give.Nodes)}" : step.GetType().Name;
+        step is BatchRolloutStep.AssignSettingsToNodes give
+            ? $"AssignSettingsToNodes {string.Join(", ", give.Nodes)}"
+            : step.GetType().Name;
 }

@@ -57,14 +57,14 @@ internal sealed class FakeHost : IHost
     public Dictionary<string, string> Variables { get; } = [];
 
     /// <summary>The result of connecting to each "host:port". All other addresses answer.</summary>
-    public Dictionary<string, Reachability> Reachable { get; } = [];
+    public Dictionary<string, TcpConnectResult> Reachable { get; } = [];
 
     /// <summary>What a program other than the kubelet answers to its first argument.</summary>
     public Dictionary<string, string> Answers { get; } = [];
 
     public string? Variable(string name) => Variables.GetValueOrDefault(name);
 
-    public Task<Reachability> ReachAsync(string host, int port, CancellationToken cancellationToken) =>
+    public Task<TcpConnectResult> ReachAsync(string host, int port, CancellationToken cancellationToken) =>
         Task.FromResult(Reachable.GetValueOrDefault($"{host}:{port}"));
 
     public Task<string?> FirstLineAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken) =>

@@ -10,7 +10,7 @@ using ZstdSharp;
 namespace Cpctl.NodeLocal.Tests.Images;
 
 [Trait("Category", "Unit")]
-public sealed class ImageExtractorTests : IImageContent, IDisposable
+public sealed class ImageExtractorTests : IImageContentReader, IDisposable
 {
     private static readonly string[] Places = ["/usr/local/bin/kubelet", "/usr/bin/kubelet"];
 
@@ -24,9 +24,9 @@ public sealed class ImageExtractorTests : IImageContent, IDisposable
 
     public void Dispose() => _temp.Dispose();
 
-    Task<string> IImageContent.TargetAsync(string name, CancellationToken cancellationToken) => Task.FromResult(_target);
+    Task<string> IImageContentReader.TargetAsync(string name, CancellationToken cancellationToken) => Task.FromResult(_target);
 
-    async Task IImageContent.ReadAsync(string digest, Stream target, CancellationToken cancellationToken) =>
+    async Task IImageContentReader.ReadAsync(string digest, Stream target, CancellationToken cancellationToken) =>
         await target.WriteAsync(_blobs[digest], cancellationToken);
 
     /// <summary>Layers from the lowest to the highest; an entry without a text is a link.</summary>

@@ -19,7 +19,7 @@ public sealed class KubeletRollbackScriptTests : IDisposable
             KubeletRollbackScript.Script(_node.Paths, path => path, "/bin/true"),
             FileModes.Public
         );
-        NodeDirectory.Ensure(_node.Paths.RunDirectory);
+        DirectoryCreator.Ensure(_node.Paths.RunDirectory);
     }
 
     private NodePaths Paths => _node.Paths;

@@ -50,11 +50,11 @@ public sealed class PhaseRunnerTests : IDisposable
         Assert.Equal("interrupted", Entries()[^1].Detail);
     }
 
-    private IReadOnlyList<PhaseJournalEntry> Entries() => Journal.Read(_node.Paths.BootstrapJournal);
+    private IReadOnlyList<PhaseJournalEntry> Entries() => PhaseJournal.Read(_node.Paths.BootstrapJournal);
 
     private async Task RunAsync(IReadOnlyList<IPhase> phases, CancellationToken? cancellationToken = null)
     {
-        using var journal = new Journal(_node.Paths.BootstrapJournal, _time);
+        using var journal = new PhaseJournal(_node.Paths.BootstrapJournal, _time);
         await new PhaseRunner(journal, new SilentProgress()).RunAsync(phases, cancellationToken ?? TestContext.Current.CancellationToken);
     }
 }

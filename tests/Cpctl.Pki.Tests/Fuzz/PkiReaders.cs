@@ -32,7 +32,7 @@ internal sealed class PkiReaders : IDisposable
         _sealing = SealingKey.LoadOrCreate(_node.Paths);
     }
 
-    private SignerSet Signers => _node.Signers;
+    private ClusterKeySet Signers => _node.Signers;
 
     private DateTimeOffset Now => _node.Time.GetUtcNow();
 
@@ -69,10 +69,13 @@ internal sealed class PkiReaders : IDisposable
         };
         return
         [
-            new("certificates of a file", [.. pairs, .. FuzzedReader.Texts(kubeconfig, Yaml.Read(kubeconfig)!.ToJsonString())], input =>
-                Assert.NotNull(
-                    new FileInspector(Now, AuthorityBundle.Read(authority.CertificatePem)).Inspect(Write("inspected.crt", input))
-                )
+            new(
+                "certificates of a file",
+                [.. pairs, .. FuzzedReader.Texts(kubeconfig, YamlJsonConverter.Read(kubeconfig)!.ToJsonString())],
+                input =>
+                    Assert.NotNull(
+                        new PkiFileInspector(Now, CaBundleParser.Read(authority.CertificatePem)).Inspect(Write("inspected.crt", input))
+                    )
             )
             {
                 IsSlow = true,
@@ -83,12 +86,12 @@ internal sealed class PkiReaders : IDisposable
                 var isKey = Encoding.ASCII.GetString(input).Contains("PRIVATE", StringComparison.Ordinal);
                 Write("brought/ca.crt", isKey ? Encoding.UTF8.GetBytes(authority.CertificatePem) : input);
                 Write("brought/ca.key", isKey ? input : Encoding.UTF8.GetBytes(authority.Key.ToPem()));
-                _ = AuthorityFolderReader.Read(Path.Combine(_node.Paths.Root, "brought"), Now);
+                _ = CaDirectoryReader.Read(Path.Combine(_node.Paths.Root, "brought"), Now);
             }) { IsSlow = true },
             new(
                 "signers on disk",
                 [FuzzSeed.Of(Signers.ToJson())],
-                input => SignerSet.FromJson(input).ToJson(),
+                input => ClusterKeySet.FromJson(input).ToJson(),
                 typeof(CryptographicException)
             ),
             new(
@@ -140,11 +143,13 @@ internal sealed class PkiReaders : IDisposable
                 Decide(new CertificateSigningRequestSpec { Request = input, Usages = ["digital signature", "client auth"] })
             ),
             new("encryption configuration", FuzzedReader.Texts(EncryptionConfiguration.Render(Signers.Encryption)), input =>
-                EncryptionFileReader.Parse("encryption.yaml", Text(input))
+                EncryptionConfigReader.Parse("encryption.yaml", Text(input))
             ),
             new(
                 "cluster-info",
-                FuzzedReader.Texts(ClusterInfo.Of("kubernetes", "lb:6443", authority.CertificatePem, Signers.ClusterId).ToJsonString()),
+                FuzzedReader.Texts(
+                    ClusterInfoConfigMap.Of("kubernetes", "lb:6443", authority.CertificatePem, Signers.ClusterId).ToJsonString()
+                ),
                 UseClusterInfo
             ),
             new(
@@ -164,7 +169,7 @@ internal sealed class PkiReaders : IDisposable
                 IsSlow = true,
             },
             new("pin", FuzzedReader.Texts(authority.Pin.Value), input =>
-                _ = AuthorityPin.TryParse(Text(input), out var pin) ? pin.Value : ""
+                _ = CaPublicKeyPin.TryParse(Text(input), out var pin) ? pin.Value : ""
             ),
         ];
     }
@@ -188,11 +193,11 @@ internal sealed class PkiReaders : IDisposable
 
     private static void UseClusterInfo(byte[] input)
     {
-        var wanted = ClusterInfo.Of("kubernetes", "other:6443", "-----BEGIN CERTIFICATE-----", Guid.Empty);
+        var wanted = ClusterInfoConfigMap.Of("kubernetes", "other:6443", "-----BEGIN CERTIFICATE-----", Guid.Empty);
         try
         {
             if (JsonSerializer.Deserialize(input, ApiJson.Default.ConfigMap) is { Metadata: not null } info)
-                _ = ClusterInfo.Repair(info, wanted, ownAuthorities: false);
+                _ = ClusterInfoConfigMap.Repair(info, wanted, ownAuthorities: false);
         }
         catch (JsonException)
         {
@@ -225,11 +230,11 @@ internal sealed class PkiReaders : IDisposable
 
     private void UseCertificate(byte[] input)
     {
-        foreach (var certificate in AuthorityBundle.Read(Text(input)))
+        foreach (var certificate in CaBundleParser.Read(Text(input)))
         {
             _ = CertificateSummary.Of(certificate, TimeSpan.FromDays(30));
-            _ = CertificateDefects.Of(certificate, "a", Now).ToList();
-            _ = LeafNames.Of(certificate);
+            _ = CertificateDefectFinder.Of(certificate, "a", Now).ToList();
+            _ = SubjectAltNameNormalizer.Of(certificate);
         }
     }
 
@@ -239,7 +244,7 @@ internal sealed class PkiReaders : IDisposable
     /// </summary>
     private void UseServerChain(byte[] input)
     {
-        var presented = AuthorityBundle.Read(Text(input));
+        var presented = CaBundleParser.Read(Text(input));
         if (presented.Count == 0)
             return;
         try
@@ -260,7 +265,7 @@ internal sealed class PkiReaders : IDisposable
             Spec = spec,
         };
         _ = JoinRequestPolicy.Decide(new JoinPolicyInputs { Request = request, Now = Now });
-        _ = KubeletRequestPolicy.Decide(
+        _ = KubeletCsrApprovalPolicy.Decide(
             new JoinPolicyInputs
             {
                 Request = request with { Spec = spec with { Username = "cpctl:agent:w1", Groups = [LeafCatalog.WorkersGroup] } },

@@ -15,11 +15,11 @@ public sealed class KubeadmPkiReaderTests : IDisposable
 
     // RSA, as kubeadm makes them. Such keys are slow to generate, so all tests begin with the same ones.
     private static readonly PrivateKey Tokens = PrivateKey.Create(KeyAlgorithm.Rsa2048);
-    private static readonly (string Name, Authority Authority)[] Authorities =
+    private static readonly (string Name, CaKeyPair Authority)[] Authorities =
     [
-        ("ca", RsaAuthority(AuthorityKind.Cluster)),
-        ("etcd/ca", RsaAuthority(AuthorityKind.Etcd)),
-        ("front-proxy-ca", RsaAuthority(AuthorityKind.FrontProxy)),
+        ("ca", RsaAuthority(CaKind.Cluster)),
+        ("etcd/ca", RsaAuthority(CaKind.Etcd)),
+        ("front-proxy-ca", RsaAuthority(CaKind.FrontProxy)),
     ];
 
     private readonly string _directory = TemporaryFolder.Create().FullName;
@@ -55,7 +55,7 @@ public sealed class KubeadmPkiReaderTests : IDisposable
         Assert.Equal(EncryptionProvider.Secretbox, signers.Encryption.Active.Provider);
         Assert.Contains(
             "- aescbc:\n      keys:\n      - name: key1\n",
-            EncryptionConfiguration.Render(SignerSet.FromJson(signers.ToJson()).Encryption),
+            EncryptionConfiguration.Render(ClusterKeySet.FromJson(signers.ToJson()).Encryption),
             StringComparison.Ordinal
         );
     }
@@ -154,7 +154,7 @@ public sealed class KubeadmPkiReaderTests : IDisposable
         var spec = new LeafSpec
         {
             Name = "apiserver",
-            Issuer = AuthorityKind.Cluster,
+            Issuer = CaKind.Cluster,
             CommonName = "kube-apiserver",
             Use = LeafKeyUsage.Server,
             Names = ["10.0.0.9"],
@@ -162,8 +162,8 @@ public sealed class KubeadmPkiReaderTests : IDisposable
         using var leaf = LeafSigner.Sign(spec, PrivateKey.Create(KeyAlgorithm.EcdsaP256).PublicKey, authority, TimeSpan.FromDays(1), Now);
         var identifier = leaf.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().Single().KeyIdentifier!.Value;
         Assert.Equal(new X509SubjectKeyIdentifierExtension(certificate.PublicKey, critical: false).SubjectKeyIdentifierBytes, identifier);
-        using var successor = Authority
-            .Create(AuthorityKind.Cluster, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(1), TimeProvider.System)
+        using var successor = CaKeyPair
+            .Create(CaKind.Cluster, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(1), TimeProvider.System)
             .Certificate;
         using var chain = new X509Chain();
         chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
@@ -174,8 +174,8 @@ public sealed class KubeadmPkiReaderTests : IDisposable
 
     private ImportedClusterKeys Read() => KubeadmPkiReader.Read(_directory, Now);
 
-    private static Authority RsaAuthority(AuthorityKind kind) =>
-        Authority.Create(kind, KeyAlgorithm.Rsa2048, TimeSpan.FromDays(30), TimeProvider.System);
+    private static CaKeyPair RsaAuthority(CaKind kind) =>
+        CaKeyPair.Create(kind, KeyAlgorithm.Rsa2048, TimeSpan.FromDays(30), TimeProvider.System);
 
     private void Write(string name, string content) => AtomicFile.Write(Path.Combine(_directory, name), content, FileModes.Secret);
 }

@@ -54,7 +54,7 @@ internal sealed class OwnAuthority
     /// <summary>Its certificate, then those of its issuers, the root last.</summary>
     internal string Chain => Pem + _issuer?.Chain;
 
-    internal Authority Authority => Authority.FromPem(Chain, Key.ToPem());
+    internal CaKeyPair Authority => CaKeyPair.FromPem(Chain, Key.ToPem());
 
     internal static OwnAuthority Root(DateTimeOffset now, string name = "Example root", int? length = null, int days = 365) =>
         new(name, issuer: null, now, length, isAuthority: true, X509KeyUsageFlags.KeyCertSign, days);

@@ -34,7 +34,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         chain.ImportFromPem(Encoding.ASCII.GetString(request.Status!.Certificate!));
         Assert.True(LeafInspector.IsSignedBy(chain[0], _node.Signers.Cluster.Active.Certificate));
         Assert.Equal(LeafKeyUsage.Client, LeafKeyUsageConverter.Of(chain[0]));
-        Assert.Empty(LeafNames.Of(chain[0]));
+        Assert.Empty(SubjectAltNameNormalizer.Of(chain[0]));
         var opened = await new SignersSecretStore(_api).TryOpenAsync("cp2", join.Sealing, Token);
         Assert.Equal(_node.Signers.ToJson(), opened!.ToJson());
         var created = await _api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token);
@@ -240,7 +240,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
     public async Task RequestIdentity_AgainstTheController_InstallsAPairTheAgentCanUse()
     {
         await ArrangeClusterAsync(_api, 7);
-        var token = await new BootstrapTokens(_api, _node.Time) { Pool = "gpu" }.CreateAsync(NodeRole.Worker, null, null, Token);
+        var token = await new BootstrapTokenStore(_api, _node.Time) { Pool = "gpu" }.CreateAsync(NodeRole.Worker, null, null, Token);
         RequestAs($"system:bootstrap:{token.Id}", WellKnownNames.WorkerBootstrappers);
         _api.Created = key => ReconcileAsync(key);
         var join = new NodeJoinClient(_api, _node.Paths, _node.Time);
@@ -262,7 +262,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         var node = await _api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "w1", Token);
         Assert.Equal("gpu", node.Spec.Pool);
         RequestAs("cpctl:agent:w1", LeafCatalog.WorkersGroup, $"cpctl:node:{node.Metadata.Uid}");
-        var worker = new WorkerCertificates(_api, _node.Paths, _node.Time);
+        var worker = new WorkerCertificateManager(_api, _node.Paths, _node.Time);
         X509Certificate2Collection trusted = [_node.Signers.Cluster.Active.Certificate];
         var leaves = await worker.EnsureAllAsync(identity, trusted, KeyAlgorithm.EcdsaP256, null, Token);
         Assert.Equal([LeafDefect.None, LeafDefect.Missing, LeafDefect.Missing], leaves.Select(leaf => leaf.Found));
@@ -306,7 +306,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
     public async Task Reconcile_TokenWithACount_AdmitsThatManyWorkersAndTheirRetries()
     {
         await ArrangeClusterAsync(_api, 7);
-        var tokens = new BootstrapTokens(_api, _node.Time) { Count = 2 };
+        var tokens = new BootstrapTokenStore(_api, _node.Time) { Count = 2 };
         var (token, key) = (await tokens.CreateAsync(NodeRole.Worker, null, null, Token), NewKey());
         using var controller = Controller(_api);
 
@@ -336,7 +336,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
             await ReconcileAsync(key, api);
 
             Assert.NotEmpty((await RequestAsync(key, api)).Status!.Certificate!);
-            Assert.Equal(1, Assert.Single(await new BootstrapTokens(api, _node.Time).ListAsync(Token)).Admitted);
+            Assert.Equal(1, Assert.Single(await new BootstrapTokenStore(api, _node.Time).ListAsync(Token)).Admitted);
         }
     }
 
@@ -344,7 +344,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
     public async Task Reconcile_WhileTheCachesLearnNothing_KnowsWhichAddressesAreTaken()
     {
         await ArrangeClusterAsync(_api, 7);
-        var token = await new BootstrapTokens(_api, _node.Time).CreateAsync(NodeRole.Worker, null, null, Token);
+        var token = await new BootstrapTokenStore(_api, _node.Time).CreateAsync(NodeRole.Worker, null, null, Token);
         using var controller = Controller(_api);
 
         Assert.Equal("AddressTaken", await AskAsync(controller, token, "w1", "10.0.0.11", NewKey()));

@@ -14,7 +14,7 @@ public sealed class PinnedCaFetcherTests
     private static readonly PkiSettings Settings = new() { Endpoint = "localhost:6443" };
 
     // A real clock: TLS judges certificates by it.
-    private readonly SignerSet _signers = SignerSet.Create(Settings, TimeProvider.System);
+    private readonly ClusterKeySet _signers = ClusterKeySet.Create(Settings, TimeProvider.System);
 
     [Fact]
     public async Task FetchAuthority_WithTheRightPin_ReturnsTheAuthority()
@@ -31,7 +31,7 @@ public sealed class PinnedCaFetcherTests
     {
         var now = TimeProvider.System.GetUtcNow();
         var policy = OwnAuthority.Root(now).Intermediate(now, "Example policy");
-        var signers = _signers.With(AuthorityKind.Cluster, new AuthorityKeyRing { Active = policy.Intermediate(now).Authority });
+        var signers = _signers.With(CaKind.Cluster, new CaKeyRing { Active = policy.Intermediate(now).Authority });
         await using var server = await TlsServer.StartAsync(signers, ["127.0.0.1"]);
 
         Assert.Equal(signers.Cluster.Active.Certificate.RawData, (await FetchAsync(server, signers.Cluster.Active.Pin)).RawData);
@@ -63,7 +63,7 @@ public sealed class PinnedCaFetcherTests
     public async Task FetchAuthority_WhenTheAuthorityIsOnlyShown_Refuses()
     {
         // Anybody can show the authority's certificate; the server's own must be signed by it.
-        var impostor = SignerSet.Create(Settings, TimeProvider.System);
+        var impostor = ClusterKeySet.Create(Settings, TimeProvider.System);
         await using var server = await TlsServer.StartAsync(impostor, ["127.0.0.1"], shown: _signers.Cluster.Active.Certificate);
 
         var error = await Assert.ThrowsAsync<CpctlException>(() => FetchAsync(server, _signers.Cluster.Active.Pin));
@@ -129,17 +129,18 @@ public sealed class PinnedCaFetcherTests
     [InlineData("0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef", false)]
     [InlineData("sha256:0123", false)]
     [InlineData("", false)]
-    public void TryParse_OfPin_TakesKubeadmsForm(string text, bool expected) => Assert.Equal(expected, AuthorityPin.TryParse(text, out _));
+    public void TryParse_OfPin_TakesKubeadmsForm(string text, bool expected) =>
+        Assert.Equal(expected, CaPublicKeyPin.TryParse(text, out _));
 
     [Fact]
     public void ParseOrNull_OfAnOption_IsItsPinOrNone()
     {
         var text = "sha256:" + new string('a', 64);
 
-        Assert.Equal(text, AuthorityPin.ParseOrNull(text)?.Value);
-        Assert.Null(AuthorityPin.ParseOrNull(null));
+        Assert.Equal(text, CaPublicKeyPin.ParseOrNull(text)?.Value);
+        Assert.Null(CaPublicKeyPin.ParseOrNull(null));
     }
 
-    private static Task<X509Certificate2> FetchAsync(TlsServer server, AuthorityPin pin) =>
+    private static Task<X509Certificate2> FetchAsync(TlsServer server, CaPublicKeyPin pin) =>
         PinnedCaFetcher.FetchAuthorityAsync("127.0.0.1", server.Port, pin, TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
 }

@@ -75,7 +75,7 @@ public sealed class SignersSecretStoreTests : IDisposable
         var authority = _node.Signers.Cluster.Active;
         var signatures = new Dictionary<string, byte[]> { [authority.Fingerprint] = null! };
 
-        Assert.False(AuthoritySignatures.IsSignedBy(signatures, [authority.Certificate], "content"u8.ToArray()));
+        Assert.False(ClusterCaSignatures.IsSignedBy(signatures, [authority.Certificate], "content"u8.ToArray()));
     }
 
     /// <summary>Patched in by somebody who can only write the Secret: under a new name, or in place of a node's box.</summary>
@@ -149,12 +149,12 @@ public sealed class SignersSecretStoreTests : IDisposable
     public async Task TryOpen_AGenerationBehind_TakesWhatWasSignedByWhoHeldIt()
     {
         await PutBothAsync();
-        var line = new CaRotationStrategy(RotationName.Cluster, AuthorityKind.Cluster);
+        var line = new CaRotationStrategy(RotationTargetNames.Cluster, CaKind.Cluster);
         var own = _node.Signers;
         foreach (
-            var next in new Func<SignerSet, SignerSet>[]
+            var next in new Func<ClusterKeySet, ClusterKeySet>[]
             {
-                s => line.Publish(s, Authority.Create(AuthorityKind.Cluster, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(1), _node.Time)),
+                s => line.Publish(s, CaKeyPair.Create(CaKind.Cluster, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(1), _node.Time)),
                 line.Activate,
                 line.Drop,
             }
@@ -214,7 +214,9 @@ public sealed class SignersSecretStoreTests : IDisposable
         var read = (await _sut.GetAsync(Token))!;
         Assert.False((await _sut.TryOpenAsync("cp1", _first, old, Token))!.IsAuthenticated);
 
-        Assert.True(await _sut.SignAsync(read, (SignersSecretCheck.Unsigned)SignersSecretCheck.Of(read, old), old, Token));
+        Assert.True(
+            await _sut.SignAsync(read, (SignersSecretVerifyResult.UnsignedSecret)SignersSecretVerifyResult.Of(read, old), old, Token)
+        );
         var own = (await _sut.TryOpenAsync("cp1", _first, old, Token))!;
 
         Assert.True(own.IsAuthenticated);
@@ -222,20 +224,20 @@ public sealed class SignersSecretStoreTests : IDisposable
         await Assert.ThrowsAsync<CryptographicException>(() => _sut.TryOpenAsync("cp1", _first, own, Token));
     }
 
-    private static SignerSet Older(SignerSet signers)
+    private static ClusterKeySet Older(ClusterKeySet signers)
     {
         var json = JsonNode.Parse(signers.ToJson())!.AsObject();
         Assert.True(json.Remove("authenticated"));
-        return SignerSet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString()));
+        return ClusterKeySet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString()));
     }
 
     /// <summary>Builds a foreign set of CA and signing keys that has the cluster's id and a higher generation.</summary>
-    private SignerSet Foreign()
+    private ClusterKeySet Foreign()
     {
-        var json = JsonNode.Parse(SignerSet.Create(_node.Settings, _node.Time).ToJson())!.AsObject();
+        var json = JsonNode.Parse(ClusterKeySet.Create(_node.Settings, _node.Time).ToJson())!.AsObject();
         json["clusterId"] = _node.Signers.ClusterId.ToString();
         json["generation"] = 5;
-        return SignerSet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString()));
+        return ClusterKeySet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString()));
     }
 
     private async Task<SealingKey> PatchInAsync(string name)
@@ -272,9 +274,9 @@ public sealed class SignersSecretStoreTests : IDisposable
         Assert.True(await _sut.PutAsync(_node.Signers, "cp2", _second.PublicKey, Token));
     }
 
-    private SignerSet Next() =>
-        new CaRotationStrategy(RotationName.Etcd, AuthorityKind.Etcd).Publish(
+    private ClusterKeySet Next() =>
+        new CaRotationStrategy(RotationTargetNames.Etcd, CaKind.Etcd).Publish(
             _node.Signers,
-            Authority.Create(AuthorityKind.Etcd, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(1), _node.Time)
+            CaKeyPair.Create(CaKind.Etcd, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(1), _node.Time)
         );
 }

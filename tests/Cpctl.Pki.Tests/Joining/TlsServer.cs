@@ -25,7 +25,7 @@ internal sealed class TlsServer : IAsyncDisposable
     }
 
     internal static async Task<TlsServer> StartAsync(
-        SignerSet signers,
+        ClusterKeySet signers,
         string[] names,
         bool withAuthority = true,
         X509Certificate2? shown = null
@@ -35,7 +35,7 @@ internal sealed class TlsServer : IAsyncDisposable
         var spec = new LeafSpec
         {
             Name = "server",
-            Issuer = AuthorityKind.Cluster,
+            Issuer = CaKind.Cluster,
             CommonName = "server",
             Use = LeafKeyUsage.Server,
             Names = names,

@@ -39,16 +39,16 @@ public sealed class CertificateSummaryTests : IDisposable
     [Fact]
     public void EnsureAll_Reports_TheAuthoritiesOfEveryLineByRole()
     {
-        var next = Authority.Create(AuthorityKind.Etcd, _node.Settings.KeyAlgorithm, _node.Settings.AuthorityValidity, _node.Time);
-        _node.Signers = new SignerSet
+        var next = CaKeyPair.Create(CaKind.Etcd, _node.Settings.KeyAlgorithm, _node.Settings.AuthorityValidity, _node.Time);
+        _node.Signers = new ClusterKeySet
         {
             ClusterId = _node.Signers.ClusterId,
-            Cluster = new AuthorityKeyRing
+            Cluster = new CaKeyRing
             {
                 Active = _node.Signers.Cluster.Active,
                 Retired = [_node.Signers.Cluster.Active, _node.Signers.Cluster.Active],
             },
-            Etcd = new AuthorityKeyRing { Active = _node.Signers.Etcd.Active, Next = next },
+            Etcd = new CaKeyRing { Active = _node.Signers.Etcd.Active, Next = next },
             FrontProxy = _node.Signers.FrontProxy,
             ServiceAccounts = _node.Signers.ServiceAccounts,
             Encryption = _node.Signers.Encryption,
@@ -63,7 +63,7 @@ public sealed class CertificateSummaryTests : IDisposable
     [Fact]
     public void EnsureWorkerFiles_Reports_TheAuthoritiesOfItsBundle()
     {
-        var authorities = NodeCredentials
+        var authorities = NodeCredentialWriter
             .EnsureWorkerFiles(_node.Signers.Cluster.Bundle, _node.Settings, _node.Identity, _node.Paths)
             .Authorities;
 

@@ -18,12 +18,9 @@ public sealed class IntermediateLeafTests : IDisposable
         var now = _node.Time.GetUtcNow();
         _root = OwnAuthority.Root(now);
         var policy = _root.Intermediate(now, "Example policy");
-        foreach (var kind in Enum.GetValues<AuthorityKind>())
+        foreach (var kind in Enum.GetValues<CaKind>())
         {
-            _node.Signers = _node.Signers.With(
-                kind,
-                new AuthorityKeyRing { Active = policy.Intermediate(now, $"Example {kind}").Authority }
-            );
+            _node.Signers = _node.Signers.With(kind, new CaKeyRing { Active = policy.Intermediate(now, $"Example {kind}").Authority });
         }
     }
 
@@ -38,7 +35,7 @@ public sealed class IntermediateLeafTests : IDisposable
         Assert.Equal([_node.Signers.FrontProxy.Active.Fingerprint], Bundle("front-proxy-ca"));
 
         IReadOnlyList<string> Bundle(string name) =>
-            AuthorityBundle.Fingerprints(File.ReadAllText(Path.Combine(_node.Paths.PkiDirectory, $"{name}.crt")));
+            CaBundleParser.Fingerprints(File.ReadAllText(Path.Combine(_node.Paths.PkiDirectory, $"{name}.crt")));
     }
 
     [Fact]
@@ -70,7 +67,7 @@ public sealed class IntermediateLeafTests : IDisposable
 
         await OpenSsl.RunAsync("verify", "-x509_strict", "-attime", moment, "-purpose", purpose, "-CAfile", root, "-untrusted", leaf, leaf);
         await OpenSsl.RunAsync("verify", "-x509_strict", "-partial_chain", "-attime", moment, "-purpose", purpose, "-CAfile", anchor, leaf);
-        Assert.Equal(3, AuthorityBundle.Read(await File.ReadAllTextAsync(leaf, TestContext.Current.CancellationToken)).Count);
+        Assert.Equal(3, CaBundleParser.Read(await File.ReadAllTextAsync(leaf, TestContext.Current.CancellationToken)).Count);
     }
 
     [Theory]
@@ -83,7 +80,7 @@ public sealed class IntermediateLeafTests : IDisposable
         File.WriteAllText(
             path,
             string.Concat(
-                AuthorityBundle.Read(File.ReadAllText(path)).Take(kept).Select(certificate => certificate.ExportCertificatePem() + "\n")
+                CaBundleParser.Read(File.ReadAllText(path)).Take(kept).Select(certificate => certificate.ExportCertificatePem() + "\n")
             )
         );
 
@@ -105,13 +102,13 @@ public sealed class IntermediateLeafTests : IDisposable
         );
 
         IReadOnlyList<string> Defects(X509Certificate2 authority) =>
-            new FileInspector(_node.Time.GetUtcNow(), [authority]).Inspect(leaf).Defects;
+            new PkiFileInspector(_node.Time.GetUtcNow(), [authority]).Inspect(leaf).Defects;
     }
 
     [Fact]
     public void ToJson_ReadAgain_KnowsTheIssuers()
     {
-        var read = SignerSet.FromJson(_node.Signers.ToJson());
+        var read = ClusterKeySet.FromJson(_node.Signers.ToJson());
         Assert.Equal(_node.Signers.Etcd.Active.Issuers, read.Etcd.Active.Issuers);
         Assert.Equal(2, read.Etcd.Active.Issuers.Count);
         Assert.Equal(_node.Signers.Etcd.Active.Fingerprint, read.Etcd.Active.Fingerprint);

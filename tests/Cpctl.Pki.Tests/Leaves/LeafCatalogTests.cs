@@ -37,8 +37,8 @@ public sealed class LeafCatalogTests
                 node.Paths.PkiDirectory,
                 leaf.Issuer switch
                 {
-                    AuthorityKind.Etcd => "etcd/ca.crt",
-                    AuthorityKind.FrontProxy => "front-proxy-ca.crt",
+                    CaKind.Etcd => "etcd/ca.crt",
+                    CaKind.FrontProxy => "front-proxy-ca.crt",
                     _ => "ca.crt",
                 }
             );
@@ -111,7 +111,7 @@ public sealed class LeafCatalogTests
     {
         using var node = new TestNode();
         node.Ensure();
-        AdministratorsMarker.Set(node.Paths);
+        AdminRoleBindingMarkerFile.Set(node.Paths);
 
         node.Ensure();
         using var admin = X509Certificate2.CreateFromPem(
@@ -189,6 +189,6 @@ public sealed class LeafCatalogTests
         chain.ImportFromPemFile(Path.Combine(node.Paths.PkiDirectory, "apiserver.crt"));
 
         Assert.Equal(2, chain.Count);
-        Assert.Equal(node.Signers.Cluster.Active.Pin, AuthorityPin.Of(chain[1]));
+        Assert.Equal(node.Signers.Cluster.Active.Pin, CaPublicKeyPin.Of(chain[1]));
     }
 }

@@ -11,11 +11,11 @@ public sealed class PostEvictionRotationsTests
 
     /// <summary>Minutes after the eviction at which the last rotation began; null for one that goes on.</summary>
     [Theory]
-    [InlineData(RotationName.Etcd, 1, true, true)]
-    [InlineData(RotationName.Etcd, 0, true, true)]
-    [InlineData(RotationName.Etcd, -1, true, false)] // its next key was sealed to the node
-    [InlineData(RotationName.Etcd, 1, false, false)]
-    [InlineData(RotationName.Cluster, 1, true, false)]
+    [InlineData(RotationTargetNames.Etcd, 1, true, true)]
+    [InlineData(RotationTargetNames.Etcd, 0, true, true)]
+    [InlineData(RotationTargetNames.Etcd, -1, true, false)] // its next key was sealed to the node
+    [InlineData(RotationTargetNames.Etcd, 1, false, false)]
+    [InlineData(RotationTargetNames.Cluster, 1, true, false)]
     public void Left_ByTable(string name, int beganAfter, bool complete, bool counts)
     {
         var node = new EvictedNode
@@ -24,19 +24,19 @@ public sealed class PostEvictionRotationsTests
             Uid = "u3",
             Role = NodeRoles.ControlPlane,
             EvictedAt = Evicted,
-            Unrotated = [RotationName.Etcd, RotationName.Encryption],
+            Unrotated = [RotationTargetNames.Etcd, RotationTargetNames.Encryption],
         };
         var last = new KeyRotationStatus
         {
             Id = "1",
             Name = name,
             StartedAt = Evicted.AddMinutes(beganAfter),
-            Step = complete ? RotationSteps.Complete : RotationSteps.Dropping,
+            Step = complete ? RotationStepNames.Complete : RotationStepNames.Dropping,
             CompletedAt = complete ? Evicted.AddHours(1) : null,
         };
 
         Assert.Equal(
-            counts ? [RotationName.Encryption] : [RotationName.Etcd, RotationName.Encryption],
+            counts ? [RotationTargetNames.Encryption] : [RotationTargetNames.Etcd, RotationTargetNames.Encryption],
             PostEvictionRotations.Left(node, last)
         );
     }
@@ -58,15 +58,15 @@ public sealed class PostEvictionRotationsTests
                 Role = NodeRoles.ControlPlane,
                 EvictedAt = Evicted,
                 Generation = evictedAt,
-                Unrotated = [RotationName.Etcd, RotationName.Encryption],
+                Unrotated = [RotationTargetNames.Etcd, RotationTargetNames.Encryption],
             };
             var last = new KeyRotationStatus
             {
                 Id = "1",
-                Name = RotationName.Etcd,
+                Name = RotationTargetNames.Etcd,
                 Generation = began,
                 StartedAt = Evicted.AddMinutes(minutes),
-                Step = RotationSteps.Complete,
+                Step = RotationStepNames.Complete,
                 CompletedAt = Evicted.AddDays(3),
             };
 
@@ -76,5 +76,5 @@ public sealed class PostEvictionRotationsTests
 
     [Fact]
     public void Of_Worker_IsTheAuthorityOfItsCertificates() =>
-        Assert.Equal([RotationName.Cluster], PostEvictionRotations.Of(NodeRoles.Worker));
+        Assert.Equal([RotationTargetNames.Cluster], PostEvictionRotations.Of(NodeRoles.Worker));
 }

@@ -39,7 +39,7 @@ internal sealed class RotationModel
                 Decide();
                 break;
             case ModelAction.DecideAndDie:
-                RotationPlan.Next(KeyRing, MemberStates(), Remaining());
+                RotationPlanner.Next(KeyRing, MemberStates(), Remaining());
                 break;
             case ModelAction.JoinControlPlane when _nodes.Count < 8:
                 Join(isWorker: false);
@@ -126,16 +126,16 @@ internal sealed class RotationModel
 
     private void Decide()
     {
-        switch (RotationPlan.Next(KeyRing, MemberStates(), Remaining()))
+        switch (RotationPlanner.Next(KeyRing, MemberStates(), Remaining()))
         {
-            case RotationStep.Activate:
+            case RotationStep.ActivateNextKey:
                 KeyRing = KeyRing.Activate();
                 break;
-            case RotationStep.Replace:
+            case RotationStep.RewriteDataWithActiveKey:
                 _stored.Clear();
                 _stored.Add(KeyRing.Active);
                 break;
-            case RotationStep.Drop:
+            case RotationStep.DropRetiredKey:
                 KeyRing = KeyRing.Drop();
                 Rotations++;
                 break;
@@ -163,8 +163,8 @@ internal sealed class RotationModel
 
     private List<NodeTrustState> MemberStates() => [.. _nodes.Select(node => node.Reported)];
 
-    private RetiredKeyUse[] Remaining() =>
-        [.. _stored.Where(key => key != KeyRing.Active).Select(key => new RetiredKeyUse(key, "Secrets", CanBeReplaced: true))];
+    private RemainingRetiredKeyUsage[] Remaining() =>
+        [.. _stored.Where(key => key != KeyRing.Active).Select(key => new RemainingRetiredKeyUsage(key, "Secrets", CanBeReplaced: true))];
 
     private string NewKey() => $"k{_keys++}";
 }

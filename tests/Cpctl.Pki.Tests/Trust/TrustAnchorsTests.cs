@@ -40,7 +40,7 @@ public sealed class TrustAnchorsTests
         var sibling = root.Intermediate(Now, "Example sibling");
         var forged = root.Intermediate(Now);
         var leafAuthority = anchor.Intermediate(Now, "Example leaf", isAuthority: false, usage: X509KeyUsageFlags.DigitalSignature);
-        var signed = Authority.FromPem(anchor.Pem, anchor.Key.ToPem());
+        var signed = CaKeyPair.FromPem(anchor.Pem, anchor.Key.ToPem());
         var (signer, presented) = which switch
         {
             "an intermediate of the anchor signed, and is shown" => (below, below.Pem),
@@ -64,7 +64,7 @@ public sealed class TrustAnchorsTests
         };
         var anchors = new TrustAnchors([anchor.Certificate]);
 
-        Assert.Equal(expected, anchors.Trusts(leaf, AuthorityBundle.Read(presented)));
+        Assert.Equal(expected, anchors.Trusts(leaf, CaBundleParser.Read(presented)));
         Assert.Equal(expected && presented == anchor.Pem || which == "expired", anchors.Signed(leaf));
         if (which is not ("signed itself" or "is the anchor"))
         {
@@ -94,22 +94,22 @@ public sealed class TrustAnchorsTests
             new LeafSpec
             {
                 Name = "leaf",
-                Issuer = AuthorityKind.Cluster,
+                Issuer = CaKind.Cluster,
                 CommonName = "leaf",
                 Use = LeafKeyUsage.Server | LeafKeyUsage.Client,
                 Names = ["localhost"],
             },
             key.PublicKey,
-            Authority.FromPem(signer.Pem, signer.Key.ToPem()),
+            CaKeyPair.FromPem(signer.Pem, signer.Key.ToPem()),
             life,
             from
         );
 
     /// <summary>Builds a certificate that names the trust anchor's key as its issuer, but is signed by another key.</summary>
-    private static X509Certificate2 Forged(Authority anchor, OwnAuthority signer, PrivateKey key)
+    private static X509Certificate2 Forged(CaKeyPair anchor, OwnAuthority signer, PrivateKey key)
     {
         var request = key.Request(new X500DistinguishedName("CN=leaf"));
-        request.CertificateExtensions.Add(LeafNames.ToExtension(["localhost"]));
+        request.CertificateExtensions.Add(SubjectAltNameNormalizer.ToExtension(["localhost"]));
         request.CertificateExtensions.Add(
             X509AuthorityKeyIdentifierExtension.CreateFromCertificate(
                 anchor.Certificate,
@@ -144,7 +144,7 @@ public sealed class TrustAnchorsTests
         await using var above = new SslStream(server.GetStream());
         await using var below = new SslStream(client.GetStream());
         using var pair = key.Attach(leaf);
-        var context = SslStreamCertificateContext.Create(pair, AuthorityBundle.Read(presented), offline: true);
+        var context = SslStreamCertificateContext.Create(pair, CaBundleParser.Read(presented), offline: true);
         var (asServer, asClient) = (anchors.ServerOptions(), anchors.ClientOptions());
         (asServer.ServerCertificateContext, asClient.ClientCertificateContext, asClient.TargetHost) = (context, context, name);
         var (serving, asking) = (

@@ -19,7 +19,10 @@ namespace Cpctl.Recovery.Tests.Agents;
 public sealed class BundleReplicationTests : IDisposable
 {
     private static readonly DateTimeOffset Midnight = new(2026, 11, 23, 0, 0, 0, TimeSpan.Zero);
-    private static readonly SignerSet Signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+    private static readonly ClusterKeySet Signers = ClusterKeySet.Create(
+        new PkiSettings { Endpoint = "10.0.0.9:6443" },
+        TimeProvider.System
+    );
 
     private readonly TemporaryNode _node = new();
     private readonly FakeKubernetes _api = new();
@@ -48,7 +51,7 @@ public sealed class BundleReplicationTests : IDisposable
         _sut = new(
             context,
             _ => true,
-            directory => _isShare || HostMounts.IsShare(directory),
+            directory => _isShare || HostMountDetector.IsShare(directory),
             download,
             new NodeBackupPruner(context, _node.Paths, NullLogger.Instance),
             NullLogger.Instance

@@ -33,7 +33,7 @@ public sealed class BundleTests : IDisposable
         var key = AgeIdentity.Create();
         await File.WriteAllBytesAsync(_sample.At("bundle"), Sealed.Of(await _sample.BuildAsync(), key), Cancellation);
 
-        Assert.Equal(BackupKind.EncryptedBundle, BackupFileReader.KindOf(_sample.At("bundle")));
+        Assert.Equal(BackupFileKind.EncryptedBundle, BackupFileReader.KindOf(_sample.At("bundle")));
         Assert.True((await BackupFileReader.ReadBundleAsync(_sample.At("bundle"), [key], Cancellation)).IsGood);
         var wrong = await Assert.ThrowsAsync<AgeException>(() =>
             BackupFileReader.ReadBundleAsync(_sample.At("bundle"), [AgeIdentity.Create()], Cancellation)

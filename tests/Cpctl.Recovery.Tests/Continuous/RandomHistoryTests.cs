@@ -174,7 +174,7 @@ public sealed class RandomHistoryTests
         private async Task RotateAsync()
         {
             var old = cluster.Signers;
-            var next = SignerSet.Create(RecordedCluster.Settings, TimeProvider.System);
+            var next = ClusterKeySet.Create(RecordedCluster.Settings, TimeProvider.System);
             var key = new EncryptionKey($"key{old.Generation}", EncryptionProvider.Aesgcm, new byte[32]);
             await CatchUpAsync();
             Become(
@@ -187,8 +187,8 @@ public sealed class RandomHistoryTests
             Become(next.Cluster, new() { Active = key });
             await CatchUpAsync();
 
-            void Become(AuthorityKeyRing authorities, EncryptionKeys keys) =>
-                cluster.Signers = new SignerSet
+            void Become(CaKeyRing authorities, EncryptionKeys keys) =>
+                cluster.Signers = new ClusterKeySet
                 {
                     ClusterId = old.ClusterId,
                     Cluster = authorities,

@@ -23,7 +23,7 @@ public sealed class StatusWriteDetectorTests
     [InlineData(Node, null, true)]
     public void Draft_SecondChange_IsKeptAndUrgentUnlessOnlyCpctlsStatusChanged(string key, string? second, bool isUrgent)
     {
-        var draft = new SegmentDraft(0, default, []);
+        var draft = new SegmentChangeBuffer(0, default, []);
         Add(1, First);
         Assert.True(draft.IsUrgent);
         draft.Take();
@@ -36,7 +36,7 @@ public sealed class StatusWriteDetectorTests
         void Add(long revision, string? value)
         {
             var pair = new KeyValue { Key = ByteString.CopyFromUtf8(key), Value = ByteString.CopyFromUtf8(value ?? "") };
-            EtcdChange change = new(revision, value is null, Encoding.UTF8.GetBytes(key), pair.ToByteArray());
+            EtcdKeyChange change = new(revision, value is null, Encoding.UTF8.GetBytes(key), pair.ToByteArray());
             Assert.True(draft.TryAdd(new([change], false, revision), default));
         }
     }

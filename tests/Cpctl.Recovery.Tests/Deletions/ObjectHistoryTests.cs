@@ -36,7 +36,7 @@ public sealed class ObjectHistoryTests
 
         Assert.Equal([true, false, false], changes.Select(change => change.BeginsDeletion));
         var found = Assert.Single(Newest(new("namespaces", null, "shop"), null));
-        Assert.Equal((10L, DeletionStart.Seen), (found.Origin.Before, found.Origin.Start));
+        Assert.Equal((10L, DeletionStartPosition.Seen), (found.Origin.Before, found.Origin.Start));
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class ObjectHistoryTests
         Load(Settings, Json("c"));
         Delete(Settings);
 
-        Assert.Equal(DeletionStart.Earlier, Assert.Single(Newest(SettingsName, null)).Origin.Start);
+        Assert.Equal(DeletionStartPosition.Earlier, Assert.Single(Newest(SettingsName, null)).Origin.Start);
     }
 
     [Theory]
@@ -112,8 +112,8 @@ public sealed class ObjectHistoryTests
         Delete(Definition);
         Delete("secrets/shop/password");
 
-        var all = Assert.Single(DeletionList.Of([_history], PointInTime.Oldest, null, null));
-        var byShortName = Assert.Single(DeletionList.Of([_history], PointInTime.Oldest, "ch", null));
+        var all = Assert.Single(DeletionListBuilder.Of([_history], PointInTime.Oldest, null, null));
+        var byShortName = Assert.Single(DeletionListBuilder.Of([_history], PointInTime.Oldest, "ch", null));
 
         Assert.Equal("cpctl undelete customresourcedefinitions churns.example.com", all.Command);
         Assert.Equal(["churns.example.com", "secrets"], all.TookAlong.Select(count => count.Key));
@@ -132,7 +132,7 @@ public sealed class ObjectHistoryTests
         Delete("pods/kube-system/cpctl-run-1");
         Delete("apiregistration.k8s.io/apiservices/v1.example.com");
 
-        var only = Assert.Single(DeletionList.Of([_history], PointInTime.Oldest, null, null));
+        var only = Assert.Single(DeletionListBuilder.Of([_history], PointInTime.Oldest, null, null));
 
         Assert.Equal(("shop", "1: configmaps (1)"), (only.Name.Name, only.Extent));
     }
@@ -157,7 +157,7 @@ public sealed class ObjectHistoryTests
             .Bytes(13, new ProtoWriter().Bytes(4, "owner"u8).Written);
         byte[] value = [.. "k8s\0"u8, .. new ProtoWriter().Bytes(2, new ProtoWriter().Bytes(1, metadata.Written).Written).Written];
 
-        var read = StoredMetadata.Of(value)!;
+        var read = ObjectDeletionMetadata.Of(value)!;
 
         Assert.Equal(("mine", Start, "owner"), (read.Uid, read.DeletedAt!.Value, Assert.Single(read.Owners)));
     }
@@ -170,8 +170,12 @@ public sealed class ObjectHistoryTests
         Put(Shop, Json("n", isDeleting: true));
         Put(Shop, Json("n", isDeleting: true));
 
-        Assert.EndsWith("use --at 11", OngoingDeletions.Warning(key, Json("n", isDeleting: true), _starts), StringComparison.Ordinal);
-        Assert.Null(OngoingDeletions.Warning(key, Json("n"), _starts));
+        Assert.EndsWith(
+            "use --at 11",
+            TerminatingObjectFinder.Warning(key, Json("n", isDeleting: true), _starts),
+            StringComparison.Ordinal
+        );
+        Assert.Null(TerminatingObjectFinder.Warning(key, Json("n"), _starts));
     }
 
     [Fact]
@@ -183,7 +187,7 @@ public sealed class ObjectHistoryTests
             ["status"] = new JsonObject { ["conditions"] = new JsonArray(new JsonObject { ["status"] = "True", ["message"] = "1 pod" }) },
         };
 
-        var error = LiveObjects.StillDeleting(new(new("", "v1", "Namespace", "namespaces", IsNamespaced: false), json));
+        var error = LiveObjectLookup.StillDeleting(new(new("", "v1", "Namespace", "namespaces", IsNamespaced: false), json));
 
         Assert.Equal("1 pod; it has the finalizer example.com/hold", error.Why);
     }
@@ -196,7 +200,7 @@ public sealed class ObjectHistoryTests
         return Encoding.UTF8.GetBytes(new JsonObject { ["metadata"] = metadata }.ToJsonString());
     }
 
-    private List<Deletion> Newest(ObjectName name, string? live) =>
+    private List<ObjectDeletion> Newest(ObjectName name, string? live) =>
         _history.Newest(new Dictionary<ObjectName, string?> { [name] = live }, _revision, Start);
 
     private void Load(string key, byte[] value) => _history.Load(Encoding.UTF8.GetBytes($"/registry/{key}"), value, _revision, Start);
@@ -213,7 +217,7 @@ public sealed class ObjectHistoryTests
             IsDeletion = value.Length == 0,
             Pair = pair.ToByteArray(),
         };
-        OngoingDeletions.Track(_starts, change, Start);
+        TerminatingObjectFinder.Track(_starts, change, Start);
         return _history.Add(change);
     }
 }

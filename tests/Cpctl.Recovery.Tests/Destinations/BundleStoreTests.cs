@@ -9,7 +9,10 @@ namespace Cpctl.Recovery.Tests.Destinations;
 public sealed class BundleStoreTests : IDisposable
 {
     private const string Name = "cpctl-20261123T070000Z-cp2.tar.age";
-    private static readonly SignerSet Signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+    private static readonly ClusterKeySet Signers = ClusterKeySet.Create(
+        new PkiSettings { Endpoint = "10.0.0.9:6443" },
+        TimeProvider.System
+    );
     private readonly string _root = TemporaryFolder.Create().FullName;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -82,7 +85,7 @@ public sealed class BundleStoreTests : IDisposable
         await AddAsync(store);
         var file = Path.Combine(There, Name + ".json");
         var good = await File.ReadAllTextAsync(file, Cancellation);
-        async Task<bool> IsSignedAsync(string text, SignerSet? own = null)
+        async Task<bool> IsSignedAsync(string text, ClusterKeySet? own = null)
         {
             await File.WriteAllTextAsync(file, text, Cancellation);
             return Assert.Single(await store.ListAsync(Cancellation)).IsSignedBy(own ?? Signers);
@@ -91,7 +94,7 @@ public sealed class BundleStoreTests : IDisposable
         Assert.True(await IsSignedAsync(good));
         Assert.True(await IsSignedAsync(good.Replace("\n", "", StringComparison.Ordinal))); // only the formatting differs
         Assert.False(await IsSignedAsync(good.Replace("616", "999616", StringComparison.Ordinal)));
-        Assert.False(await IsSignedAsync(good, SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System)));
+        Assert.False(await IsSignedAsync(good, ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System)));
         Assert.False(await IsSignedAsync(good.Replace("\"signatures\"", "\"other\"", StringComparison.Ordinal)));
     }
 
@@ -110,7 +113,7 @@ public sealed class BundleStoreTests : IDisposable
     public void IsMounted_Directory_IsAMountPoint(string directory, bool expected) =>
         Assert.Equal(
             expected,
-            HostMounts.IsMounted(
+            HostMountDetector.IsMounted(
                 directory,
                 ["22 1 0:20 / / rw,relatime - overlay overlay rw", "30 22 8:1 /srv /srv rw,relatime master:1 - ext4 /dev/sda1 rw"]
             )
@@ -153,7 +156,8 @@ public sealed class BundleStoreTests : IDisposable
         public Task StoreAsync(string name, Stream content, CancellationToken cancellationToken) =>
             inner.StoreAsync(name, new MemoryStream(Encoding.UTF8.GetBytes("a bundlf")), cancellationToken);
 
-        public Task<Deletion> DeleteAsync(string name, CancellationToken cancellationToken) => inner.DeleteAsync(name, cancellationToken);
+        public Task<FileDeletionResult> DeleteAsync(string name, CancellationToken cancellationToken) =>
+            inner.DeleteAsync(name, cancellationToken);
 
         public void Dispose() => inner.Dispose();
     }

@@ -21,7 +21,7 @@ public sealed class DrillDecisionsTests
     [InlineData(100_000_000, 0, 759_999_999, "760 MB are free, and 760 MB are needed, of which 500 MB stay free")]
     [InlineData(100_000_000, 100_000_000, 800_000_000, "800 MB are free, and 860 MB are needed, of which 500 MB stay free")]
     public void Room_Free_EnoughForTheDataAndForEverybodyElse(long snapshot, long fetched, long free, string? missing) =>
-        Assert.Equal(missing, DrillDiskSpace.Missing(snapshot, fetched, free));
+        Assert.Equal(missing, DrillDiskSpaceChecker.Missing(snapshot, fetched, free));
 
     [Theory]
     [InlineData(

@@ -91,7 +91,7 @@ internal sealed class RecoveryReaders : IDisposable
             new(
                 "kind of a backup",
                 [FuzzSeed.Of([0x1F, 0x8B, 8, 0]), .. FuzzedReader.Texts("<!DOCTYPE html><html>", "<?xml version=\"1.0\"?>")],
-                input => ForeignFileFormat.Of(input)
+                input => UnsupportedFileFormat.Of(input)
             ),
             new("bundle", [FuzzSeed.Of(bundle)], ReadBundle, typeof(BundleException)) { IsSlow = true },
             new("manifest of a bundle", [FuzzSeed.Of(manifest)], input => ReadBundle(Archive(input)), typeof(BundleException))
@@ -111,8 +111,8 @@ internal sealed class RecoveryReaders : IDisposable
                 input =>
                 {
                     Directory.CreateDirectory(_node.Paths.RecoveryDirectory);
-                    File.WriteAllBytes(new RecoveryFiles(_node.Paths).InPlaceRecord, input);
-                    _ = InPlaceRecord.TryLoad(_node.Paths);
+                    File.WriteAllBytes(new QuorumRecoveryFiles(_node.Paths).InPlaceRecord, input);
+                    _ = InPlaceRestoreRecord.TryLoad(_node.Paths);
                 },
                 typeof(CpctlException)
             ),
@@ -204,9 +204,9 @@ internal sealed class RecoveryReaders : IDisposable
 
     private static void ReadObject(byte[] input)
     {
-        _ = StoredObjectReader.Text(input, ObjectFields.ClusterIp);
-        _ = StoredObjectReader.Map(input, ObjectFields.Labels);
-        _ = StoredObjectReader.Map(input, ObjectFields.ConfigMapData);
+        _ = StoredObjectReader.Text(input, StoredObjectFieldPaths.ClusterIp);
+        _ = StoredObjectReader.Map(input, StoredObjectFieldPaths.Labels);
+        _ = StoredObjectReader.Map(input, StoredObjectFieldPaths.ConfigMapData);
     }
 
     /// <summary>Passes a stored ControlPlane through every kind of restore.</summary>

@@ -119,7 +119,7 @@ public sealed class FileKeyExportTests : IDisposable
     {
         using var chain = await StoredChain.CreateAsync(isEncrypted: true);
         using var begun = await StoredChain.OpenAsync(chain.Place, "12", chain.KeyFile);
-        new InPlaceRecord(begun.Display, "token", 2, [], "", StoredChain.Start).Save(_node.Paths);
+        new InPlaceRestoreRecord(begun.Display, "token", 2, [], "", StoredChain.Start).Save(_node.Paths);
 
         var identity = await HandOverAsync(Latest(chain) with { Resumes = true });
 
@@ -314,7 +314,7 @@ public sealed class FileKeyExportTests : IDisposable
 
     private static FileKeyRequest Latest(StoredChain chain) => new([new BackupSource(chain.Place, "latest", [chain.KeyFile])]);
 
-    private static FileKeyIdentity KeysIn(string file) => FileKeyIdentity.Parse(File.ReadAllText(file));
+    private static ExportedBackupFileKeys KeysIn(string file) => ExportedBackupFileKeys.Parse(File.ReadAllText(file));
 
     /// <param name="bucket">The directory that the node reads in place of <see cref="Bucket"/>.</param>
     /// <returns>The path of the node's identity.</returns>

@@ -20,20 +20,20 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
     private static readonly RestoredMember Old = new("cp1", "https://10.0.0.1:2380", "old");
     private static readonly NodeIdentity Identity = new("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.1:6443");
     private readonly TemporaryNode _node = new(inMemory: true);
-    private readonly Journal _journal;
+    private readonly PhaseJournal _journal;
     private readonly RecoveryContext _recovery;
 
     public SimulatedInPlaceRestore()
     {
-        _journal = new Journal(_node.Paths.RecoveryJournal, TimeProvider.System);
+        _journal = new PhaseJournal(_node.Paths.RecoveryJournal, TimeProvider.System);
         _recovery = new RecoveryContext("new", Identity, _journal, _node.Paths, new FakeHost(), new FakeCri(), TimeProvider.System);
         Data(Path.Combine(_node.Paths.Root, "old"), Old);
         Directory.CreateDirectory(_node.Paths.EtcdDataDirectory);
         Directory.Move(Path.Combine(_node.Paths.Root, "old", "member"), Member);
         var identity = MemberIdentity.First("cp1", Old.PeerUrl, 4, Old.Token);
         identity.Save(_node.Paths.MembershipFile);
-        new DataDirectory(_node.Paths.EtcdDataDirectory).Stamp(identity);
-        foreach (var component in StoppedManifests.Order)
+        new DataDirectoryValidator(_node.Paths.EtcdDataDirectory).Stamp(identity);
+        foreach (var component in StaticPodsStoppedForRecovery.Order)
         {
             TemporaryNode.Write(
                 _node.Paths.Manifest($"{component}-r1"),
@@ -42,7 +42,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
         }
     }
 
-    public bool IsBegun => InPlaceRecord.TryLoad(_node.Paths) is not null;
+    public bool IsBegun => InPlaceRestoreRecord.TryLoad(_node.Paths) is not null;
 
     public bool HasOldData => ClusterIn(_node.Paths.EtcdDataDirectory) == Old.ClusterId;
 
@@ -57,7 +57,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
     {
         if (HasNewData && !IsBegun)
             return; // already finished; a new restore would have another token
-        if (AbortMarker.Objection(_recovery.Files, "the restore in place", "--abort") is { } givenUp)
+        if (RecoveryAbortMarkerFile.Objection(_recovery.Files, "the restore in place", "--abort") is { } givenUp)
             throw givenUp;
         progress.Begin(InPlacePhaseNames.Data);
         if (!IsBegun)
@@ -66,24 +66,24 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
                 Directory.Delete(_recovery.Files.Building, recursive: true);
             Data(_recovery.Files.Building, _recovery.Member);
             progress.Report("built");
-            new InPlaceRecord("backup", "new", 5, [], "built", DateTimeOffset.UnixEpoch).Save(_node.Paths);
+            new InPlaceRestoreRecord("backup", "new", 5, [], "built", DateTimeOffset.UnixEpoch).Save(_node.Paths);
         }
 
         RestoredDataCheck.Require(_recovery);
         progress.Begin(InPlacePhaseNames.Fence);
         if (!_recovery.Files.IsRebuilt && !Directory.Exists(_recovery.Files.Leaving) && !HasNewData)
         {
-            await new ComponentStopper(_recovery).RunAsync([.. StoppedManifests.Order.Take(2)], progress, cancellationToken);
+            await new ComponentStopper(_recovery).RunAsync([.. StaticPodsStoppedForRecovery.Order.Take(2)], progress, cancellationToken);
             progress.Report("fenced");
-            await new ComponentStopper(_recovery).RunAsync(StoppedManifests.Order, progress, cancellationToken);
+            await new ComponentStopper(_recovery).RunAsync(StaticPodsStoppedForRecovery.Order, progress, cancellationToken);
         }
 
         progress.Begin(InPlacePhaseNames.Swap);
         await new SwapEtcdDataPhase(_recovery, epoch: 5).RunAsync(progress, cancellationToken);
         progress.Begin(InPlacePhaseNames.Objects);
-        new StoppedManifests(_node.Paths, _recovery.Files).PutBack();
+        new StaticPodsStoppedForRecovery(_node.Paths, _recovery.Files).PutBack();
         progress.Report("serves");
-        await new DonePhase(_recovery).RunAsync(progress, cancellationToken);
+        await new RecoveryCleanupPhase(_recovery).RunAsync(progress, cancellationToken);
     }
 
     public async Task AbortAsync(IPhaseProgress progress, CancellationToken cancellationToken)
@@ -105,14 +105,14 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
         if (EtcdStarts)
             Assert.True(HasOldData || HasNewData, "etcd starts on no data");
         if (EtcdStarts)
-            Assert.Null(new DataDirectory(_node.Paths.EtcdDataDirectory).Check(MemberIdentity.Load(_node.Paths.MembershipFile)));
+            Assert.Null(new DataDirectoryValidator(_node.Paths.EtcdDataDirectory).Check(MemberIdentity.Load(_node.Paths.MembershipFile)));
     }
 
     /// <summary>Asserts the state after a restore or its abort has finished.</summary>
     public void CheckDone()
     {
         Assert.False(IsBegun);
-        Assert.Equal(StoppedManifests.Order.Count, Directory.GetFiles(_node.Paths.ManifestsDirectory).Length);
+        Assert.Equal(StaticPodsStoppedForRecovery.Order.Count, Directory.GetFiles(_node.Paths.ManifestsDirectory).Length);
         Assert.True(HasOldData || HasNewData);
         Assert.False(Directory.Exists(_recovery.Files.Leaving));
         Assert.Equal(HasNewData ? 5 : 4, MemberIdentity.Load(_node.Paths.MembershipFile).Epoch);
@@ -129,6 +129,13 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
     private static void Data(string directory, RestoredMember member)
     {
         using var source = new FileByteSource(Path.Combine(AppContext.BaseDirectory, "Data", "snapshot.db"));
-        RestoredDirBuilder.Build(source, directory, member, new RevisionBump(1), (_, _) => RestoreKeyAction.Keep, CancellationToken.None);
+        RestoredDataDirectoryBuilder.Build(
+            source,
+            directory,
+            member,
+            new RevisionBumpOptions(1),
+            (_, _) => RestoreKeyAction.Keep,
+            CancellationToken.None
+        );
     }
 }

@@ -32,7 +32,7 @@ public sealed class KubeadmBundleTests : IDisposable
 
         using var bundle = await BackupFileOpener.OpenAsync(file, [], Cancellation);
         var kubeadm = KubeadmBundle.TryRead(bundle, SpecPatch.Read("spec: {kubelet: {maxPods: 77}}", "patch.yaml"))!;
-        using var snapshot = await ForeignSnapshot.OfBundleAsync(file, bundle, kubeadm, Cancellation);
+        using var snapshot = await ExternalClusterSnapshot.OfBundleAsync(file, bundle, kubeadm, Cancellation);
         snapshot.Build(
             new("192.0.2.1:6443", "cpctl:test", 0, 1),
             _node.Paths.EtcdDataDirectory,
@@ -67,7 +67,7 @@ public sealed class KubeadmBundleTests : IDisposable
         using var bundle = await BackupFileOpener.OpenAsync(_node.Bundle, [], Cancellation);
 
         var refused = await Assert.ThrowsAsync<CpctlException>(() =>
-            ForeignSnapshot.OfBundleAsync(
+            ExternalClusterSnapshot.OfBundleAsync(
                 _node.Bundle,
                 bundle,
                 KubeadmBundle.TryRead(bundle, SpecPatch.Read(patch, "patch.yaml"))!,
@@ -156,11 +156,14 @@ public sealed class KubeadmBundleTests : IDisposable
             true,
             null
         );
-        var view = new ClusterView { ClusterId = 1, Members = [source] };
+        var view = new EtcdClusterView { ClusterId = 1, Members = [source] };
         var (file, backup) = (_node.Bundle + ".new", KubeadmBackupCollector.Read(_node.Read(), StoredKubeadmNode.Time));
         var snapshot = await File.ReadAllBytesAsync(_node.Snapshot, Cancellation);
-        await new BackupMaker(_node.Paths, StoredKubeadmNode.Time, "0.2.0").MakeAsync(
-            new BackupRequest(file, [], view, source, (output, token) => output.WriteAsync(snapshot, token).AsTask()) { Kubeadm = backup },
+        await new BackupBundleCreator(_node.Paths, StoredKubeadmNode.Time, "0.2.0").MakeAsync(
+            new BundleCreationRequest(file, [], view, source, (output, token) => output.WriteAsync(snapshot, token).AsTask())
+            {
+                Kubeadm = backup,
+            },
             Cancellation
         );
         return (file, backup);

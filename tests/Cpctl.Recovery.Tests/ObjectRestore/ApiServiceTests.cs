@@ -27,7 +27,7 @@ public sealed class ApiServiceTests
 
         var (found, hidden) = (await ReadAsync(cluster, plain), await ReadAsync(cluster, encrypted));
 
-        var step = Assert.Single(ObjectRestorePlan.Of(found.Candidates, overwrites: false));
+        var step = Assert.Single(ObjectRestorePlanner.Of(found.Candidates, overwrites: false));
         Assert.Equal((ObjectRestoreAction.Create, metrics.Json.ToJsonString()), (step.Action, step.Past.Json.ToJsonString()));
         Assert.Contains("encrypted", Assert.Single(hidden.Unreadable), StringComparison.Ordinal);
     }
@@ -37,7 +37,7 @@ public sealed class ApiServiceTests
         using var bundle = await cluster.OpenAsync(revision);
         using var server = new ObjectServer();
         using var client = server.Connect();
-        var pointInTime = new ServedBackup(client, "the backup", null, bundle.Snapshot);
+        var pointInTime = new BackupApiConnection(client, "the backup", null, bundle.Snapshot);
         return await SelectedBackupObjects.ReadAsync(
             pointInTime,
             Sample.Selection(kinds: "apiservice"),

@@ -282,7 +282,7 @@ public sealed class ObjectRestoreTests : IDisposable
     public async Task Restore_WorkloadHadTwoPods_ReportsOnlyFewer(string status, string expected)
     {
         var web = Sample.Object("Deployment shop/web", "spec: {replicas: 8}, status: {replicas: 2}");
-        _live.Admit = obj => ObjectJson.Set(obj.Json, ["status"], Yaml.Read(status));
+        _live.Admit = obj => ObjectJson.Set(obj.Json, ["status"], YamlJsonConverter.Read(status));
 
         var result = await RunAsync([new(ObjectRestoreAction.Create, web, null, null)], Hurried);
 
@@ -344,7 +344,7 @@ public sealed class ObjectRestoreTests : IDisposable
     [Fact]
     public async Task Restore_PolicyRefusesOlderObjects_TheyAreLinkedBeforeItReturns()
     {
-        var policy = _settings with { Kind = new(AdmissionRules.Group, "v1", "Policy", "policies", IsNamespaced: true) };
+        var policy = _settings with { Kind = new(RestoreAdmissionClassifier.Group, "v1", "Policy", "policies", IsNamespaced: true) };
         var plan = await PlanAsync();
         var isInForce = false;
         _live.Refuse = (_, path, _) =>
@@ -386,12 +386,12 @@ public sealed class ObjectRestoreTests : IDisposable
         using var past = _past.Connect();
         using var live = _live.Connect();
         var objects = await SelectedBackupObjects.ReadAsync(
-            new ServedBackup(past, "the backup", null),
+            new BackupApiConnection(past, "the backup", null),
             selection ?? Sample.Selection("shop"),
             into,
             Cancellation
         );
-        return ObjectRestorePlan.Of(
+        return ObjectRestorePlanner.Of(
             await new RestoredObjectWriter(live, objects.Kinds, TimeProvider.System).ObserveAsync(objects.Candidates, Cancellation),
             overwrites
         );

@@ -89,8 +89,8 @@ public sealed class ObjectRulesTests
             "spec: {clusterIP: 10.0.0.5, healthCheckNodePort: 31000, ports: [{nodePort: 30080}, {nodePort: 30443}]}"
         );
 
-        Assert.Equal(expected, ServiceAddresses.ReleaseTaken(service.Json, refusal));
-        Assert.Null(ServiceAddresses.ReleaseTaken(service.Json, refusal));
+        Assert.Equal(expected, ServiceAddressEditor.ReleaseTaken(service.Json, refusal));
+        Assert.Null(ServiceAddressEditor.ReleaseTaken(service.Json, refusal));
     }
 
     [Theory]
@@ -114,13 +114,13 @@ public sealed class ObjectRulesTests
             Live = liveValue is null ? null : Sample.Object("ConfigMap shop/a", $"data: {{k: {liveValue}}}", liveMetadata),
         };
 
-        Assert.Equal(expected, Assert.Single(ObjectRestorePlan.Of([candidate], overwrites)).Action.ToString());
+        Assert.Equal(expected, Assert.Single(ObjectRestorePlanner.Of([candidate], overwrites)).Action.ToString());
     }
 
     [Fact]
     public void Plan_NeededObjectDiffers_IsNotOverwritten() =>
         Assert.Empty(
-            ObjectRestorePlan.Of(
+            ObjectRestorePlanner.Of(
                 [
                     new(Sample.Object("Namespace shop"), IsSelected: false)
                     {
@@ -150,7 +150,7 @@ public sealed class ObjectRulesTests
         var set = Sample.Object("StatefulSet shop/db", "spec: {volumeClaimTemplates: [{metadata: {name: data}}]}");
         var claim = Sample.Object($"PersistentVolumeClaim shop/{Name}", "spec: {volumeName: v}");
 
-        var steps = ObjectRestorePlan.Of([new(set, IsSelected: true), new(claim, IsSelected: true), volume], overwrites: false);
+        var steps = ObjectRestorePlanner.Of([new(set, IsSelected: true), new(claim, IsSelected: true), volume], overwrites: false);
 
         Assert.Equal(expected, string.Join(", ", steps.Select(step => $"{step.Action} {step.Past.Name.Name.Split('-')[0]}")));
         Assert.Equal(volumeName, steps[^2].Past.Text("spec", "volumeName"));
@@ -180,7 +180,7 @@ public sealed class ObjectRulesTests
             Live = Sample.Object("PersistentVolumeClaim shop/data", $"spec: {{volumeMode: Block, {liveSpec}}}"),
         };
 
-        var step = Assert.Single(ObjectRestorePlan.Of([claim], overwrites));
+        var step = Assert.Single(ObjectRestorePlanner.Of([claim], overwrites));
 
         Assert.Equal(expected, step.Action.ToString());
         Assert.Equal(expected == "Keep", step.Note?.Contains("NOT have its former volume former", StringComparison.Ordinal) == true);
@@ -192,7 +192,9 @@ public sealed class ObjectRulesTests
     public void Plan_ObjectAlone_NamesWhatItDoesNotGetBack(string kind, string fields, string? expected) =>
         Assert.Equal(
             expected,
-            Assert.Single(ObjectRestorePlan.Of([new(Sample.Object($"{kind} shop/db", fields), IsSelected: true)], overwrites: false)).Note
+            Assert
+                .Single(ObjectRestorePlanner.Of([new(Sample.Object($"{kind} shop/db", fields), IsSelected: true)], overwrites: false))
+                .Note
         );
 
     [Fact]
@@ -201,9 +203,12 @@ public sealed class ObjectRulesTests
         var claim = Sample.Object("PersistentVolumeClaim shop/data-db-0");
         var set = Sample.Object("StatefulSet shop/db", "spec: {volumeClaimTemplates: [{metadata: {name: data}}]}");
 
-        var steps = ObjectRestorePlan.Of([new(set, IsSelected: true) { Needs = [claim.Name] }, new(claim, IsSelected: false)], false);
+        var steps = ObjectRestorePlanner.Of([new(set, IsSelected: true) { Needs = [claim.Name] }, new(claim, IsSelected: false)], false);
 
-        Assert.Equal([RestoreChoice.Missing, "its claims are not chosen, so it gets new, EMPTY volumes"], steps.Select(step => step.Note));
+        Assert.Equal(
+            [RestoreCandidateSelector.Missing, "its claims are not chosen, so it gets new, EMPTY volumes"],
+            steps.Select(step => step.Note)
+        );
     }
 
     [Fact]
@@ -214,7 +219,7 @@ public sealed class ObjectRulesTests
             Live = Sample.Object("Deployment kube-system/coredns", metadata: "labels: {cpctl.dev/manifests: spec.dns}"),
         };
 
-        Assert.Equal(ObjectRestoreAction.Leave, Assert.Single(ObjectRestorePlan.Of([dns], overwrites: true)).Action);
+        Assert.Equal(ObjectRestoreAction.Leave, Assert.Single(ObjectRestorePlanner.Of([dns], overwrites: true)).Action);
     }
 
     [Theory]
@@ -258,5 +263,5 @@ public sealed class ObjectRulesTests
         );
 
     private static void AreEqual(ApiObject expected, ApiObject actual) =>
-        Assert.Equal("", ObjectDiff.Between(expected.Name, expected.Json, actual.Json, showsSecrets: true));
+        Assert.Equal("", ObjectYamlDiffer.Between(expected.Name, expected.Json, actual.Json, showsSecrets: true));
 }

@@ -40,7 +40,7 @@ internal sealed class Disaster
         {
             var data = AnyData(histories[_random.Next(histories.Count)]);
             var holder = Machines[_random.Next(Machines.Count)];
-            var backup = new InventoryBackup($"bundle{index}", null, data.Reported(0))
+            var backup = new RecoveryBackupCandidate($"bundle{index}", null, data.Reported(0))
             {
                 Host = holder.Answers && index != asked && Chance(2) ? holder.Name : null,
                 IsAsked = index == asked,
@@ -54,7 +54,7 @@ internal sealed class Disaster
 
     public List<Machine> Machines { get; } = [];
 
-    public Dictionary<InventoryBackup, Data> Backups { get; } = [];
+    public Dictionary<RecoveryBackupCandidate, Data> Backups { get; } = [];
 
     /// <summary>What a command can see of the disaster.</summary>
     public RecoveryInventory Evidence { get; }
@@ -74,7 +74,7 @@ internal sealed class Disaster
 
     private Data AnyData(History history) => new(history, _random.Next(1, 40));
 
-    private InventoryHost Witness(Machine machine) =>
+    private RecoveryHostState Witness(Machine machine) =>
         new(machine.Name)
         {
             MayRunEtcd = machine.Disk is not null,
@@ -110,7 +110,7 @@ internal sealed class Disaster
         /// <summary>Between histories, only times compare, and a disk's is not exact.</summary>
         public bool IsNewerThan(Data other) => Second > other.Second + (History == other.History ? 0 : Lag);
 
-        public LastWrite Reported(int lag) => new(Start.AddSeconds(Second - lag), History.Id, Writes);
+        public LastEtcdWrite Reported(int lag) => new(Start.AddSeconds(Second - lag), History.Id, Writes);
     }
 
     /// <param name="Answers">Whether it answers over ssh.</param>

@@ -7,7 +7,7 @@ namespace Cpctl.Recovery.Tests.Planning;
 [Trait("Category", "Unit")]
 public sealed class RecoveryPlannerTests
 {
-    private static readonly InventoryHost Bare = new("new") { MayRestore = true };
+    private static readonly RecoveryHostState Bare = new("new") { MayRestore = true };
 
     [Fact]
     public void Judge_EtcdsPortsAreCutBetweenHostsThatAnswer_NamesTheNetwork()
@@ -111,7 +111,7 @@ public sealed class RecoveryPlannerTests
     [Fact]
     public void Judge_ABucketThatNobodyListed_ComesBeforeCopiesAndAfterDisks()
     {
-        InventoryBackup bucket = new("s3://b", "latest", null);
+        RecoveryBackupCandidate bucket = new("s3://b", "latest", null);
 
         Assert.Equal(bucket, Judge([Bare], Backup(50), bucket).Chosen!.Backup);
         Assert.EndsWith("it can't be compared, because a time is unknown", Line(Judge([Node(3, 9)], bucket)), StringComparison.Ordinal);
@@ -139,7 +139,7 @@ public sealed class RecoveryPlannerTests
     [Fact]
     public void Judge_AWorkerThatTheFileNowCallsControlPlane_RestoresOnlyIfNoOtherCan()
     {
-        var worker = new InventoryHost("w1") { MayRestore = true, IsOccupied = true };
+        var worker = new RecoveryHostState("w1") { MayRestore = true, IsOccupied = true };
 
         Assert.Empty(Judge([worker, Bare], Backup(50)).Stopped);
         Assert.Equal(["w1"], Judge([worker], Backup(50)).Stopped);
@@ -154,20 +154,20 @@ public sealed class RecoveryPlannerTests
         var decision = Judge([Node(3, 100) with { IsAsked = true }], Backup(second) with { Damage = damage });
 
         Assert.Equal(("cp3", pauses), (decision.Chosen!.Disk is null ? null : "cp3", QuorumRecoveryRule.PausesBackups(decision)));
-        Assert.Equal(pauses, RecoverPlanText.Of(decision, At(200).Time!.Value).Contains("backup resume", StringComparison.Ordinal));
+        Assert.Equal(pauses, QuorumRecoveryPlanText.Of(decision, At(200).Time!.Value).Contains("backup resume", StringComparison.Ordinal));
     }
 
     private static string Line(RecoveryDecision decision) => Assert.Single(RecoveryOptionText.Rejected(decision));
 
-    private static RecoveryDecision Judge(InventoryHost[] hosts, params InventoryBackup[] backups) =>
+    private static RecoveryDecision Judge(RecoveryHostState[] hosts, params RecoveryBackupCandidate[] backups) =>
         RecoveryPlanner.Judge(new(hosts, backups));
 
-    private static LastWrite At(int second) => new(DateTimeOffset.UnixEpoch.AddSeconds(second), "a", second);
+    private static LastEtcdWrite At(int second) => new(DateTimeOffset.UnixEpoch.AddSeconds(second), "a", second);
 
-    private static InventoryBackup Backup(int second) => new($"b{second}", null, At(second));
+    private static RecoveryBackupCandidate Backup(int second) => new($"b{second}", null, At(second));
 
     /// <summary>A node that reaches no other.</summary>
-    private static InventoryHost Node(int number, int second, Func<SurvivingMember, SurvivingMember>? change = null, int voters = 3)
+    private static RecoveryHostState Node(int number, int second, Func<SurvivingMember, SurvivingMember>? change = null, int voters = 3)
     {
         string[] others = [.. Enumerable.Range(1, voters).Where(other => other != number).Select(other => $"cp{other}")];
         var disk = new SurvivingMember(3, (ulong)second, others, null, false) { LastWrite = At(second), Present = [] };

@@ -25,7 +25,7 @@ internal sealed class StoredChain : IDisposable
 
     public static DateTimeOffset Start { get; } = new(2026, 1, 2, 3, 5, 0, TimeSpan.Zero);
 
-    public List<Segment> Segments { get; } = [];
+    public List<BackupSegment> Segments { get; } = [];
 
     public string Place => _sample.At("backups");
 
@@ -34,9 +34,9 @@ internal sealed class StoredChain : IDisposable
 
     public string KeyFile => _sample.At("key");
 
-    public SignerSet Signers => _sample.Signers;
+    public ClusterKeySet Signers => _sample.Signers;
 
-    public EtcdLineage History => new(Signers.ClusterId, "6e3bd23ae5f1eae0", 1);
+    public EtcdClusterIncarnation History => new(Signers.ClusterId, "6e3bd23ae5f1eae0", 1);
 
     public static BackupOpenDependencies Access { get; } =
         new(
@@ -62,7 +62,7 @@ internal sealed class StoredChain : IDisposable
     }
 
     /// <summary>Stores the sample bundle as one of a history, and returns its path.</summary>
-    public async Task<string> AddBundleAsync(EtcdLineage history, DateTimeOffset verified)
+    public async Task<string> AddBundleAsync(EtcdClusterIncarnation history, DateTimeOffset verified)
     {
         BundleManifest? manifest = null;
         var bundle = await _sample.BuildAsync(made =>
@@ -81,11 +81,11 @@ internal sealed class StoredChain : IDisposable
     }
 
     /// <summary>Stores a segment with the revisions 9 and 10 in another history.</summary>
-    public Segment AddSegment(EtcdLineage history, DateTimeOffset until, SignerSet? by = null) =>
+    public BackupSegment AddSegment(EtcdClusterIncarnation history, DateTimeOffset until, ClusterKeySet? by = null) =>
         Store(Seal(0, header => header with { History = history, Until = until }, by));
 
     /// <summary>Odd revisions create a ConfigMap in the namespace shop, and even ones delete it and create a Secret in another.</summary>
-    public Segment Seal(int index, Func<SegmentHeader, SegmentHeader>? change = null, SignerSet? by = null)
+    public BackupSegment Seal(int index, Func<SegmentHeader, SegmentHeader>? change = null, ClusterKeySet? by = null)
     {
         var (body, after) = (new ProtoWriter(), 8 + (2 * index));
         Add(after + 1, $"/registry/configmaps/shop/c{after + 1}", isDeletion: false);
@@ -102,7 +102,7 @@ internal sealed class StoredChain : IDisposable
             Previous = index == 0 ? null : Segments[index - 1].Hash,
             LeftOut = [],
         };
-        return Segment.Seal(
+        return BackupSegment.Seal(
             change?.Invoke(header) ?? header,
             body.Written,
             by ?? Signers,
@@ -118,22 +118,22 @@ internal sealed class StoredChain : IDisposable
                 ModRevision = revision,
                 Version = isDeletion ? 0 : 1,
             };
-            SegmentBody.Add(body, new EtcdChange(revision, isDeletion, pair.Key.Memory, pair.ToByteArray()), TimeOf(revision));
+            SegmentBody.Add(body, new EtcdKeyChange(revision, isDeletion, pair.Key.Memory, pair.ToByteArray()), TimeOf(revision));
         }
     }
 
     public static DateTimeOffset TimeOf(long revision) => Start.AddSeconds(10 * (revision - 8));
 
-    public string FileOf(Segment segment) => Path.Combine(Place, segment.Header.History.Folder, segment.Name.ToString());
+    public string FileOf(BackupSegment segment) => Path.Combine(Place, segment.Header.History.Folder, segment.Name.ToString());
 
     /// <param name="history">The folder, if it is not the segment's own.</param>
-    public Segment Store(Segment segment, EtcdLineage? history = null)
+    public BackupSegment Store(BackupSegment segment, EtcdClusterIncarnation? history = null)
     {
         Write(history ?? segment.Header.History, segment.Name, segment.Content);
         return segment;
     }
 
-    public void Write(EtcdLineage history, SegmentName name, byte[] content)
+    public void Write(EtcdClusterIncarnation history, SegmentName name, byte[] content)
     {
         Directory.CreateDirectory(Path.Combine(Place, history.Folder));
         File.WriteAllBytes(Path.Combine(Place, history.PathOf(name)), content);

@@ -23,7 +23,7 @@ public sealed class EtcdDataSummaryTests
             Lease("kube-system/kube-controller-manager", 1000)
         );
 
-        LastWrite? disk = null;
+        LastEtcdWrite? disk = null;
         await Eventually.TrueAsync("the write on disk", TimeSpan.FromMinutes(1), () =>
         {
             disk = EtcdDataSummary.TryRead(cluster.At("etcd"), Cancellation)?.LastWrite;
@@ -33,7 +33,7 @@ public sealed class EtcdDataSummaryTests
         var bundles = await new NewestBackupFinder(null, null, TimeProvider.System).OfDirectoryAsync(cluster.Place, Cancellation);
         Assert.Equal((DateTimeOffset.FromUnixTimeSeconds(2000), Assert.Single(bundles).LastWrite!.History), (disk!.Time, disk.History));
         Assert.InRange(disk.Revision!.Value, revision, revision + 1);
-        var survivor = new InventoryHost("cp1")
+        var survivor = new RecoveryHostState("cp1")
         {
             MayRestore = true,
             Disk = new(1, 1, [], null, false) { LastWrite = disk },

@@ -49,7 +49,7 @@ public sealed class QuorumObservationsTests
         var situation = Facts(stored, found).ToSituation();
 
         Assert.True(
-            isRefused == (QuorumRecoveryRule.Objection(situation, new QuorumConfirmation(false, [])) is { Code: ExitCode.Refused }),
+            isRefused == (QuorumRecoveryRule.Objection(situation, new QuorumRecoveryConfirmation(false, [])) is { Code: ExitCode.Refused }),
             about
         );
         Assert.Equal(absent, string.Join(' ', situation.Absent));
@@ -60,7 +60,7 @@ public sealed class QuorumObservationsTests
     {
         var objection = QuorumRecoveryRule.Objection(
             Facts("1 2 3", "2:tls 3:tls").ToSituation(),
-            new QuorumConfirmation(true, ["cp2", "cp3"])
+            new QuorumRecoveryConfirmation(true, ["cp2", "cp3"])
         );
 
         Assert.Equal(ExitCode.Refused, objection?.Code);
@@ -74,7 +74,7 @@ public sealed class QuorumObservationsTests
             QuorumRecoveryRule
                 .Objection(
                     (Facts("1 2 3", "") with { Serving = "the endpoint answers" }).ToSituation(),
-                    new QuorumConfirmation(true, ["cp2", "cp3"])
+                    new QuorumRecoveryConfirmation(true, ["cp2", "cp3"])
                 )
                 ?.Code
         );
@@ -121,8 +121,10 @@ public sealed class QuorumObservationsTests
                     others.Select((kind, i) => kind == 0 ? "" : $"{i + 2}:{new[] { "answers", "tls", "peer", "foreign" }[kind - 1]}")
                 );
                 var there = 1 + others.Count(kind => kind is 1 or 2 or 3);
-                return (QuorumRecoveryRule.Objection(Facts(stored, found).ToSituation(), new QuorumConfirmation(false, [])) is not null)
-                    == (there > (others.Length + 1) / 2);
+                return (
+                        QuorumRecoveryRule.Objection(Facts(stored, found).ToSituation(), new QuorumRecoveryConfirmation(false, []))
+                        is not null
+                    ) == (there > (others.Length + 1) / 2);
             });
 
     private static QuorumObservations Facts(string stored, string found, ulong committed = 90) =>

@@ -44,7 +44,7 @@ public sealed class QuorumObserverTests : IDisposable
         var situation = await Reader.ReadAsync(Cancellation);
 
         Assert.Equal([new Uri(Url).Authority], situation.UnknownHosts);
-        Assert.Equal(ExitCode.Refused, QuorumRecoveryRule.Objection(situation, new QuorumConfirmation(true, []))?.Code);
+        Assert.Equal(ExitCode.Refused, QuorumRecoveryRule.Objection(situation, new QuorumRecoveryConfirmation(true, []))?.Code);
     }
 
     [Fact]

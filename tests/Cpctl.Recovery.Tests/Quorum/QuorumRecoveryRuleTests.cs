@@ -67,7 +67,7 @@ public sealed class QuorumRecoveryRuleTests
     {
         var absent = Enumerable.Range(3, voters - 2).Select(i => $"cp{i}").ToArray();
         var other = On("cp2", otherCommitted) with { Term = otherTerm };
-        var situation = new QuorumSituation([This, other, .. absent.Select(Off)], null, new WalTail(9, 0, 1, term, index));
+        var situation = new QuorumLossAssessment([This, other, .. absent.Select(Off)], null, new WalTail(9, 0, 1, term, index));
 
         var objection = Confirm(situation, absent);
 
@@ -84,7 +84,7 @@ public sealed class QuorumRecoveryRuleTests
                 (oneTerm, oneIndex, otherTerm, otherIndex) =>
                 {
                     bool IsNewer(int term, int index, int thanTerm, int thanIndex) =>
-                        new QuorumSituation(
+                        new QuorumLossAssessment(
                             [This, On("cp2", (ulong)index) with { Term = (ulong)term }, Off("cp3"), Off("cp4")],
                             null,
                             new WalTail(9, 0, 1, (ulong)thanTerm, (ulong)thanIndex)
@@ -143,7 +143,7 @@ public sealed class QuorumRecoveryRuleTests
                 }
             );
 
-    private static CpctlException Refused(string why, QuorumSituation situation, params string[] names)
+    private static CpctlException Refused(string why, QuorumLossAssessment situation, params string[] names)
     {
         var objection = names.Length == 0 ? Ask(situation) : Confirm(situation, names);
         Assert.Equal(ExitCode.Refused, objection?.Code);
@@ -151,13 +151,13 @@ public sealed class QuorumRecoveryRuleTests
         return objection;
     }
 
-    private static CpctlException? Ask(QuorumSituation situation, params string[] names) =>
-        QuorumRecoveryRule.Objection(situation, new QuorumConfirmation(names.Length > 0, names));
+    private static CpctlException? Ask(QuorumLossAssessment situation, params string[] names) =>
+        QuorumRecoveryRule.Objection(situation, new QuorumRecoveryConfirmation(names.Length > 0, names));
 
-    private static CpctlException? Confirm(QuorumSituation situation, params string[] names) =>
-        QuorumRecoveryRule.Objection(situation, new QuorumConfirmation(true, names));
+    private static CpctlException? Confirm(QuorumLossAssessment situation, params string[] names) =>
+        QuorumRecoveryRule.Objection(situation, new QuorumRecoveryConfirmation(true, names));
 
-    private static QuorumSituation Of(IReadOnlyList<VoterObservation> voters, bool serves = false) =>
+    private static QuorumLossAssessment Of(IReadOnlyList<VoterObservation> voters, bool serves = false) =>
         new(voters, serves ? "a majority serves" : null, new WalTail(3, 0, 95, 3, 100));
 
     private static VoterObservation Off(string name) => new(name, IsThisNode: false, Answers: false);

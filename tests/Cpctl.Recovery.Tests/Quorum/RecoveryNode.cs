@@ -13,19 +13,19 @@ namespace Cpctl.Recovery.Tests.Quorum;
 internal sealed class RecoveryNode : IDisposable
 {
     private readonly TemporaryNode _node = new();
-    private readonly Journal _journal;
+    private readonly PhaseJournal _journal;
 
     /// <param name="ip">The node's; 127.0.0.1 for tests that are asked there.</param>
     public RecoveryNode(string ip = "127.0.0.1")
     {
         Identity = new NodeIdentity("cp1", ip, NodeRole.ControlPlane, Guid.NewGuid(), $"{ip}:1");
         Old = new RestoredMember("cp1", $"https://{ip}:2380", "old");
-        _journal = new Journal(_node.Paths.RecoveryJournal, TimeProvider.System);
+        _journal = new PhaseJournal(_node.Paths.RecoveryJournal, TimeProvider.System);
         Recovery = new RecoveryContext("new", Identity, _journal, _node.Paths, new FakeHost(), new FakeCri(), TimeProvider.System);
         Identity.Save(_node.Paths);
         Data(_node.Paths.EtcdDataDirectory);
         MemberIdentity.First("cp1", Old.PeerUrl, 4, Old.Token).Save(_node.Paths.MembershipFile);
-        foreach (var component in StoppedManifests.Order)
+        foreach (var component in StaticPodsStoppedForRecovery.Order)
         {
             TemporaryNode.Write(
                 _node.Paths.Manifest($"{component}-r1"),
@@ -51,8 +51,8 @@ internal sealed class RecoveryNode : IDisposable
     public void Replayed()
     {
         Record.Save(Paths);
-        foreach (var component in StoppedManifests.Order)
-            new StoppedManifests(Paths, Recovery.Files).TakeAway(component);
+        foreach (var component in StaticPodsStoppedForRecovery.Order)
+            new StaticPodsStoppedForRecovery(Paths, Recovery.Files).TakeAway(component);
         Data(Recovery.Files.Copy);
         File.WriteAllText(Recovery.Files.Replayed, "1");
     }
@@ -67,7 +67,14 @@ internal sealed class RecoveryNode : IDisposable
     {
         var built = Path.Combine(Paths.Root, "built");
         using var source = new FileByteSource(Path.Combine(AppContext.BaseDirectory, "Data", "snapshot.db"));
-        RestoredDirBuilder.Build(source, built, Old, new RevisionBump(1), (_, _) => RestoreKeyAction.Keep, CancellationToken.None);
+        RestoredDataDirectoryBuilder.Build(
+            source,
+            built,
+            Old,
+            new RevisionBumpOptions(1),
+            (_, _) => RestoreKeyAction.Keep,
+            CancellationToken.None
+        );
         Directory.CreateDirectory(directory);
         Directory.Move(Path.Combine(built, "member"), Path.Combine(directory, "member"));
         Directory.Delete(built);

@@ -18,10 +18,15 @@ public sealed class RealCopyObserverTests(RealCluster cluster) : IClassFixture<R
         await tenant.UntilAsync("statefulsets", "db", set => set?["status"]?["updateRevision"] is not null);
         using var client = cluster.Api.Connect();
 
-        var control = await CopyObserver.AfterAsync(client, await CopyObserver.BeforeAsync(client, token), TimeProvider.System, token);
-        var before = await CopyObserver.BeforeAsync(client, token);
+        var control = await ClusterCopyObserver.AfterAsync(
+            client,
+            await ClusterCopyObserver.BeforeAsync(client, token),
+            TimeProvider.System,
+            token
+        );
+        var before = await ClusterCopyObserver.BeforeAsync(client, token);
         await tenant.PatchAsync("statefulsets", "db", """{"spec": {"template": {"metadata": {"annotations": {"new": "default"}}}}}""");
-        var candidate = await CopyObserver.AfterAsync(client, before, TimeProvider.System, token);
+        var candidate = await ClusterCopyObserver.AfterAsync(client, before, TimeProvider.System, token);
 
         var name = new ObjectName("statefulsets.apps", tenant.Name, "db");
         var finding = Assert.Single(RehearsalComparison.Of("v1.33.4", "v1.34.0", control, candidate).Findings);

@@ -113,7 +113,7 @@ public sealed class RehearsalComparisonTests
     {
         var beta = new ObjectKind("policy", "v1beta1", "Budget", "budgets", IsNamespaced: true);
         var stable = beta with { Version = "v1", Plural = remaining };
-        var control = new CopyObservation(new() { Apis = [stable, beta] }, new());
+        var control = new ClusterCopyObservation(new() { Apis = [stable, beta] }, new());
         control.Before.Counts[beta.Id] = 1;
         control.Before.Written[(beta.Id, writtenAs)] = [new(beta.Id, "shop", "web")];
 
@@ -142,7 +142,7 @@ public sealed class RehearsalComparisonTests
     [Fact]
     public void Of_ComponentThatDoesNotStart_IsHarmInTheCandidateAndAFailureInTheControl()
     {
-        var failed = CopyObservation.NotStarted("kube-apiserver", "unknown flag");
+        var failed = ClusterCopyObservation.NotStarted("kube-apiserver", "unknown flag");
 
         Assert.Equal("ComponentNotStarted True kube-apiserver", Findings(Copy([]), failed));
         Assert.Equal("unknown flag", Assert.Throws<CpctlException>(() => Findings(failed, failed)).Why);
@@ -151,7 +151,7 @@ public sealed class RehearsalComparisonTests
     [Fact]
     public void Text_ManyFindings_GivesTheVerdictFirstAndAFewExamples()
     {
-        var finding = new RehearsalFinding
+        var finding = new UpgradeRehearsalFinding
         {
             Kind = "Rollout",
             Harmful = true,
@@ -167,7 +167,7 @@ public sealed class RehearsalComparisonTests
         );
     }
 
-    private static string Findings(CopyObservation control, CopyObservation candidate) =>
+    private static string Findings(ClusterCopyObservation control, ClusterCopyObservation candidate) =>
         string.Join(
             "; ",
             RehearsalComparison
@@ -175,9 +175,9 @@ public sealed class RehearsalComparisonTests
                 .Findings.Select(one => $"{one.Kind} {one.Harmful} {one.Object}")
         );
 
-    private static CopyObservation Copy(ApiObject[] before, params ApiObject[] after)
+    private static ClusterCopyObservation Copy(ApiObject[] before, params ApiObject[] after)
     {
-        var copy = new CopyObservation(new(), new());
+        var copy = new ClusterCopyObservation(new(), new());
         copy.Before.Workloads.Lasting.Add(new("namespaces", null, "shop"));
         Array.ForEach(before, copy.Before.Workloads.Add);
         Array.ForEach(after, copy.After.Add);

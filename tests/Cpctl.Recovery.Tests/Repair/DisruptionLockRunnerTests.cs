@@ -27,10 +27,10 @@ public sealed class DisruptionLockRunnerTests
         );
 
         Assert.Equal((runs, runs), (hasRun, step.Task.IsCompleted));
-        Assert.True((await new GateClient(etcd, time).ReadAsync([], TestContext.Current.CancellationToken)).Record.IsEmpty);
+        Assert.True((await new DisruptionGateClient(etcd, time).ReadAsync([], TestContext.Current.CancellationToken)).Record.IsEmpty);
     }
 
-    private static ClusterView View(ulong leader, ulong third) =>
+    private static EtcdClusterView View(ulong leader, ulong third) =>
         new()
         {
             ClusterId = 7,
@@ -47,20 +47,20 @@ public sealed class DisruptionLockRunnerTests
         );
 
     /// <summary>The gate's key in memory, for a single writer.</summary>
-    private sealed class MemoryStore(ClusterView view) : IDisruptionGateStore
+    private sealed class MemoryStore(EtcdClusterView view) : IDisruptionGateStore
     {
-        private EtcdValue? _value;
+        private EtcdKeyValue? _value;
 
-        public Task<EtcdValue?> ReadAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
+        public Task<EtcdKeyValue?> ReadAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
             Task.FromResult(_value);
 
         public Task<bool> SwapAsync(byte[] record, long revision, CancellationToken cancellationToken)
         {
-            _value = new EtcdValue(EtcdGateStore.Key, record, 1, revision + 1, 1);
+            _value = new EtcdKeyValue(EtcdDisruptionGateStore.Key, record, 1, revision + 1, 1);
             return Task.FromResult(true);
         }
 
-        public Task<ClusterView> ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
+        public Task<EtcdClusterView> ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
             Task.FromResult(view);
     }
 }

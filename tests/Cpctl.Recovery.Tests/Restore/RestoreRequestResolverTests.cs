@@ -21,7 +21,7 @@ public sealed class RestoreRequestResolverTests : IDisposable
     private readonly TemporaryNode _node = new();
     private readonly FakeHost _host = new() { HostName = "Fresh1" };
     private string? _virtualAddress;
-    private RevisionFloor _floor = RevisionFloor.None;
+    private EtcdRevisionFloor _floor = EtcdRevisionFloor.None;
     private bool _isOfFirstRelease;
     private (long Keys, long Bytes) _live;
     private readonly FakeCri _cri = new() { Images = { "local/cpctl:old" } };
@@ -103,7 +103,7 @@ public sealed class RestoreRequestResolverTests : IDisposable
     public async Task Resolve_DestinationsAndARunningCluster_IsAboveBoth(long storedEpoch, long storedRevision, long epoch, long highest)
     {
         _floor = new(storedEpoch, storedRevision);
-        var old = new OldCluster([], [], Facts(epoch: 5, revision: 9)) { Revision = 500 };
+        var old = new RunningSourceClusterState([], [], Facts(epoch: 5, revision: 9)) { Revision = 500 };
 
         var restored = RestoreOrigin.FromJson((await ResolveAsync(old: old)).Record.Restored!.ToJson());
 
@@ -136,7 +136,7 @@ public sealed class RestoreRequestResolverTests : IDisposable
     [Fact]
     public async Task Resolve_TheOldClusterRuns_TakesItsNodesOverAndCountsOnFromIt()
     {
-        var old = new OldCluster(
+        var old = new RunningSourceClusterState(
             ["https://10.9.9.1:2379"],
             ["10.9.9.1"],
             Facts(epoch: 5, revision: 9, Node("cp1", NodeRoles.ControlPlane, "10.9.9.1"), Node("cp2", NodeRoles.ControlPlane, "10.9.9.3"))
@@ -154,7 +154,7 @@ public sealed class RestoreRequestResolverTests : IDisposable
     [Fact]
     public async Task Resolve_TheOldClusterHasANodeOfThatName_Refused()
     {
-        var old = new OldCluster([], [], Facts(epoch: 3, revision: 7, Node("fresh1", NodeRoles.ControlPlane, "10.9.9.1")));
+        var old = new RunningSourceClusterState([], [], Facts(epoch: 3, revision: 7, Node("fresh1", NodeRoles.ControlPlane, "10.9.9.1")));
 
         Assert.Equal(ExitCode.Refused, (await Assert.ThrowsAsync<CpctlException>(() => ResolveAsync(old: old))).Code);
     }
@@ -300,10 +300,10 @@ public sealed class RestoreRequestResolverTests : IDisposable
         Assert.Equal(isBegun, remedy.Contains("cpctl reset", StringComparison.Ordinal));
     }
 
-    private Task<BootstrapRequestResolver.Resolved> ResolveAsync(
+    private Task<BootstrapRequestResolver.ResolvedBootstrapRequest> ResolveAsync(
         string backup = Backup,
         string? name = null,
-        OldCluster? old = null,
+        RunningSourceClusterState? old = null,
         string? patch = null
     )
     {

@@ -13,7 +13,7 @@ public class HeartbeatTests
     [InlineData(3600, 0, "it can't be of the future")]
     public void Next_First_IsTakenForWhatItSaysUnlessThatIsTheFuture(int told, int heard, string why)
     {
-        var first = Heartbeat.Next(null, At(told), Now);
+        var first = NodeHeartbeat.Next(null, At(told), Now);
 
         Assert.True(first.ReceivedAt == At(heard), why);
         Assert.Null(first.Offset);
@@ -27,7 +27,7 @@ public class HeartbeatTests
     [InlineData(3600, 0, 3600)]
     public void Next_Another_IsOfNowUnlessClocksAgree(int told, int heard, int? offset)
     {
-        var next = Heartbeat.Next(Heartbeat.Next(null, At(told - 30), Now.AddSeconds(-30)), At(told), Now);
+        var next = NodeHeartbeat.Next(NodeHeartbeat.Next(null, At(told - 30), Now.AddSeconds(-30)), At(told), Now);
 
         Assert.Equal((At(heard), offset), (next.ReceivedAt, (int?)next.Offset?.TotalSeconds));
     }
@@ -35,9 +35,9 @@ public class HeartbeatTests
     [Fact]
     public void Next_TheSameAgain_StaysWhenItWas()
     {
-        var behind = Heartbeat.Next(Heartbeat.Next(null, At(-3630), Now.AddSeconds(-30)), At(-3600), Now);
+        var behind = NodeHeartbeat.Next(NodeHeartbeat.Next(null, At(-3630), Now.AddSeconds(-30)), At(-3600), Now);
 
-        Assert.Equal(behind, Heartbeat.Next(behind, At(-3600), Now.AddMinutes(10)));
+        Assert.Equal(behind, NodeHeartbeat.Next(behind, At(-3600), Now.AddMinutes(10)));
     }
 
     private static DateTimeOffset At(int seconds) => Now.AddSeconds(seconds);

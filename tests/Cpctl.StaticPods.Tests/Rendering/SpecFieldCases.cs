@@ -289,12 +289,16 @@ internal static class SpecFieldCases
             ["updates.caBundle"] = Updates(updates => updates.CaBundle = "pem"),
             ["updates.publicKeys"] = Updates(updates => updates.PublicKeys = ["RW"]),
             ["updates.channel"] = Updates(updates => updates.Channel = "fast"),
-            ["updates.automatic"] = Updates(updates => updates.Automatic = AutomaticUpdates.None),
+            ["updates.automatic"] = Updates(updates => updates.Automatic = AutomaticUpdateModes.None),
             ["updates.windows"] = Updates(updates => updates.Windows = [new UpdateWindow { Schedule = "0 2 * * *", Duration = "2h" }]),
             ["updates.hold"] = Updates(updates => updates.Hold = true),
             ["updates.soakDuration"] = Updates(updates => updates.SoakDuration = "1h"),
             ["upgrade.rehearse"] = new(s => s.Upgrade = new UpgradeSpec { Rehearse = true }, [], null),
-            ["upgrade.trial.duration"] = new(s => s.Upgrade = new UpgradeSpec { Trial = new TrialSpec { Duration = "1h" } }, [], null),
+            ["upgrade.trial.duration"] = new(
+                s => s.Upgrade = new UpgradeSpec { Trial = new UpgradeTrialSpec { Duration = "1h" } },
+                [],
+                null
+            ),
         };
 
     private static FieldCase Oidc(Action<OidcSpec> change, string text) =>

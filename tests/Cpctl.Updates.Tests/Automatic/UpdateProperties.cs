@@ -19,7 +19,7 @@ public sealed class UpdateProperties
 
     private static string? Play((int What, int Which)[] history)
     {
-        var (status, releases, isHeld) = (new UpdatesStatus(), new List<Release>(), false);
+        var (status, releases, isHeld) = (new UpdatesStatus(), new List<ReleaseIndexEntry>(), false);
         foreach (var (what, which) in history)
         {
             var outcome = new ControlPlaneUpdateProgress
@@ -36,7 +36,7 @@ public sealed class UpdateProperties
                 releases.RemoveAll(release => release.Name == name);
 
             var controlPlane = Situations.ControlPlane(Situations.Updates with { Hold = isHeld });
-            var next = UpdateDecision.Next(
+            var next = AutoUpdatePlanner.Next(
                 Situations.Of(controlPlane, status, outcome, [.. releases, TestPublisher.Release("v1.30.1", Situations.Now)]) with
                 {
                     Verification = Situations.Passed,

@@ -32,7 +32,7 @@ public sealed class UpgradePlanTests
 
         Assert.Equal(refusal is null, plan.IsPossible);
         var refused = plan
-            .Findings.Where(finding => finding.Severity == Severity.Error)
+            .Findings.Where(finding => finding.Severity == FindingSeverity.Error)
             .Select(finding => $"{finding.About}: {finding.What}")
             .ToArray();
         Assert.Equal(refusal is null ? 0 : 1, refused.Length);
@@ -114,7 +114,9 @@ public sealed class UpgradePlanTests
 
         Assert.Equal([true, false, null], plan.Images.Where(image => image.Image == images[0]).Select(image => image.Present));
         Assert.Contains(plan.Findings, finding =>
-            finding.Severity == Severity.Notice && finding.About == images[0] && finding.What.Contains("cp2", StringComparison.Ordinal)
+            finding.Severity == FindingSeverity.Notice
+            && finding.About == images[0]
+            && finding.What.Contains("cp2", StringComparison.Ordinal)
         );
     }
 
@@ -143,7 +145,7 @@ public sealed class UpgradePlanTests
         wanted.Images.ApiServer = "registry.k8s.io/kube-apiserver:v1.20.2@sha256:5f1e";
 
         var refused = Assert.Single(UpgradePlan.Of(Facts(wanted, Spec("v1.20.2", "3.5.30"))).Findings, finding =>
-            finding.Severity == Severity.Error
+            finding.Severity == FindingSeverity.Error
         );
 
         Assert.Equal("spec.images.apiServer", refused.About);
@@ -176,7 +178,7 @@ public sealed class UpgradePlanTests
             }
         );
 
-        var refusal = Assert.Single(plan.Findings, finding => finding.Severity == Severity.Error);
+        var refusal = Assert.Single(plan.Findings, finding => finding.Severity == FindingSeverity.Error);
         Assert.Equal("spec.version", refusal.About);
         Assert.Contains("the kubelet of cp3 is too old", refusal.What, StringComparison.Ordinal);
     }
@@ -195,7 +197,8 @@ public sealed class UpgradePlanTests
         );
 
         Assert.Contains(plan.Findings, finding =>
-            finding is { Severity: Severity.Warning, About: "cp3" } && finding.What.Contains("not a release", StringComparison.Ordinal)
+            finding is { Severity: FindingSeverity.Warning, About: "cp3" }
+            && finding.What.Contains("not a release", StringComparison.Ordinal)
         );
         Assert.True(plan.IsPossible);
     }
@@ -208,19 +211,20 @@ public sealed class UpgradePlanTests
 
         var plan = UpgradePlan.Of(facts with { ApiUses = [new RemovedApiUsage(api, 3, Requested: true)] });
 
-        var warning = Assert.Single(plan.Findings, finding => finding.Severity == Severity.Warning);
+        var warning = Assert.Single(plan.Findings, finding => finding.Severity == FindingSeverity.Warning);
         Assert.Contains("3 objects were written in it, and clients request it", warning.What, StringComparison.Ordinal);
         Assert.Contains("networking.k8s.io/v1", warning.Remedy, StringComparison.Ordinal);
         Assert.True(plan.IsPossible);
         Assert.DoesNotContain(UpgradePlan.Of(facts with { ApiUses = [new RemovedApiUsage(api, 0, Requested: false)] }).Findings, finding =>
-            finding.Severity == Severity.Warning
+            finding.Severity == FindingSeverity.Warning
         );
     }
 
     [Fact]
     public void Of_KnownFaultOfTheTarget_IsAWarning() =>
         Assert.Contains(UpgradePlan.Of(Facts(Spec("v1.20.2", "3.5.16"), Spec("v1.20.2", "3.4.23"))).Findings, finding =>
-            finding.Severity == Severity.Warning && finding.What.Contains("does not store learner promotions", StringComparison.Ordinal)
+            finding.Severity == FindingSeverity.Warning
+            && finding.What.Contains("does not store learner promotions", StringComparison.Ordinal)
         );
 
     [Fact]
@@ -236,10 +240,10 @@ public sealed class UpgradePlanTests
         );
 
         Assert.Contains(plan.Findings, finding =>
-            finding is { Severity: Severity.Error, About: "spec.kubelet.logging.sanitization" }
+            finding is { Severity: FindingSeverity.Error, About: "spec.kubelet.logging.sanitization" }
             && finding.What.StartsWith("v1.24 removed this field", StringComparison.Ordinal)
         );
-        Assert.Contains(plan.Findings, finding => finding is { Severity: Severity.Warning, About: "spec.kubelet.crashLoopBackOff" });
+        Assert.Contains(plan.Findings, finding => finding is { Severity: FindingSeverity.Warning, About: "spec.kubelet.crashLoopBackOff" });
     }
 
     [Theory]
@@ -290,7 +294,7 @@ public sealed class UpgradePlanTests
         Assert.True(plan.IsPossible);
         Assert.Equal(
             obstacle is null ? [] : [true],
-            UpdateObstacles.Of(plan).Select(one => one.Message.Contains(obstacle ?? "", StringComparison.Ordinal))
+            UpdateBlockerFinder.Of(plan).Select(one => one.Message.Contains(obstacle ?? "", StringComparison.Ordinal))
         );
     }
 
@@ -316,7 +320,7 @@ public sealed class UpgradePlanTests
         var plan = UpgradePlan.Of(Facts(Spec("v1.34.3", to), Spec("v1.34.3", from)));
 
         Assert.Equal(isSaid, plan.Findings.Any(finding => finding.What.Contains(text, StringComparison.Ordinal)));
-        Assert.Empty(UpdateObstacles.Of(plan));
+        Assert.Empty(UpdateBlockerFinder.Of(plan));
     }
 
     [Fact]
@@ -327,7 +331,7 @@ public sealed class UpgradePlanTests
         var plan = UpgradePlan.Of(facts with { Nodes = [.. facts.Nodes.Take(2)] });
 
         Assert.Contains(plan.Findings, finding =>
-            finding.Severity == Severity.Warning && finding.What.Contains("the rollout waits", StringComparison.Ordinal)
+            finding.Severity == FindingSeverity.Warning && finding.What.Contains("the rollout waits", StringComparison.Ordinal)
         );
     }
 
@@ -355,7 +359,7 @@ public sealed class UpgradePlanTests
             [
                 .. Names.Select(
                     (name, i) =>
-                        new UpgradeNode
+                        new NodeStateBeforeUpgrade
                         {
                             Name = name,
                             Kubernetes = running[i % running.Length].Version,

@@ -200,7 +200,7 @@ public sealed class ManifestPreviewerTests
         await _objects.ApplyAsync("/api/v1/namespaces/cpctl-system/configmaps/net", map, "kubectl", force: false, cancellationToken);
         _objects.Serve("/apis/apps/v1", "DaemonSet", "daemonsets");
         var kubeProxy = KubeProxyManifests.Render(spec, new KubeProxyRenderInputs("api:6443", "", [spec.Version], []));
-        await new ManifestApplyPass(_api, _objects).RunAsync(
+        await new ManifestSetApplier(_api, _objects).RunAsync(
             [
                 .. BuiltInManifestSets.Loaded(KubeProxyManifests.Name, kubeProxy),
                 .. await UserManifestLoader.ReadAsync(_api, spec, cancellationToken),

@@ -15,7 +15,7 @@ public sealed class ReleaseIndexFetcherTests : IDisposable
 {
     private static readonly DateTimeOffset Now = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly TestPublisher Publisher = new();
-    private static readonly SignedIndex Signed = Publisher.Sign(TestPublisher.Index(Now, 7, TestPublisher.Release("v1.30.2", Now)));
+    private static readonly SignedReleaseIndex Signed = Publisher.Sign(TestPublisher.Index(Now, 7, TestPublisher.Release("v1.30.2", Now)));
 
     private readonly DirectoryInfo _folder = TemporaryFolder.CreateInMemory();
     private readonly FakeKubernetes _api = new();
@@ -158,7 +158,7 @@ public sealed class ReleaseIndexFetcherTests : IDisposable
     private async Task<string> PublishAsync(TestRegistry registry, string repository)
     {
         var (file, target) = (Path.Combine(_folder.FullName, "index.json"), $"oci://{registry.Host}/{repository}:stable");
-        await new FileIndexLocation(file).WriteAsync(Signed, Cancel);
+        await new FileReleaseIndexLocation(file).WriteAsync(Signed, Cancel);
         using var channel = new ReleasePublisher(registry.CaFile, registry.CredentialsFile, new ImpatientTime(Now));
         await channel.PublishAsync(new(file, target, [Publisher.PublicKey]), _ => { }, Cancel);
         return target;

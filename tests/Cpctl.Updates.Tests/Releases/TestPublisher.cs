@@ -25,9 +25,9 @@ internal sealed class TestPublisher
 
     public string PublicKey { get; }
 
-    public SignedIndex Sign(ReleaseIndex index) => Sign(JsonSerializer.SerializeToUtf8Bytes(index, ApiJson.Default.ReleaseIndex));
+    public SignedReleaseIndex Sign(ReleaseIndex index) => Sign(JsonSerializer.SerializeToUtf8Bytes(index, ApiJson.Default.ReleaseIndex));
 
-    public SignedIndex Sign(byte[] content)
+    public SignedReleaseIndex Sign(byte[] content)
     {
         var digest = new Blake2bDigest(512);
         digest.BlockUpdate(content, 0, content.Length);
@@ -35,14 +35,14 @@ internal sealed class TestPublisher
         digest.DoFinal(hash, 0);
         var signature = Sign64(hash);
         var global = Sign64([.. signature, .. "a comment"u8]);
-        return new SignedIndex(
+        return new SignedReleaseIndex(
             content,
             $"untrusted comment: x\n{Convert.ToBase64String([.. "ED"u8, .. _id, .. signature])}\ntrusted comment: a comment\n{Convert.ToBase64String(global)}\n"
         );
     }
 
     /// <summary>An index that is valid for a month.</summary>
-    public static ReleaseIndex Index(DateTimeOffset now, long sequence, params Release[] releases) =>
+    public static ReleaseIndex Index(DateTimeOffset now, long sequence, params ReleaseIndexEntry[] releases) =>
         new()
         {
             ApiVersion = ReleaseIndex.SupportedApiVersion,
@@ -53,7 +53,7 @@ internal sealed class TestPublisher
         };
 
     /// <summary>A release of a month ago, in channel stable.</summary>
-    public static Release Release(string kubernetes, DateTimeOffset now, string etcd = "3.5.30") =>
+    public static ReleaseIndexEntry Release(string kubernetes, DateTimeOffset now, string etcd = "3.5.30") =>
         new()
         {
             Name = kubernetes,

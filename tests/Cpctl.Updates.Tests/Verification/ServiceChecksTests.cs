@@ -117,13 +117,13 @@ public sealed class ServiceChecksTests
     {
         var checks = new ServiceChecks(
             _kubernetes,
-            new PodProbes(
+            new TestPodNetworkProber(
                 (_, pod, _, _, output, _) =>
                     pod == "node-1" ? throw new KubernetesTransportException("status code 500", null) : AnswerAsync(pod, [], output),
                 Run,
                 TimeProvider.System
             ),
-            new TestManifests(Run),
+            new VerificationManifests(Run),
             Pods(2)
         );
 
@@ -154,8 +154,12 @@ public sealed class ServiceChecksTests
     private ServiceChecks Checks(int nodes = 2) =>
         new(
             _kubernetes,
-            new PodProbes((_, pod, _, command, output, _) => AnswerAsync(pod, command.Skip(5), output), Run, TimeProvider.System),
-            new TestManifests(Run),
+            new TestPodNetworkProber(
+                (_, pod, _, command, output, _) => AnswerAsync(pod, command.Skip(5), output),
+                Run,
+                TimeProvider.System
+            ),
+            new VerificationManifests(Run),
             Pods(nodes)
         );
 
@@ -176,7 +180,7 @@ public sealed class ServiceChecksTests
 
     private void Put(string ns, string name, string address) =>
         _kubernetes.Put(
-            TestResourceTypes.Services,
-            TestResourceTypes.New(TestResourceTypes.Services, ns, name, new JsonObject { ["clusterIP"] = address })
+            VerificationResourceTypes.Services,
+            VerificationResourceTypes.New(VerificationResourceTypes.Services, ns, name, new JsonObject { ["clusterIP"] = address })
         );
 }

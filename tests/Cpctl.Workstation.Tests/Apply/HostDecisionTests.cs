@@ -23,15 +23,19 @@ public sealed class HostDecisionTests
     [Fact]
     public void Fleet_ANodeOfAClusterAtAnotherEndpoint_StopsTheCommand()
     {
-        Assert.Null(HostCompatibility.Objection([Bare(1), Node(2)], Spec));
-        Assert.Contains("other:6443", HostCompatibility.Objection([Bare(1), Node(2, "other:6443")], Spec)!.Why, StringComparison.Ordinal);
+        Assert.Null(HostCompatibilityChecker.Objection([Bare(1), Node(2)], Spec));
+        Assert.Contains(
+            "other:6443",
+            HostCompatibilityChecker.Objection([Bare(1), Node(2, "other:6443")], Spec)!.Why,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public void Fleet_TheEndpointMayMove_StopsOnlyForASecondCluster()
     {
-        Assert.Null(HostCompatibility.Objection([Node(1, "other:6443")], Spec, movesEndpoint: true));
-        Assert.NotNull(HostCompatibility.Objection([Node(1), Node(2, cluster: Guid.AllBitsSet)], Spec, movesEndpoint: true));
+        Assert.Null(HostCompatibilityChecker.Objection([Node(1, "other:6443")], Spec, movesEndpoint: true));
+        Assert.NotNull(HostCompatibilityChecker.Objection([Node(1), Node(2, cluster: Guid.AllBitsSet)], Spec, movesEndpoint: true));
     }
 
     [Theory]
@@ -41,7 +45,7 @@ public sealed class HostDecisionTests
     [InlineData(2, "10.0.0.10", "10.0.0.11", false)]
     public void Endpoint_TheFileDropsItsVirtualAddress_OnlyASingleNodeLeavesIt(int nodes, string? used, string written, bool leaves)
     {
-        var found = new ClusterResponse([.. Enumerable.Range(1, nodes).Select(number => Voter(number))], [], [], false, false)
+        var found = new WorkstationClusterResponse([.. Enumerable.Range(1, nodes).Select(number => Voter(number))], [], [], false, false)
         {
             VirtualEndpoint = used,
         };
@@ -64,21 +68,21 @@ public sealed class HostDecisionTests
     public void Rollout_AKubeletWasStaged_IsCompleteOnlyWhenEveryNodeRunsIt(string? second, RolloutPhase expected)
     {
         var complete = new RolloutReport(2, RolloutPhase.Complete, "", Paused: false, []);
-        Member[] staged = [Voter(1) with { Kubelet = "v1.34.3" }, Voter(2) with { Kubelet = second }];
+        ClusterNodeSummary[] staged = [Voter(1) with { Kubelet = "v1.34.3" }, Voter(2) with { Kubelet = second }];
 
         Assert.Equal(expected, ClusterSpecApplier.WithKubelets(complete, staged, "v1.34.3").Phase);
     }
 
     [Theory]
-    [InlineData("v1.34.3", TrialPhases.RollingOut, RolloutPhase.Pending)]
-    [InlineData("v1.34.3", TrialPhases.Running, RolloutPhase.Complete)]
-    [InlineData("v1.34.3", TrialPhases.Undone, RolloutPhase.Failed)]
-    [InlineData("v1.34.3", TrialPhases.Committed, null)]
-    [InlineData("v1.33.4", TrialPhases.Undone, null)]
+    [InlineData("v1.34.3", UpgradeTrialPhases.RollingOut, RolloutPhase.Pending)]
+    [InlineData("v1.34.3", UpgradeTrialPhases.Running, RolloutPhase.Complete)]
+    [InlineData("v1.34.3", UpgradeTrialPhases.Undone, RolloutPhase.Failed)]
+    [InlineData("v1.34.3", UpgradeTrialPhases.Committed, null)]
+    [InlineData("v1.33.4", UpgradeTrialPhases.Undone, null)]
     public void Rollout_OfATrial_EndsWhenItRunsOrIsUndone(string wanted, string phase, RolloutPhase? expected)
     {
         var complete = new RolloutReport(2, RolloutPhase.Complete, "", Paused: false, []);
-        var trial = new TrialStatus { Version = "v1.34.3", Phase = phase };
+        var trial = new UpgradeTrialStatus { Version = "v1.34.3", Phase = phase };
 
         Assert.Equal(expected, ClusterSpecApplier.WithTrial(complete, trial, wanted)?.Phase);
     }
@@ -92,7 +96,7 @@ public sealed class HostDecisionTests
     {
         const string listed = "REF   TYPE     DIGEST   SIZE\nr/a:1 manifest sha256:1 1.0 MiB\n";
 
-        Assert.Equal(lacks, UpgradeStaging.Lacks(listed, [(name, digest)]));
+        Assert.Equal(lacks, UpgradeArtifactUploader.Lacks(listed, [(name, digest)]));
     }
 
     [Theory]
@@ -115,7 +119,7 @@ public sealed class HostDecisionTests
         (demoted.Facts, demoted.IsPromoted, unproven.Facts) = (Node(1).Facts, true, Node(3).Facts);
         promoted.Facts = promoted.Facts! with { Node = promoted.Facts.Node! with { Role = NodeRole.Worker } };
 
-        Assert.Equal([promoted, demoted], MembershipChanges.InOtherRole([demoted, promoted, unproven, Node(4), Bare(5)]));
+        Assert.Equal([promoted, demoted], NodeMembershipPlan.InOtherRole([demoted, promoted, unproven, Node(4), Bare(5)]));
     }
 
     [Theory]
@@ -128,12 +132,16 @@ public sealed class HostDecisionTests
         var survivor = Host(2, role);
         survivor.Facts = Node(2, endpoint).Facts;
 
-        Assert.Contains(advice, HostCompatibility.Objection([Bare(1), survivor], new ControlPlaneSpec())!.Why, StringComparison.Ordinal);
+        Assert.Contains(
+            advice,
+            HostCompatibilityChecker.Objection([Bare(1), survivor], new ControlPlaneSpec())!.Why,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public void Fleet_NodesOfTwoClustersAtOneEndpoint_StopTheCommand() =>
-        Assert.NotNull(HostCompatibility.Objection([Node(1), Node(2, cluster: Guid.AllBitsSet)], Spec));
+        Assert.NotNull(HostCompatibilityChecker.Objection([Node(1), Node(2, cluster: Guid.AllBitsSet)], Spec));
 
     [Theory]
     [InlineData("machine=m1", "the machine id")]
@@ -141,14 +149,14 @@ public sealed class HostDecisionTests
     [InlineData("address=10.0.0.1", "the address")]
     [InlineData("kubelet-configured=yes", "cpctl does not manage")]
     public void Fleet_ABareHostThatConflicts_StopsTheCommand(string fact, string why) =>
-        Assert.Contains(why, HostCompatibility.Objection([Node(1), Bare(2, fact)], Spec)!.Why, StringComparison.Ordinal);
+        Assert.Contains(why, HostCompatibilityChecker.Objection([Node(1), Bare(2, fact)], Spec)!.Why, StringComparison.Ordinal);
 
     [Theory]
     [InlineData(30, null)]
     [InlineData(300, "it is 300 s ahead of this machine's")]
     [InlineData(-300, "it is 300 s behind this machine's")]
     public void Unfit_AClockThatDiffers_IsToleratedForAMinute(int seconds, string? why) =>
-        Assert.Equal(why, HostCompatibility.Unfit(Bare(1, $"time={seconds}"))?.Why);
+        Assert.Equal(why, HostCompatibilityChecker.Unfit(Bare(1, $"time={seconds}"))?.Why);
 
     [Fact]
     public void Create_AnySignOfAnExistingCluster_IsRefused()
@@ -162,7 +170,7 @@ public sealed class HostDecisionTests
     [Fact]
     public void Members_AWipedHost_ReplacesItsMemberWithoutPrune()
     {
-        var plan = MembershipChanges.Of([Node(1), Bare(2)], [Voter(1), Voter(2, isHealthy: false)], _ => false);
+        var plan = NodeMembershipPlan.Of([Node(1), Bare(2)], [Voter(1), Voter(2, isHealthy: false)], _ => false);
 
         Assert.Equal("cp2", Assert.Single(Assert.Single(plan.Joins).Replaces).Name);
         Assert.Empty(plan.Unlisted);
@@ -176,7 +184,7 @@ public sealed class HostDecisionTests
         var host = Bare(2, "hostname=cp2.dc1.example\naddresses=10.0.0.2 10.1.0.2");
         host.ChosenIp = "10.1.0.2";
 
-        MembershipChanges.RecognizeWiped([Node(1), host], [new("cp1", "10.0.0.1"), new("cp2", memberIp)]);
+        NodeMembershipPlan.RecognizeWiped([Node(1), host], [new("cp1", "10.0.0.1"), new("cp2", memberIp)]);
 
         Assert.Equal([$"--node-name={name}", $"--node-ip={ip}"], host.Naming);
     }
@@ -186,7 +194,7 @@ public sealed class HostDecisionTests
     [InlineData("addresses=10.0.0.2 10.1.0.2 ", true)]
     [InlineData("hostname=cp2.dc1.example", true)]
     public void Restore_AHostWithAChoiceOfNamesOrAddresses_NeedsTheBackupsNodes(string facts, bool needs) =>
-        Assert.Equal(needs, MembershipChanges.MayHaveHadAnotherNaming(Bare(2, facts)));
+        Assert.Equal(needs, NodeMembershipPlan.MayHaveHadAnotherNaming(Bare(2, facts)));
 
     [Fact]
     public void Naming_ANodeOfAnEarlierRelease_IgnoresTheNewDefaults()
@@ -207,22 +215,22 @@ public sealed class HostDecisionTests
     [Fact]
     public void Members_ADeadAndALiveWorkerArePruned_TheDeadOneGoesFirst()
     {
-        var live = new Member("w1", "10.0.1.1", false, false, true) { IsReady = true };
-        Member[] members = [Voter(1), live, new("w2", "10.0.1.2", false, false, false)];
+        var live = new ClusterNodeSummary("w1", "10.0.1.1", false, false, true) { IsReady = true };
+        ClusterNodeSummary[] members = [Voter(1), live, new("w2", "10.0.1.2", false, false, false)];
 
-        Assert.Equal(["w2", "w1"], MembershipChanges.Of([Node(1)], members, _ => true).RemovedLast.Select(member => member.Name));
+        Assert.Equal(["w2", "w1"], NodeMembershipPlan.Of([Node(1)], members, _ => true).RemovedLast.Select(member => member.Name));
     }
 
     [Fact]
     public void Members_AnUnfinishedJoin_ContinuesAndRemovesNothing() =>
         Assert.Empty(
-            Assert.Single(MembershipChanges.Of([Node(1), Bare(2, "begun=join")], [Voter(1), Voter(2, false)], _ => true).Joins).Replaces
+            Assert.Single(NodeMembershipPlan.Of([Node(1), Bare(2, "begun=join")], [Voter(1), Voter(2, false)], _ => true).Joins).Replaces
         );
 
     [Fact]
     public void Members_ABareHostWithTheNameOfALiveNode_DoesNotReplaceIt()
     {
-        var plan = MembershipChanges.Of([Node(1), Bare(3, "hostname=cp2")], [Voter(1), Voter(2)], _ => true);
+        var plan = NodeMembershipPlan.Of([Node(1), Bare(3, "hostname=cp2")], [Voter(1), Voter(2)], _ => true);
 
         Assert.Equal((0, 0, 1), (plan.Joins.Count, plan.RemovedFirst.Count, plan.Blocked.Count));
     }
@@ -235,7 +243,7 @@ public sealed class HostDecisionTests
         var worker = Host(9, NodeRole.Worker);
         worker.Facts = Bare(9, "address=10.0.0.2").Facts;
 
-        var plan = MembershipChanges.Of([Node(1), worker], [Voter(1), Voter(2, isHealthy)], _ => false);
+        var plan = NodeMembershipPlan.Of([Node(1), worker], [Voter(1), Voter(2, isHealthy)], _ => false);
 
         Assert.Equal(replaced, Assert.Single(plan.Joins).Replaces.Count);
     }
@@ -243,10 +251,10 @@ public sealed class HostDecisionTests
     [Fact]
     public void Members_Prune_RemovesLostNodesBeforeTheJoinsAndLiveOnesAfter()
     {
-        Member[] members = [Voter(1), Voter(2), Voter(3, isHealthy: false)];
+        ClusterNodeSummary[] members = [Voter(1), Voter(2), Voter(3, isHealthy: false)];
 
-        var pruned = MembershipChanges.Of([Node(1), Bare(4)], members, _ => true);
-        var kept = MembershipChanges.Of([Node(1), Bare(4)], members, _ => false);
+        var pruned = NodeMembershipPlan.Of([Node(1), Bare(4)], members, _ => true);
+        var kept = NodeMembershipPlan.Of([Node(1), Bare(4)], members, _ => false);
 
         Assert.Equal(
             ("cp3", "cp2", 1),
@@ -258,7 +266,7 @@ public sealed class HostDecisionTests
     [Fact]
     public void Members_ASilentHostThatCouldBeAnyNode_PreventsPruning()
     {
-        var plan = MembershipChanges.Of([Node(1), Silent(9)], [Voter(1), Voter(2, isHealthy: false)], _ => true);
+        var plan = NodeMembershipPlan.Of([Node(1), Silent(9)], [Voter(1), Voter(2, isHealthy: false)], _ => true);
 
         Assert.Equal((1, 0, 0), (plan.Unlisted.Count, plan.RemovedFirst.Count, plan.RemovedLast.Count));
     }
@@ -267,7 +275,7 @@ public sealed class HostDecisionTests
     public void Survivors_ANodeWhoseConnectionDropped_StopsTheRecovery()
     {
         var dropped = Node(2);
-        dropped.Fail(SshErrors.NotConnected("Connection reset by peer"));
+        dropped.Fail(SshErrorTranslator.NotConnected("Connection reset by peer"));
 
         HostInventoryBuilder.RequireExamined([Node(1), Silent(3)]);
         Assert.Throws<CpctlException>(() => HostInventoryBuilder.RequireExamined([Node(1), dropped]));
@@ -276,10 +284,14 @@ public sealed class HostDecisionTests
     [Fact]
     public void File_NamesABucket_ReplacesTheDirectoryOfANewCluster()
     {
-        var written = Yaml.Read("backup: {destination: {s3: {bucket: b}}}")!.AsObject();
+        var written = YamlJsonConverter.Read("backup: {destination: {s3: {bucket: b}}}")!.AsObject();
         ClusterFileApplier.DropAlternatives(written);
 
-        var merged = KubectlApplyPrediction.Merge(Yaml.Read("backup: {destination: {directory: /srv}}")!.AsObject(), written, null);
+        var merged = KubectlApplyPrediction.Merge(
+            YamlJsonConverter.Read("backup: {destination: {directory: /srv}}")!.AsObject(),
+            written,
+            null
+        );
 
         Assert.Equal("""{"s3":{"bucket":"b"}}""", merged["backup"]!["destination"]!.ToJsonString());
     }
@@ -287,10 +299,10 @@ public sealed class HostDecisionTests
     [Fact]
     public void ConfigMap_LosesAKey_IsPreviewedWithoutIt()
     {
-        var stored = ClusterFileApplier.WithItsKeysNoted(Yaml.Read("{metadata: {name: m}, data: {a: x, b: z}}")!.AsObject());
+        var stored = ClusterFileApplier.WithItsKeysNoted(YamlJsonConverter.Read("{metadata: {name: m}, data: {a: x, b: z}}")!.AsObject());
         var last = StrictJson.Parse((string)stored["metadata"]!["annotations"]![KubectlApplyPrediction.LastAppliedAnnotation]!)!.AsObject();
 
-        var merged = KubectlApplyPrediction.Merge(stored, Yaml.Read("{metadata: {name: m}, data: {a: x}}")!.AsObject(), last);
+        var merged = KubectlApplyPrediction.Merge(stored, YamlJsonConverter.Read("{metadata: {name: m}, data: {a: x}}")!.AsObject(), last);
 
         Assert.Equal("""{"a":"x"}""", merged["data"]!.ToJsonString());
     }
@@ -300,7 +312,7 @@ public sealed class HostDecisionTests
         Assert.Equal(
             """{"a":{"b":2,"c":null},"d":null}""",
             KubectlApplyPrediction
-                .Patch(Yaml.Read("a: {b: 2}")!.AsObject(), Yaml.Read("{a: {b: 1, c: 1}, d: 1}")!.AsObject())
+                .Patch(YamlJsonConverter.Read("a: {b: 2}")!.AsObject(), YamlJsonConverter.Read("{a: {b: 1, c: 1}, d: 1}")!.AsObject())
                 .ToJsonString()
         );
 
@@ -311,13 +323,14 @@ public sealed class HostDecisionTests
     [InlineData(null, "10.0.0.9", NodeRole.ControlPlane, "no longer has the node's address 10.0.0.1: .*the node follows")]
     public void Node_AddressDiffersFromTheFileOrTheHost_IsWarnedOf(string? nodeIp, string addresses, NodeRole role, string pattern)
     {
-        var facts = HostSurveyResult.Parse($"addresses={addresses}", DateTimeOffset.UnixEpoch) with { Node = Node(1).Facts!.Node };
+        var facts = HostInspectionResult.Parse($"addresses={addresses}", DateTimeOffset.UnixEpoch) with { Node = Node(1).Facts!.Node };
         var host = new RemoteHost(new HostEntry("host1", role, NodeIP: nodeIp), new SilentProgress()) { Facts = facts };
 
-        Assert.Matches(pattern, HostCompatibility.AddressWarning(host) ?? "");
+        Assert.Matches(pattern, HostCompatibilityChecker.AddressWarning(host) ?? "");
     }
 
-    private static Member Voter(int number, bool isHealthy = true) => new($"cp{number}", $"10.0.0.{number}", true, true, isHealthy);
+    private static ClusterNodeSummary Voter(int number, bool isHealthy = true) =>
+        new($"cp{number}", $"10.0.0.{number}", true, true, isHealthy);
 
     private static RemoteHost Host(int number, NodeRole role = NodeRole.ControlPlane) =>
         new(new HostEntry($"host{number}", role), new SilentProgress());
@@ -325,7 +338,7 @@ public sealed class HostDecisionTests
     private static RemoteHost Silent(int number)
     {
         var host = Host(number);
-        host.Fail(SshErrors.NotConnected("No route to host"));
+        host.Fail(SshErrorTranslator.NotConnected("No route to host"));
         return host;
     }
 
@@ -333,7 +346,7 @@ public sealed class HostDecisionTests
     {
         var host = Host(number);
         var printed = $"time=0\nsystemd=yes\nmachine=m{number}\nhostname=cp{number}\naddress=10.0.0.{number}\n{facts}";
-        host.Facts = HostSurveyResult.Parse(printed, DateTimeOffset.UnixEpoch);
+        host.Facts = HostInspectionResult.Parse(printed, DateTimeOffset.UnixEpoch);
         return host;
     }
 

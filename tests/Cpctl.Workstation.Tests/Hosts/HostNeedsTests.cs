@@ -26,7 +26,7 @@ public sealed class HostNeedsTests
     {
         var host = Host($"login-address={login}", inFile);
 
-        NodeAddressChoice.Make([host], new ControlPlaneSpec());
+        NodeAddressSelector.Make([host], new ControlPlaneSpec());
 
         Assert.Equal(expected, host.Ip);
         Assert.Equal(["--node-name=node1.dc1.example", $"--node-ip={expected}"], host.Naming);
@@ -37,7 +37,7 @@ public sealed class HostNeedsTests
     {
         RemoteHost[] hosts = [Host(""), Host(Node)];
 
-        NodeAddressChoice.Make(hosts, new ControlPlaneSpec());
+        NodeAddressSelector.Make(hosts, new ControlPlaneSpec());
 
         Assert.Equal(["192.0.2.7", "10.0.0.1"], hosts.Select(host => host.Ip));
     }
@@ -65,7 +65,7 @@ public sealed class HostNeedsTests
     {
         var host = Host("https-proxy=http://own:1\nno-proxy=.corp");
 
-        var variables = HostProxy.Variables(host, new ProxySpec(url, ["mirror"]), new ControlPlaneSpec());
+        var variables = HostProxyResolver.Variables(host, new ProxySpec(url, ["mirror"]), new ControlPlaneSpec());
 
         Assert.Contains($"https_proxy={expected}", variables);
         Assert.Contains("NO_PROXY=.corp,mirror,localhost,127.0.0.1,192.0.2.7,10.244.0.0/16,10.96.0.0/12,.svc,.cluster.local", variables);
@@ -82,22 +82,22 @@ public sealed class HostNeedsTests
     public void Proxy_OfTheRuntime_ChangesOnlyIfCpctlOwnsIt(string facts, bool hasField, bool changes)
     {
         var (host, proxy) = (Host(facts), hasField ? new ProxySpec("http://file:2") : null);
-        host.Variables = HostProxy.Variables(host, proxy, new ControlPlaneSpec());
+        host.Variables = HostProxyResolver.Variables(host, proxy, new ControlPlaneSpec());
 
-        Assert.Equal(changes, HostProxy.RuntimeChange(host, proxy) is not null);
+        Assert.Equal(changes, HostProxyResolver.RuntimeChange(host, proxy) is not null);
     }
 
     [Fact]
     public void Proxy_WithAnEscapedPassword_IsWrittenForSystemdOnce()
     {
         var (host, proxy) = (Host(""), new ProxySpec("http://me:a%40b@proxy:1"));
-        host.Variables = HostProxy.Variables(host, proxy, new ControlPlaneSpec());
+        host.Variables = HostProxyResolver.Variables(host, proxy, new ControlPlaneSpec());
 
-        var dropIn = HostProxy.RuntimeChange(host, proxy)!.Arguments[1];
+        var dropIn = HostProxyResolver.RuntimeChange(host, proxy)!.Arguments[1];
         host.Facts = Host($"proxy-drop-in={Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(dropIn)))}").Facts;
 
         Assert.Contains("Environment=\"HTTPS_PROXY=http://me:a%%40b@proxy:1\"\n", dropIn, StringComparison.Ordinal);
-        Assert.Null(HostProxy.RuntimeChange(host, proxy));
+        Assert.Null(HostProxyResolver.RuntimeChange(host, proxy));
     }
 
     [Fact]
@@ -121,7 +121,7 @@ public sealed class HostNeedsTests
     private static RemoteHost Host(string facts, string address = "10.0.0.7") =>
         new(new HostEntry(address, NodeRole.ControlPlane), new SilentProgress())
         {
-            Facts = HostSurveyResult.Parse(
+            Facts = HostInspectionResult.Parse(
                 $"runtime=containerd\nhostname=Node1.dc1.example\naddress=192.0.2.7\naddresses=192.0.2.7 10.0.0.7 fd00::7 \n{facts}",
                 DateTimeOffset.UnixEpoch
             ),

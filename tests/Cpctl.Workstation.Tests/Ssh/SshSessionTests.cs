@@ -93,8 +93,9 @@ public sealed class SshSessionTests : IDisposable
     [Theory]
     [InlineData("sudo: a password is required", "sudo asks for a password or a terminal")]
     [InlineData("sudo-rs: interactive authentication is required", "sudo asks for a password or a terminal")]
-    [InlineData("System is booting up. Unprivileged users are not permitted to log in yet.", SshErrors.Booting)]
-    public void NotConnected_ByWhatWasPrinted(string printed, string what) => Assert.Equal(what, SshErrors.NotConnected(printed).What);
+    [InlineData("System is booting up. Unprivileged users are not permitted to log in yet.", SshErrorTranslator.Booting)]
+    public void NotConnected_ByWhatWasPrinted(string printed, string what) =>
+        Assert.Equal(what, SshErrorTranslator.NotConnected(printed).What);
 
     /// <summary>The real ssh reads the configuration, and connects to nothing.</summary>
     [Theory]
@@ -107,7 +108,7 @@ public sealed class SshSessionTests : IDisposable
         var options = new SshOptions(Path.Combine(_folder.FullName, "config"), AcceptsNewKeys: true);
         await File.WriteAllTextAsync(options.ConfigFile!, $"Host inner\n  ProxyJump {jumps}\n", Cancel);
 
-        var route = string.Concat(await JumpHosts.ArgumentsAsync(new SshTarget("inner"), options, Cancel));
+        var route = string.Concat(await ProxyJumpTranslator.ArgumentsAsync(new SshTarget("inner"), options, Cancel));
 
         Assert.Equal(hops, route.Split("-oStrictHostKeyChecking=accept-new").Length - 1);
         Assert.Contains(part, route, StringComparison.Ordinal);

@@ -15,7 +15,7 @@ public sealed class InitialConfigPlannerTests : IDisposable
 {
     private const string Three = "10.0.0.1/24 10.0.0.2/24 10.0.0.3/24";
 
-    private static readonly StarterConfig Nothing = new(null, [AgeIdentity.Create().Recipient.ToString()]);
+    private static readonly StarterConfigGenerator Nothing = new(null, [AgeIdentity.Create().Recipient.ToString()]);
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("cpctl-starter-");
 
@@ -127,7 +127,7 @@ public sealed class InitialConfigPlannerTests : IDisposable
 
         var run = await ProgramRunResult.RunAsync("sh", ["-c", $"{programs}\n{HostScripts.Named("environment").ToSubshell()}"], Cancel);
 
-        var facts = HostSurveyResult.Parse(run.Output, DateTimeOffset.UnixEpoch);
+        var facts = HostInspectionResult.Parse(run.Output, DateTimeOffset.UnixEpoch);
         Assert.Equal("10.0.0.1/24 fd00::1/64", facts["links"]);
         Assert.Equal("10.0.0.9", facts["neighbours"]);
         Assert.Equal("Kubernetes v1.33.4", facts["kubelet"]);
@@ -140,19 +140,19 @@ public sealed class InitialConfigPlannerTests : IDisposable
         var address = link.Split('/')[0];
         return new RemoteHost(new HostEntry(address, NodeRole.ControlPlane, user), new SilentProgress())
         {
-            Facts = HostSurveyResult.Parse($"address={address}\nlinks={link}\n{facts}", DateTimeOffset.UnixEpoch),
+            Facts = HostInspectionResult.Parse($"address={address}\nlinks={link}\n{facts}", DateTimeOffset.UnixEpoch),
         };
     }
 
     /// <param name="links">The address and prefix length of each host.</param>
     /// <param name="facts">What every host reports besides.</param>
-    private async Task<(ClusterFile File, string Note)> ProposeAsync(StarterConfig given, string links, string facts)
+    private async Task<(ClusterFile File, string Note)> ProposeAsync(StarterConfigGenerator given, string links, string facts)
     {
         var (settings, note) = InitialConfigPlanner.For(given, [.. links.Split(' ').Select(link => Host(link, facts, "admin"))]);
         return (await ReadAsync(settings), note);
     }
 
-    private async Task<ClusterFile> ReadAsync(StarterConfig settings)
+    private async Task<ClusterFile> ReadAsync(StarterConfigGenerator settings)
     {
         var path = Path.Combine(_folder.FullName, "cluster.yaml");
         await File.WriteAllTextAsync(path, settings.Render(), Cancel);

@@ -155,7 +155,7 @@ internal sealed class Release(ReleaseOptions options, Progress progress, Cancell
                 IsCompressed = true,
             }
         );
-        return OciArchive.WriteAsync([.. recipes], file, cancellationToken);
+        return OciArchiveWriter.WriteAsync([.. recipes], file, cancellationToken);
     }
 
     private async Task WritePackagesAsync(PackageContent content, string files)

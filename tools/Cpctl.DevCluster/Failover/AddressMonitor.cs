@@ -44,7 +44,7 @@ public sealed class AddressMonitor : IAsyncDisposable
     private async Task AskAsync(IPAddress address)
     {
         var (link, problem) = NetworkLink.Choose(address, null, NetworkLink.All);
-        using var socket = new ExpiringAddress(address, link ?? throw new InvalidOperationException(problem), TimeProvider.System).Open();
+        using var socket = new ExpiringIpAddress(address, link ?? throw new InvalidOperationException(problem), TimeProvider.System).Open();
         PhysicalAddress? last = null;
         while (true)
         {

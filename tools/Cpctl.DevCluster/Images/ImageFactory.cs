@@ -94,7 +94,7 @@ internal sealed class ImageFactory(Progress progress, CancellationToken cancella
             $"{root}/usr/sbin/{command.Replace("tables", "tables-nft", StringComparison.Ordinal)}",
             $"/usr/sbin/{command}"
         ));
-        var recipe = new ImageRecipe(
+        var recipe = new ImageBuildSpec(
             ImageNames.Kubernetes(ImageNames.KubeProxy, kubernetes.Version),
             [
                 [new ImageFile(root, "")],
@@ -130,7 +130,7 @@ internal sealed class ImageFactory(Progress progress, CancellationToken cancella
     /// <param name="name">The image's name.</param>
     /// <param name="root">What <see cref="FetchProgramRootAsync"/> fetched.</param>
     /// <param name="program">The published program.</param>
-    public static ImageRecipe CpctlRecipe(string name, string root, string program) =>
+    public static ImageBuildSpec CpctlRecipe(string name, string root, string program) =>
         new(
             name,
             [
@@ -148,11 +148,15 @@ internal sealed class ImageFactory(Progress progress, CancellationToken cancella
     {
         var files = programs.Select(path => new ImageFile(path, "/usr/local/bin/" + Path.GetFileName(path))).ToList();
         files.AddRange(await SharedLibraries.OfAsync(programs[0], cancellationToken));
-        var recipe = new ImageRecipe(name, [files], ["/usr/local/bin/" + entrypoint]);
+        var recipe = new ImageBuildSpec(name, [files], ["/usr/local/bin/" + entrypoint]);
         return await WriteAsync(OfGo(recipe), $"{entrypoint}-{Fingerprint.OfFiles(programs)}");
     }
 
-    private static ImageRecipe OfGo(ImageRecipe recipe) => recipe with { Environment = [.. recipe.Environment, .. GoRuntime.Environment] };
+    private static ImageBuildSpec OfGo(ImageBuildSpec recipe) =>
+        recipe with
+        {
+            Environment = [.. recipe.Environment, .. GoRuntime.Environment],
+        };
 
     private async Task<ImageArchive> CoreDnsImageAsync()
     {
@@ -163,7 +167,7 @@ internal sealed class ImageFactory(Progress progress, CancellationToken cancella
     private async Task<ImageArchive> PauseImageAsync()
     {
         var root = await RootAsync("pause", "catatonit");
-        var recipe = new ImageRecipe(
+        var recipe = new ImageBuildSpec(
             ImageNames.Pause,
             [
                 [new ImageFile(Path.Combine(root, "usr/bin/catatonit"), "/pause")],
@@ -190,14 +194,14 @@ internal sealed class ImageFactory(Progress progress, CancellationToken cancella
         return folder;
     }
 
-    private async Task<ImageArchive> WriteAsync(ImageRecipe recipe, string content)
+    private async Task<ImageArchive> WriteAsync(ImageBuildSpec recipe, string content)
     {
         // Include the layout in the file name, so that the same content with another layout gets its own cache entry.
         var files = recipe.Layers.SelectMany(layer => layer).Select(file => file.Target);
         string[] layout = [.. files, .. recipe.Entrypoint, .. recipe.Environment, recipe.Name];
         var path = Path.Combine(Folder, $"{content}-{Fingerprint.OfText(string.Join('\n', layout))}.tar");
         if (!File.Exists(path))
-            await progress.StepAsync($"writing image {recipe.Name}", () => OciArchive.WriteAsync(recipe, path, cancellationToken));
+            await progress.StepAsync($"writing image {recipe.Name}", () => OciArchiveWriter.WriteAsync(recipe, path, cancellationToken));
         return new ImageArchive(recipe.Name, path);
     }
 }

@@ -40,7 +40,7 @@ internal static class DevelopmentPackage
         var root = await new ImageFactory(progress, token).ProgramRootAsync();
         var recipe = ImageFactory.CpctlRecipe($"{ImageNames.WithoutRegistry}:{cpctl.Version}", root, cpctl.Path);
         var image = Path.Combine(folder, "image.tar");
-        var digest = await OciArchive.WriteAsync(recipe, image, token);
+        var digest = await OciArchiveWriter.WriteAsync(recipe, image, token);
         return await DebianPackage.WriteAsync(ContentOf(cpctl) with { Image = (image, digest) }, folder, token);
     }
 

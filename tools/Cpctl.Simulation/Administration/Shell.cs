@@ -24,7 +24,7 @@ internal static class Shell
     /// <summary>Runs a real cpctl command.</summary>
     public static Task<Outcome> CpctlAsync(Machine? machine, params string[] arguments) =>
         RunAsync(machine, $"cpctl-{arguments[0]}", arguments[0] is "bootstrap" or "join" ? InstallLimit : CommandLimit, (services, token) =>
-            CommandLine.RunAsync(arguments, services, token)
+            CommandLineRunner.RunAsync(arguments, services, token)
         );
 
     /// <summary>Uses the API with the machine's admin.conf, as kubectl does.</summary>
@@ -33,7 +33,7 @@ internal static class Shell
         {
             try
             {
-                using var api = ClusterConnection.Open(services, ClusterChoice.WithoutHome);
+                using var api = ClusterConnection.Open(services, KubeconfigSelection.WithoutHome);
                 await use(api, token);
                 return 0;
             }

@@ -19,7 +19,7 @@ internal sealed class EtcdDisk : IDisposable
 
     public EtcdDisk(string directory, MemberEntry entry, bool hasLog)
     {
-        var path = new DataDirectory(directory).Database;
+        var path = new DataDirectoryValidator(directory).Database;
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         IndexAtStart = hasLog ? ReadIndex(path) : 0;
         _store = entry.Cluster.Store;
@@ -32,7 +32,7 @@ internal sealed class EtcdDisk : IDisposable
         log.Add(RaftRecordKind.Metadata, new ProtoWriter().Number(1, entry.Id).Number(2, entry.Cluster.Id).ToArray());
         log.Add(RaftRecordKind.Snapshot, new ProtoWriter().Number(1, 0).Number(2, 0).ToArray());
         var logs = Directory.CreateDirectory(Path.Combine(directory, "member", "wal"));
-        File.WriteAllBytes(Path.Combine(logs.FullName, RaftStartFiles.LogFile), log.ToArray());
+        File.WriteAllBytes(Path.Combine(logs.FullName, InitialRaftFilesWriter.LogFile), log.ToArray());
         Save(RaftState.None);
     }
 
@@ -76,7 +76,7 @@ internal sealed class EtcdDisk : IDisposable
         try
         {
             using var file = new FileByteSource(path);
-            return new BoltFile(file).TryRead("meta", EtcdMetaBucketKeys.ConsistentIndex) is { } index
+            return new BoltValueReader(file).TryRead("meta", EtcdMetaBucketKeys.ConsistentIndex) is { } index
                 ? BinaryPrimitives.ReadUInt64BigEndian(index)
                 : 0;
         }

@@ -21,7 +21,7 @@ internal static class EtcdProgram
             DataDirectory = container.Resolve(options.DataDirectory),
             IdentityFile = container.Resolve(options.IdentityFile),
         };
-        var (data, world) = (new DataDirectory(onDisk.DataDirectory), process.World);
+        var (data, world) = (new DataDirectoryValidator(onDisk.DataDirectory), process.World);
         if (!await WaitAsync(() => Predecessor() is null && !data.IsInUse))
         {
             process.Log("cpctl etcd-launch: the previous etcd has not stopped");

@@ -31,10 +31,10 @@ internal static class HostPrograms
     public static async Task<int> ServeAsync(SimulatedProcess process)
     {
         var paths = CpctlProgram.Services(process, new ProcessLog(process)).Paths;
-        await MachineServiceRunRecorder.RunAsync(paths, LoopAsync, process.Time);
+        await MachineServiceHeartbeatWriter.RunAsync(paths, LoopAsync, process.Time);
         return 0;
 
-        async Task LoopAsync(MachineServiceActivity progress)
+        async Task LoopAsync(MachineServiceActivityTracker progress)
         {
             // The runner starts each command as "env VARIABLES timeout OPTION LIMIT COMMAND".
             var programs = new HostCommandRunner((_, words, token) => RunAsync(process, [.. words.Skip(5)], token), progress);

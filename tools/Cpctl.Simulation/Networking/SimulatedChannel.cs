@@ -33,7 +33,7 @@ internal sealed class SimulatedChannel(SimulatedProcess client, Uri address, Soc
         if (address.Scheme != Uri.UriSchemeHttps)
             return await _pool.GetAsync("localhost", SimulatedNetwork.RuntimePort, name: null, cancellationToken);
 
-        // These are the limits of MemberConnector, which waits only briefly for a machine that did not answer last time.
+        // These are the limits of EtcdOnDemandConnector, which waits only briefly for a machine that did not answer last time.
         _pool.ConnectTimeout = _wasSilent ? TimeSpan.FromMilliseconds(100) : settings.ConnectTimeout * 0.75;
         try
         {

@@ -54,7 +54,7 @@ internal sealed class Nftables
 
         if (table == NftScript.Table)
             Redirect(machine, ComponentPorts.ApiServer, NftScript.ReadSlot(script ?? "", ComponentPorts.ApiServer));
-        if (table != EtcdFailoverScript.Table)
+        if (table != EtcdFailoverNftScript.Table)
             return;
 
         var target = script?.Split("redirect to :") is [_, var rest] ? rest.Split('\n')[0] : null;
@@ -65,7 +65,7 @@ internal sealed class Nftables
         // The kernel drops the rule's element, and leaves the table.
         async Task ExpireAsync()
         {
-            await machine.World.DelayAsync(EtcdFailoverScript.Lifetime.TotalSeconds, CancellationToken.None);
+            await machine.World.DelayAsync(EtcdFailoverNftScript.Lifetime.TotalSeconds, CancellationToken.None);
             if (ReferenceEquals(_tables.GetValueOrDefault((machine.Boots, table)), script))
                 machine.Redirects.Remove(ComponentPorts.EtcdClients);
         }

@@ -11,7 +11,7 @@ using Cpctl.Simulation.Networking;
 namespace Cpctl.Simulation.Programs;
 
 /// <summary>The kernel, as the agent's code sees it from one process.</summary>
-internal sealed class SimulatedAgentHost(SimulatedProcess process) : AgentHost
+internal sealed class SimulatedAgentHost(SimulatedProcess process) : AgentOperatingSystem
 {
     private const int FirstFreePort = 32768;
 
@@ -100,7 +100,7 @@ internal sealed class SimulatedAgentHost(SimulatedProcess process) : AgentHost
     public override void ChangePodRoutes(Action change) { }
 
     public override async Task<PhysicalAddress?> FindOwnerAsync(
-        ExpiringAddress address,
+        ExpiringIpAddress address,
         IReadOnlyCollection<PhysicalAddress> own,
         CancellationToken cancellationToken
     )
@@ -111,16 +111,16 @@ internal sealed class SimulatedAgentHost(SimulatedProcess process) : AgentHost
         return (early ?? Neighbours().FirstOrDefault(other => other.Has(address.Address))) is { } owner ? LinkOf(owner).Mac : null;
     }
 
-    public override void Renew(ExpiringAddress address, TimeSpan lifetime)
+    public override void Renew(ExpiringIpAddress address, TimeSpan lifetime)
     {
         if (process.IsAlive)
             _machine.LeasedAddresses[address.Address] = _world.Clock.Elapsed + lifetime;
     }
 
     /// <summary>The network has no ARP caches to update.</summary>
-    public override void Announce(ExpiringAddress address) { }
+    public override void Announce(ExpiringIpAddress address) { }
 
-    public override void Remove(ExpiringAddress address)
+    public override void Remove(ExpiringIpAddress address)
     {
         if (process.IsAlive)
             _machine.LeasedAddresses.Remove(address.Address);

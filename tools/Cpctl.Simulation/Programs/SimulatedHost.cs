@@ -56,7 +56,7 @@ internal sealed class SimulatedHost(SimulatedProcess process) : IHost
 
         var file = _machine.Paths.KubeletEnvironmentFile;
         var flags = File.Exists(file) ? File.ReadAllText(file).Split("CPCTL_KUBELET_ARGS=\"")[^1].Split('"')[0] : "";
-        return [new RunningProcess(KubeletId, ["/usr/bin/kubelet", .. flags.Split(' ')], KubeletUnits.Kubelet)];
+        return [new RunningProcess(KubeletId, ["/usr/bin/kubelet", .. flags.Split(' ')], KubeletSystemdUnits.Kubelet)];
     }
 
     public long FreeBytes(string path) => new SimulatedPlatform(process).FreeBytes(path);
@@ -65,14 +65,14 @@ internal sealed class SimulatedHost(SimulatedProcess process) : IHost
 
     public string? Variable(string name) => Variables?.GetValueOrDefault(name);
 
-    public async Task<Reachability> ReachAsync(string host, int port, CancellationToken cancellationToken)
+    public async Task<TcpConnectResult> ReachAsync(string host, int port, CancellationToken cancellationToken)
     {
         var route = Route.Find(_machine, host, port, out var error);
         await process.World.DelayAsync(route is null && error == SocketError.TimedOut ? 3 : 0.002, cancellationToken);
-        return route is not null ? Reachability.Answers
-            : error == SocketError.ConnectionRefused ? Reachability.Refuses
-            : error == SocketError.HostNotFound ? Reachability.UnknownName
-            : Reachability.Silent;
+        return route is not null ? TcpConnectResult.Answers
+            : error == SocketError.ConnectionRefused ? TcpConnectResult.Refuses
+            : error == SocketError.HostNotFound ? TcpConnectResult.UnknownName
+            : TcpConnectResult.Silent;
     }
 
     public async Task<string?> FirstLineAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken) =>

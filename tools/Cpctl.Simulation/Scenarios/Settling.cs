@@ -122,7 +122,7 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
             yield return "no operator keeps the status current";
         if (Complaints.FirstOrDefault(one => one.Type != ConditionTypes.DataPlaneReady) is { } complaint)
             yield return $"{complaint.Type} is {complaint.Status}";
-        if (Status.Rotation is { Step: not (RotationSteps.Complete or RotationSteps.Refused) } rotation)
+        if (Status.Rotation is { Step: not (RotationStepNames.Complete or RotationStepNames.Refused) } rotation)
             yield return $"the rotation of {rotation.Name} is at {rotation.Step}: {rotation.Waiting}";
         if (truth.Grant is { } grant)
             yield return $"{grant.Node} holds the grant for {grant.Reason}";

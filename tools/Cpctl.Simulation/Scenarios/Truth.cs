@@ -42,8 +42,8 @@ internal sealed class Truth(World world)
 
     /// <summary>The operation that holds the gate.</summary>
     public DisruptionRequest? Grant =>
-        EtcdCluster.Store.Get(EtcdGateStore.Key) is { Value.Length: > 0 } stored
-            ? JsonSerializer.Deserialize(stored.Value, DisruptionGateJson.Default.DisruptionGateRecord)?.Holder?.Claim
+        EtcdCluster.Store.Get(EtcdDisruptionGateStore.Key) is { Value.Length: > 0 } stored
+            ? JsonSerializer.Deserialize(stored.Value, DisruptionGateJson.Default.DisruptionGateState)?.Holder?.Claim
             : null;
 
     public ApiObjects Objects => new(EtcdCluster.Store, world.Clock);

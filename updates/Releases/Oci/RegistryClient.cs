@@ -12,7 +12,7 @@ namespace Cpctl.Updates.Releases.Oci;
 /// Whether to request the push scope from the first request on. Some registries deny a pull-only token access to a repository that does not
 /// exist yet, and some never list the push scope in their challenge.
 /// </param>
-internal sealed class RegistryClient(ReleaseHttpClient remote, CredentialSource credentials, string prefix, bool push)
+internal sealed class RegistryClient(ReleaseHttpClient remote, RegistryCredentialProvider credentials, string prefix, bool push)
     : IImageSource,
         IImageTarget
 {
@@ -22,7 +22,7 @@ internal sealed class RegistryClient(ReleaseHttpClient remote, CredentialSource 
     /// <summary>One login per image name, because a token is valid for one repository.</summary>
     private readonly Dictionary<string, RegistryLogin> _logins = new(StringComparer.Ordinal);
 
-    public string Describe(string name) => ImageName.Repository(CoreDnsReleases.PathOf(prefix.TrimEnd('/'), name));
+    public string Describe(string name) => ImageNameNormalizer.Repository(CoreDnsReleases.PathOf(prefix.TrimEnd('/'), name));
 
     public Task<OciManifest?> ManifestAsync(string name, string reference, CancellationToken cancellationToken) =>
         RunAsync(
@@ -49,7 +49,7 @@ internal sealed class RegistryClient(ReleaseHttpClient remote, CredentialSource 
             async limit =>
             {
                 using var response = await SendAsync(name, HttpMethod.Get, Url(name, $"blobs/{blob.Digest}"), body: null, limit.Token);
-                await HttpErrorResponse.ThrowIfFailedAsync(response, limit.Token);
+                await HttpErrorTranslator.ThrowIfFailedAsync(response, limit.Token);
                 await using var body = await response.Content.ReadAsStreamAsync(limit.Token);
                 target.SetLength(0);
                 var buffer = new byte[64 << 10];
@@ -85,7 +85,7 @@ internal sealed class RegistryClient(ReleaseHttpClient remote, CredentialSource 
             async limit =>
             {
                 using var begun = await SendAsync(name, HttpMethod.Post, Url(name, "blobs/uploads/"), body: null, limit.Token);
-                await HttpErrorResponse.ThrowIfFailedAsync(begun, limit.Token);
+                await HttpErrorTranslator.ThrowIfFailedAsync(begun, limit.Token);
                 var upload = new Uri(
                     begun.RequestMessage!.RequestUri!,
                     begun.Headers.Location ?? throw new UriFormatException("the registry names no place for the upload")
@@ -182,10 +182,10 @@ internal sealed class RegistryClient(ReleaseHttpClient remote, CredentialSource 
             name,
             HttpMethod.Put,
             url,
-            () => new StreamBody(content) { Headers = { ContentType = new(type) } },
+            () => new RetryableStreamContent(content) { Headers = { ContentType = new(type) } },
             cancellationToken
         );
-        await HttpErrorResponse.ThrowIfFailedAsync(response, cancellationToken);
+        await HttpErrorTranslator.ThrowIfFailedAsync(response, cancellationToken);
         return true;
     }
 

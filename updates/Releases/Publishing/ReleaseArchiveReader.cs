@@ -10,7 +10,7 @@ using Cpctl.Updates.Releases.Oci;
 namespace Cpctl.Updates.Releases.Publishing;
 
 /// <summary>Reads what <see cref="ReleaseArchiveWriter"/> wrote, in place: nothing is unpacked.</summary>
-internal sealed class ReleaseArchiveReader(string path) : IIndexLocation, IImageSource
+internal sealed class ReleaseArchiveReader(string path) : IReleaseIndexLocation, IImageSource
 {
     private readonly Dictionary<string, (long At, long Length)> _files = new(StringComparer.Ordinal);
 
@@ -26,7 +26,7 @@ internal sealed class ReleaseArchiveReader(string path) : IIndexLocation, IImage
     public string Describe(string name) => $"{name} in {path}";
 
     /// <summary>Reads the index and locates the archive's files. Call it before any other method or property.</summary>
-    public async Task<SignedIndex?> ReadAsync(CancellationToken cancellationToken)
+    public async Task<SignedReleaseIndex?> ReadAsync(CancellationToken cancellationToken)
     {
         if (!File.Exists(path))
             return null;
@@ -53,7 +53,7 @@ internal sealed class ReleaseArchiveReader(string path) : IIndexLocation, IImage
                 ',',
                 StringSplitOptions.RemoveEmptyEntries
             );
-            var signature = await FileAsync(ReleaseArchiveWriter.IndexFile + SignedIndex.SignatureSuffix, cancellationToken);
+            var signature = await FileAsync(ReleaseArchiveWriter.IndexFile + SignedReleaseIndex.SignatureSuffix, cancellationToken);
             return new(await NeededAsync(ReleaseArchiveWriter.IndexFile), Encoding.UTF8.GetString(signature ?? []));
         }
         catch (Exception e)

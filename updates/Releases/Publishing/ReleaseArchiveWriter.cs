@@ -13,7 +13,7 @@ namespace Cpctl.Updates.Releases.Publishing;
 /// </summary>
 internal sealed class ReleaseArchiveWriter : IImageTarget
 {
-    public const string IndexFile = "releases/" + SignedIndex.FileName;
+    public const string IndexFile = "releases/" + SignedReleaseIndex.FileName;
     public const string ImageAnnotation = "io.containerd.image.name";
     public const string ReleasesAnnotation = "dev.cpctl.releases";
 
@@ -29,7 +29,7 @@ internal sealed class ReleaseArchiveWriter : IImageTarget
     /// <param name="repository">The prefix of the image names, as in spec.imageRepository.</param>
     public static Task WriteAsync(
         string path,
-        SignedIndex index,
+        SignedReleaseIndex index,
         IEnumerable<string> releases,
         string repository,
         Func<IImageTarget, Task> addImages,
@@ -44,7 +44,7 @@ internal sealed class ReleaseArchiveWriter : IImageTarget
                 var layout = new OciLayoutWriter(tar);
                 var archive = new ReleaseArchiveWriter(layout, repository);
                 await layout.AddAsync(IndexFile, new MemoryStream(index.Content), cancellationToken);
-                await layout.AddAsync(IndexFile + SignedIndex.SignatureSuffix, index.Signature, cancellationToken);
+                await layout.AddAsync(IndexFile + SignedReleaseIndex.SignatureSuffix, index.Signature, cancellationToken);
                 await addImages(archive);
                 await layout.CompleteAsync(archive.Layout(releases), cancellationToken);
             },
@@ -62,7 +62,7 @@ internal sealed class ReleaseArchiveWriter : IImageTarget
         if (tag is not null)
         {
             // Also name the image by its digest, because containerd finds a pinned image only by such a name.
-            var repository = ImageName.Repository(CoreDnsReleases.PathOf(_repository.TrimEnd('/'), name, tag));
+            var repository = ImageNameNormalizer.Repository(CoreDnsReleases.PathOf(_repository.TrimEnd('/'), name, tag));
             _images[$"{repository}:{tag}"] = _images[$"{repository}@{manifest.Self.Digest}"] = manifest.Self;
         }
 

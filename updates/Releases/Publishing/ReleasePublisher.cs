@@ -25,7 +25,7 @@ public sealed class ReleasePublisher : IDisposable
     public ReleasePublisher(string? caFile, string? credentialsFile, TimeProvider time)
     {
         var credentials = credentialsFile is null ? null : DockerConfigCredentials.Read(credentialsFile, withHelpers: true);
-        _remote = new ReleaseHttpClient(caFile is null ? null : Trust(caFile), credentials, ProxyRules.OfProcess, time);
+        _remote = new ReleaseHttpClient(caFile is null ? null : Trust(caFile), credentials, ProxySelector.OfProcess, time);
         _time = time;
     }
 
@@ -44,7 +44,7 @@ public sealed class ReleasePublisher : IDisposable
         CancellationToken cancellationToken
     )
     {
-        var present = await new FileIndexLocation(file).ReadAsync(cancellationToken);
+        var present = await new FileReleaseIndexLocation(file).ReadAsync(cancellationToken);
         if (present is null && edit.Release is null)
         {
             throw new CpctlException(
@@ -98,10 +98,10 @@ public sealed class ReleasePublisher : IDisposable
         CancellationToken cancellationToken
     )
     {
-        var place = new FileIndexLocation(file);
+        var place = new FileReleaseIndexLocation(file);
         var content = (await place.ReadAsync(cancellationToken) ?? throw Missing(file)).Content;
         var index = Explained(
-            () => SignedIndex.Usable(content, _time.GetUtcNow()),
+            () => SignedReleaseIndex.Usable(content, _time.GetUtcNow()),
             ExitCode.BadInput,
             $"{file} is not signed",
             "Make or renew the index with `cpctl release build`."
@@ -132,7 +132,7 @@ public sealed class ReleasePublisher : IDisposable
         var (_, index) = await OpenAsync(source, place, publicKeys, cancellationToken);
         if (place is not ReleaseArchiveReader archive)
             return new(index, []);
-        var releases = PublishRules.Choose(index, archive.Releases);
+        var releases = ReleasePublishValidator.Choose(index, archive.Releases);
         var images = await ResolvedReleaseImage.FindAsync(releases.SelectMany(ReleaseImage.Of), archive, cancellationToken);
         foreach (var image in images)
             await image.CopyAsync(target: null, cancellationToken);
@@ -148,10 +148,10 @@ public sealed class ReleasePublisher : IDisposable
         CancellationToken cancellationToken
     )
     {
-        var copiesImages = PublishRules.CopiesImages(request);
+        var copiesImages = ReleasePublishValidator.CopiesImages(request);
         var source = PlaceOf(request.Source, isDirectory: Directory.Exists(request.Source));
         var target = PlaceOf(request.Target, isDirectory: !request.Target.EndsWith(".json", StringComparison.Ordinal), push: true);
-        if (target is HttpIndexLocation)
+        if (target is HttpReleaseIndexLocation)
         {
             throw new CpctlException(
                 ExitCode.BadInput,
@@ -161,12 +161,15 @@ public sealed class ReleasePublisher : IDisposable
             );
         }
 
-        var mirror = copiesImages && target is IWritableIndexLocation ? _remote.Registry(request.ImagesTo!, push: true) : null;
+        var mirror = copiesImages && target is IWritableReleaseIndexLocation ? _remote.Registry(request.ImagesTo!, push: true) : null;
         var (signed, index) = await OpenAsync(request.Source, source, request.PublicKeys, cancellationToken);
         var wasThere = await IsThereAsync();
 
         var archive = request.ImagesFrom is null ? source as ReleaseArchiveReader : null;
-        var releases = PublishRules.Choose(index, request.Releases.Count == 0 && archive is not null ? archive.Releases : request.Releases);
+        var releases = ReleasePublishValidator.Choose(
+            index,
+            request.Releases.Count == 0 && archive is not null ? archive.Releases : request.Releases
+        );
         var images = copiesImages
             ? await ResolvedReleaseImage.FindAsync(
                 releases.SelectMany(ReleaseImage.Of),
@@ -177,12 +180,12 @@ public sealed class ReleasePublisher : IDisposable
         var report = new ReleaseCommandResult(
             index,
             [.. images.Select(image => image.Report)],
-            wasThere && target is IWritableIndexLocation
+            wasThere && target is IWritableReleaseIndexLocation
         );
         if (request.IsDryRun)
             return report;
 
-        if (target is IWritableIndexLocation place)
+        if (target is IWritableReleaseIndexLocation place)
         {
             if (mirror is not null)
                 await CopyAsync(mirror);
@@ -206,7 +209,7 @@ public sealed class ReleasePublisher : IDisposable
         return report;
 
         async Task<bool> IsThereAsync() =>
-            PublishRules.CheckReplacement(request.Target, await target.ReadAsync(cancellationToken), signed, index.Sequence);
+            ReleasePublishValidator.CheckReplacement(request.Target, await target.ReadAsync(cancellationToken), signed, index.Sequence);
 
         async Task CopyAsync(IImageTarget to)
         {
@@ -218,14 +221,14 @@ public sealed class ReleasePublisher : IDisposable
         }
     }
 
-    private IIndexLocation PlaceOf(string address, bool isDirectory, bool push = false) =>
-        PublishRules.IsRemote(address) ? _remote.IndexAt(address, push)
-        : PublishRules.IsArchive(address) ? new ReleaseArchiveReader(address)
-        : new FileIndexLocation(isDirectory ? Path.Combine(address, SignedIndex.FileName) : address);
+    private IReleaseIndexLocation PlaceOf(string address, bool isDirectory, bool push = false) =>
+        ReleasePublishValidator.IsRemote(address) ? _remote.IndexAt(address, push)
+        : ReleasePublishValidator.IsArchive(address) ? new ReleaseArchiveReader(address)
+        : new FileReleaseIndexLocation(isDirectory ? Path.Combine(address, SignedReleaseIndex.FileName) : address);
 
-    private async Task<(SignedIndex Signed, ReleaseIndex Index)> OpenAsync(
+    private async Task<(SignedReleaseIndex Signed, ReleaseIndex Index)> OpenAsync(
         string source,
-        IIndexLocation place,
+        IReleaseIndexLocation place,
         IReadOnlyList<string> publicKeys,
         CancellationToken cancellationToken
     )
@@ -233,7 +236,7 @@ public sealed class ReleasePublisher : IDisposable
         foreach (var key in publicKeys)
         {
             Explained(
-                () => MinisignKey.Parse(key),
+                () => MinisignPublicKey.Parse(key),
                 ExitCode.BadInput,
                 "--public-key can't be used",
                 "Give the second line of the public key file."

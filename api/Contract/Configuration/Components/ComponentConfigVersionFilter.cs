@@ -14,7 +14,7 @@ public static class ComponentConfigVersionFilter
         var known = configuration.DeepClone().AsObject();
         if (configuration["kind"]?.ToString() is { } kind && ComponentFieldTable.All.ContainsKey(kind))
         {
-            var findings = ComponentFieldCheck.Of(configuration, kind, FieldPath.Root, version.Minor);
+            var findings = ComponentConfigFieldValidator.Of(configuration, kind, FieldPath.Root, version.Minor);
             foreach (var later in findings.Where(finding => finding.State == FieldSupportInRelease.Later))
                 later.Path.RemoveFrom(known);
         }

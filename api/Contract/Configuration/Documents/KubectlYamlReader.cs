@@ -52,7 +52,7 @@ internal sealed class KubectlYamlReader
         }
         catch (JsonException e) when (values.Count > 1)
         {
-            var position = new Position((int)(e.LineNumber ?? 0) + 1, (int)(e.BytePositionInLine ?? 0) + 1);
+            var position = new TextPosition((int)(e.LineNumber ?? 0) + 1, (int)(e.BytePositionInLine ?? 0) + 1);
             throw new YamlFormatException("it begins with several JSON values, and this one is not valid JSON", position, e);
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
@@ -73,7 +73,7 @@ internal sealed class KubectlYamlReader
             case JsonValueKind.Array:
                 return new JsonArray([.. element.EnumerateArray().Select(FromJson)]);
             case JsonValueKind.Number:
-                return KubectlYamlScalar.Value(element);
+                return KubectlYamlScalarConverter.Value(element);
             case JsonValueKind.String:
                 return JsonValue.Create(element.GetString());
             default:
@@ -144,7 +144,7 @@ internal sealed class KubectlYamlReader
         switch (first)
         {
             case Scalar scalar:
-                return Resolved(scalar, KubectlYamlScalar.Value);
+                return Resolved(scalar, KubectlYamlScalarConverter.Value);
             case SequenceStart:
                 var items = new JsonArray();
                 while (_events[index] is not SequenceEnd)
@@ -173,9 +173,9 @@ internal sealed class KubectlYamlReader
         Spend(key, depth);
         index++;
         var value = ReadNode(ref index, depth);
-        if (!KubectlYamlScalar.IsMergeKey(key))
+        if (!KubectlYamlScalarConverter.IsMergeKey(key))
         {
-            fields[Resolved(key, KubectlYamlScalar.Key)] = value;
+            fields[Resolved(key, KubectlYamlScalarConverter.Key)] = value;
             return;
         }
 

@@ -5,23 +5,23 @@ namespace Cpctl.Api.Contract.Configuration;
 /// <summary>One YAML document as JSON, with the source position of each field.</summary>
 internal sealed class ParsedYamlDocument(
     JsonNode? root,
-    Dictionary<string, (Position Key, Position Value)> positions,
+    Dictionary<string, (TextPosition Key, TextPosition Value)> positions,
     Dictionary<string, string> texts,
-    Position start
+    TextPosition start
 )
 {
     public JsonNode? Root { get; } = root;
 
     /// <summary>Returns the position of the field's name, or of its nearest ancestor that is in the text.</summary>
-    public Position KeyOf(string path) => Nearest(path).Key;
+    public TextPosition KeyOf(string path) => Nearest(path).Key;
 
     /// <summary>Returns the position of the field's value, or of its nearest ancestor that is in the text.</summary>
-    public Position ValueOf(string path) => Nearest(path) is var (key, value) && positions.ContainsKey(path) ? value : key;
+    public TextPosition ValueOf(string path) => Nearest(path) is var (key, value) && positions.ContainsKey(path) ? value : key;
 
     /// <summary>Returns a scalar as it was written, without its quotes; null for mappings and lists.</summary>
     public string? TextOf(string path) => texts.GetValueOrDefault(path);
 
-    private (Position Key, Position Value) Nearest(string path)
+    private (TextPosition Key, TextPosition Value) Nearest(string path)
     {
         while (path.Length > 0)
         {

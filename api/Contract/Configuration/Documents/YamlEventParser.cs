@@ -29,12 +29,12 @@ internal static class YamlEventParser
         }
         catch (Exception e) when (IsParserFault(e))
         {
-            var position = events is [.., var last] ? PositionOf(last.End) : new Position(1, 1);
+            var position = events is [.., var last] ? PositionOf(last.End) : new TextPosition(1, 1);
             return TryVersion12(text) ?? throw new YamlFormatException("a quote, a bracket or a mark near here is not valid", position, e);
         }
     }
 
-    public static Position PositionOf(Mark mark) => new(mark.Line + 1, mark.Column + 1);
+    public static TextPosition PositionOf(Mark mark) => new(mark.Line + 1, mark.Column + 1);
 
     /// <summary>
     /// Falls back to parsing as YAML 1.2. Manifests stored in a cluster may use syntax that only 1.2 allows, such as [http://h/?i].

@@ -14,7 +14,7 @@ internal sealed class YamlReader
     private const int MaxNodes = 200_000;
     private const int MaxDepth = 100;
 
-    private readonly Dictionary<string, (Position Key, Position Value)> _positions = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (TextPosition Key, TextPosition Value)> _positions = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _texts = new(StringComparer.Ordinal);
     private int _nodes;
 
@@ -44,7 +44,11 @@ internal sealed class YamlReader
             )
         {
             // These exceptions come from bugs in YamlDotNet, which only invalid YAML triggers.
-            throw new YamlFormatException("it can't be read: a quote, a bracket or a mark in it is out of place", new Position(1, 1), ex);
+            throw new YamlFormatException(
+                "it can't be read: a quote, a bracket or a mark in it is out of place",
+                new TextPosition(1, 1),
+                ex
+            );
         }
 
         return
@@ -55,7 +59,7 @@ internal sealed class YamlReader
 
     private static bool IsEmpty(YamlNode root) => root is YamlScalarNode { Style: ScalarStyle.Plain, Value: null or "" };
 
-    private static Position PositionOf(Mark mark) => new((int)Math.Max(1, mark.Line), (int)Math.Max(1, mark.Column));
+    private static TextPosition PositionOf(Mark mark) => new((int)Math.Max(1, mark.Line), (int)Math.Max(1, mark.Column));
 
     private ParsedYamlDocument Read(YamlNode root) => new(Convert(root, FieldPath.Root, 0), _positions, _texts, PositionOf(root.Start));
 
@@ -76,7 +80,7 @@ internal sealed class YamlReader
     private JsonNode? ConvertScalar(YamlScalarNode scalar, FieldPath path)
     {
         _texts[path.ToString()] = scalar.Value ?? "";
-        return YamlScalar.ToJson(scalar, PositionOf(scalar.Start));
+        return YamlScalarConverter.ToJson(scalar, PositionOf(scalar.Start));
     }
 
     private JsonObject ConvertMapping(YamlMappingNode mapping, FieldPath path, int depth)

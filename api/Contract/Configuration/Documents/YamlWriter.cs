@@ -63,10 +63,10 @@ internal static class YamlWriter
     private static Scalar Text(string text, bool isKey)
     {
         var style =
-            YamlScalar.NeedsQuotes(text) ? ScalarStyle.DoubleQuoted
+            YamlScalarConverter.NeedsQuotes(text) ? ScalarStyle.DoubleQuoted
             : !isKey && FitsLiteral(text) ? ScalarStyle.Literal
             : text.Any(MustEscape) || HasInvisibleCharacter(text) ? ScalarStyle.DoubleQuoted
-            : YamlScalar.IsSafeWithoutQuotes(text) ? ScalarStyle.Plain
+            : YamlScalarConverter.IsSafeWithoutQuotes(text) ? ScalarStyle.Plain
             : ScalarStyle.SingleQuoted;
         return new Scalar(
             AnchorName.Empty,
@@ -91,5 +91,5 @@ internal static class YamlWriter
 
     // Whether the text has invisible characters, which need double quotes: YAML 1.1 treats Unicode line separators as line breaks, byte
     // order marks get dropped, and a character that is escaped for the terminal must still parse back to itself.
-    private static bool HasInvisibleCharacter(string text) => EscapedText.TryFindHidden(text, out _, out _);
+    private static bool HasInvisibleCharacter(string text) => UntrustedTextEscaper.TryFindHidden(text, out _, out _);
 }

@@ -49,7 +49,7 @@ internal static class AdmissionConfigurationRules
             {
                 yield return new ConfigProblem(
                     $"{field}.plugins[{i}].path",
-                    $"is {SchemaDescriptions.Found(path)}",
+                    $"is {SchemaDescriber.Found(path)}",
                     "the nodes don't have that file",
                     "Put its content into configuration."
                 );

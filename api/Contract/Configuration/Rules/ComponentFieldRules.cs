@@ -38,7 +38,7 @@ internal static class ComponentFieldRules
         return from document in Documents
             let configuration = document.Configuration(spec)
             where configuration is not null
-            from finding in ComponentFieldCheck.Of(configuration, document.Type, document.Field, minor)
+            from finding in ComponentConfigFieldValidator.Of(configuration, document.Type, document.Field, minor)
             where predicate(finding)
             select new ConfigProblem(finding.Path.ToString(), finding.What, finding.Why, finding.Remedy)
             {

@@ -21,7 +21,7 @@ public static class ControlPlaneRules
         ApiServerRules.Check,
         AuthenticationRules.Check,
         AuthnAuthzConfigRules.Check,
-        ServiceAccountIssuer.Check,
+        ServiceAccountIssuerRules.Check,
         ServiceAccountSignerRules.Check,
         ExtraArgsRules.Check,
         ExtraEnvAndVolumeRules.Check,
@@ -34,10 +34,10 @@ public static class ControlPlaneRules
         RegistryRules.Check,
         BackupRules.Check,
         AutoUpdateRules.Check,
-        TrialSettingRules.Check,
+        UpgradeTrialRules.Check,
         ArchiveRetentionRules.Check,
         ControlPlaneSizeRules.Check,
-        ManifestRules.Check,
+        ManifestSetNameRules.Check,
     ];
 
     /// <summary>Returns the problems of a single spec. The spec should match the schema; rules skip fields that do not.</summary>
@@ -69,7 +69,7 @@ public static class ControlPlaneRules
     /// <param name="from">The spec that an API server runs with.</param>
     /// <param name="to">The new spec.</param>
     public static IReadOnlyList<ConfigProblem> CheckTokens(ControlPlaneSpec from, ControlPlaneSpec to) =>
-        [.. ServiceAccountIssuer.CheckChange(from, to), .. ServiceAccountSignerRules.CheckChange(from, to)];
+        [.. ServiceAccountIssuerRules.CheckChange(from, to), .. ServiceAccountSignerRules.CheckChange(from, to)];
 
     /// <summary>Checks that the new spec does not remove a virtual IP that is the cluster's endpoint.</summary>
     public static IReadOnlyList<ConfigProblem> CheckEndpoint(ControlPlaneSpec from, ControlPlaneSpec to) =>

@@ -99,7 +99,7 @@ internal static class ExtraEnvAndVolumeRules
             }
         }
 
-        if (OwnPaths.FirstOrDefault(own => VolumePaths.Overlap(own, volume.MountPath)) is { } taken)
+        if (OwnPaths.FirstOrDefault(own => VolumeMountPaths.Overlap(own, volume.MountPath)) is { } taken)
         {
             yield return new ConfigProblem(
                 field.Field("mountPath").ToString(),
@@ -108,7 +108,7 @@ internal static class ExtraEnvAndVolumeRules
                 "Mount it elsewhere, for example below /mnt."
             );
         }
-        else if (before.Any(other => VolumePaths.Overlap(other.MountPath, volume.MountPath)))
+        else if (before.Any(other => VolumeMountPaths.Overlap(other.MountPath, volume.MountPath)))
         {
             yield return new ConfigProblem(
                 field.Field("mountPath").ToString(),

@@ -16,7 +16,7 @@ internal static class KubeletFieldRules
     /// containerd's default socket, the only value accepted in <c>spec.kubelet.containerRuntimeEndpoint</c>. Users set the socket for each
     /// node with --cri-socket instead; this value is allowed so that existing specs stay valid.
     /// </summary>
-    private const string UsualRuntime = "unix://" + RuntimeSockets.Containerd;
+    private const string UsualRuntime = "unix://" + ContainerRuntimeSocketPaths.Containerd;
 
     private static readonly (string Field, string Why)[] Owned =
     [
@@ -60,7 +60,7 @@ internal static class KubeletFieldRules
         foreach (var (field, why, remedy, isRefused) in Values)
         {
             if (ConfigFieldLookup.TryFind(spec.Kubelet?.Configuration, field, out var value) && isRefused(value))
-                yield return new ConfigProblem($"spec.kubelet.{field}", $"can't be {SchemaDescriptions.Found(value)}", why, remedy);
+                yield return new ConfigProblem($"spec.kubelet.{field}", $"can't be {SchemaDescriber.Found(value)}", why, remedy);
         }
     }
 }

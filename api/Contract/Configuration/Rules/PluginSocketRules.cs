@@ -44,7 +44,7 @@ internal static class PluginSocketRules
                 "Write the path without them."
             );
         }
-        else if (IsShared(directory) || Taken.Any(taken => VolumePaths.Overlap(taken, directory)))
+        else if (IsShared(directory) || Taken.Any(taken => VolumeMountPaths.Overlap(taken, directory)))
         {
             yield return new(
                 field,
@@ -53,7 +53,7 @@ internal static class PluginSocketRules
                 "Put the socket into a directory of its own, such as /run/kms."
             );
         }
-        else if (apiServer.ExtraVolumes.FirstOrDefault(volume => VolumePaths.Overlap(volume.MountPath, directory)) is { } volume)
+        else if (apiServer.ExtraVolumes.FirstOrDefault(volume => VolumeMountPaths.Overlap(volume.MountPath, directory)) is { } volume)
         {
             yield return new(
                 field,

@@ -19,7 +19,7 @@ internal static class ServiceAccountSignerRules
 
     public static IEnumerable<ConfigProblem> Check(ControlPlaneSpec spec)
     {
-        if (spec.ApiServer.ServiceAccountPublicKeys is { Length: > 0 } keys && !PemPublicKeys.AreIn(keys))
+        if (spec.ApiServer.ServiceAccountPublicKeys is { Length: > 0 } keys && !PemPublicKeyValidator.AreIn(keys))
         {
             yield return new(
                 KeysField,

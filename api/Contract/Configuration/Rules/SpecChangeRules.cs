@@ -33,7 +33,7 @@ internal static class SpecChangeRules
                 "an API server with another prefix does not find the data in etcd"
             ),
             .. VirtualIPRules.CheckChange(from, to),
-            .. ServiceAccountIssuer.CheckChange(from, to),
+            .. ServiceAccountIssuerRules.CheckChange(from, to),
             .. ServiceAccountSignerRules.CheckChange(from, to),
             .. Step(VersionRules.KubernetesField, from.Version, to.Version, "only components of adjacent minor versions work together"),
             .. EtcdStep(from, to),

@@ -48,7 +48,10 @@ internal static class VirtualIPRules
             }
 
             if (
-                (Subnets.Containing(spec.Networking.PodSubnet, address) ?? Subnets.Containing(spec.Networking.ServiceSubnet, address)) is
+                (
+                    SubnetListParser.Containing(spec.Networking.PodSubnet, address)
+                    ?? SubnetListParser.Containing(spec.Networking.ServiceSubnet, address)
+                ) is
                 { } range
             )
             {

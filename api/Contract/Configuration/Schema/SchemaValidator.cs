@@ -66,7 +66,7 @@ internal sealed class SchemaValidator
     {
         foreach (var name in schema.Required.Where(name => obj[name] is null))
         {
-            var expected = schema.Property(name) is { } property ? SchemaDescriptions.Expected(property) : "it";
+            var expected = schema.Property(name) is { } property ? SchemaDescriber.Expected(property) : "it";
             Report(path.Field(name), true, "is missing", "it is required", $"Add {name}: {expected}.");
         }
 
@@ -80,13 +80,7 @@ internal sealed class SchemaValidator
             }
             else if (known is not null && value is null && schema.AdditionalProperties is not null)
             {
-                Report(
-                    field,
-                    false,
-                    "has no value",
-                    $"it must be {SchemaDescriptions.Expected(known)}",
-                    "Write a value or remove the line."
-                );
+                Report(field, false, "has no value", $"it must be {SchemaDescriber.Expected(known)}", "Write a value or remove the line.");
             }
             else if (known is not null && value is not null)
             {
@@ -116,7 +110,7 @@ internal sealed class SchemaValidator
                     path.Item(i),
                     false,
                     "is empty",
-                    $"every item must be {SchemaDescriptions.Expected(items)}",
+                    $"every item must be {SchemaDescriber.Expected(items)}",
                     "Write a value or remove the item."
                 );
             }
@@ -132,9 +126,9 @@ internal sealed class SchemaValidator
             Report(
                 path,
                 false,
-                $"\"{SchemaDescriptions.Shortened(text)}\" is not allowed",
-                $"it must be {SchemaDescriptions.Expected(schema)}",
-                $"{remedy}{SchemaDescriptions.LeaveOut(schema)}."
+                $"\"{SchemaDescriber.Shortened(text)}\" is not allowed",
+                $"it must be {SchemaDescriber.Expected(schema)}",
+                $"{remedy}{SchemaDescriber.LeaveOut(schema)}."
             );
         }
         else if (schema.MaxLength is { } longest && text.Length > longest)
@@ -148,7 +142,7 @@ internal sealed class SchemaValidator
         && (schema.Pattern is null || Regex.IsMatch(text, AsGoReadsIt(schema.Pattern), RegexOptions.CultureInvariant, PatternTimeout));
 
     private static string Instead(string text, SchemaNode schema) =>
-        $"Write {PatternDescription.Nearest(schema.Pattern, text) ?? SchemaDescriptions.Expected(schema)}";
+        $"Write {RegexPatternDescriber.Nearest(schema.Pattern, text) ?? SchemaDescriber.Expected(schema)}";
 
     // Replaces a final "$" with "\z". In Go, "$" matches only at the end of the text; in .NET also before a final line break.
     private static string AsGoReadsIt(string pattern) => pattern.EndsWith('$') ? pattern[..^1] + @"\z" : pattern;
@@ -164,8 +158,8 @@ internal sealed class SchemaValidator
                 path,
                 false,
                 $"{text} is out of range",
-                $"it must be {SchemaDescriptions.Expected(schema)}",
-                $"Choose a number from {low} to {high}{SchemaDescriptions.LeaveOut(schema)}."
+                $"it must be {SchemaDescriber.Expected(schema)}",
+                $"Choose a number from {low} to {high}{SchemaDescriber.LeaveOut(schema)}."
             );
         }
     }
@@ -179,8 +173,8 @@ internal sealed class SchemaValidator
                 path,
                 false,
                 $"{value} is out of range",
-                $"it must be {SchemaDescriptions.Expected(schema)}",
-                $"Choose a number from {schema.Minimum} to {schema.Maximum}{SchemaDescriptions.LeaveOut(schema)}."
+                $"it must be {SchemaDescriber.Expected(schema)}",
+                $"Choose a number from {schema.Minimum} to {schema.Maximum}{SchemaDescriber.LeaveOut(schema)}."
             );
         }
     }
@@ -189,15 +183,15 @@ internal sealed class SchemaValidator
     {
         var text = value is JsonValue ? _written(path.ToString()) ?? value.ToString() : null;
         var remedy =
-            schema.Type != "string" || text is null ? $"Write {SchemaDescriptions.Expected(schema)}"
+            schema.Type != "string" || text is null ? $"Write {SchemaDescriber.Expected(schema)}"
             : IsAllowed(text, schema) ? $"Put it in quotes: \"{text}\""
             : Instead(text, schema);
         Report(
             path,
             false,
-            $"is {(value.GetValueKind() == JsonValueKind.Number ? $"the number {text}" : SchemaDescriptions.Found(value))}",
-            $"it must be {SchemaDescriptions.Expected(schema)}",
-            $"{remedy}{SchemaDescriptions.LeaveOut(schema)}."
+            $"is {(value.GetValueKind() == JsonValueKind.Number ? $"the number {text}" : SchemaDescriber.Found(value))}",
+            $"it must be {SchemaDescriber.Expected(schema)}",
+            $"{remedy}{SchemaDescriber.LeaveOut(schema)}."
         );
     }
 

@@ -42,7 +42,7 @@ internal sealed class PairCluster(int crashAfter, int outage)
 
     /// <summary>Runs both operations, and returns the claims that still wait in the end, with their reasons.</summary>
     /// <param name="delay">The ticks from the first request to the second.</param>
-    public async Task<IReadOnlyList<DisruptionTicket>> RunAsync(
+    public async Task<IReadOnlyList<DisruptionQueueEntry>> RunAsync(
         (string Operation, int Node) first,
         (string Operation, int Node) second,
         int delay
@@ -88,7 +88,10 @@ internal sealed class PairCluster(int crashAfter, int outage)
 
         // A defragmentation is a short pause, which is accepted where no voter is to spare.
         if (operation != DisruptionKinds.Defragmentation)
-            Assert.True(voters.Count(voter => !voter.IsDisrupted) >= ClusterView.QuorumOf(voters.Count), $"{operation} ends the quorum");
+            Assert.True(
+                voters.Count(voter => !voter.IsDisrupted) >= EtcdClusterView.QuorumOf(voters.Count),
+                $"{operation} ends the quorum"
+            );
         Observe();
     }
 
@@ -102,7 +105,7 @@ internal sealed class PairCluster(int crashAfter, int outage)
         else if (operation == DisruptionKinds.Restart)
             spec.Restart = new() { Id = id, Components = ["etcd"] };
         else if (operation == DisruptionKinds.Reboot)
-            (spec.Reboot, spec.Drain) = (new() { Id = id }, new() { State = NodeDrain.Done });
+            (spec.Reboot, spec.Drain) = (new() { Id = id }, new() { State = NodeDrainProgress.Done });
         else if (operation == DisruptionKinds.MachineTrial)
             spec.PoolMachine = new() { Id = id };
         else if (operation == DisruptionKinds.Removal)
@@ -111,8 +114,8 @@ internal sealed class PairCluster(int crashAfter, int outage)
             _commands.Add((new(this), new(node.Name, operation, id), node));
     }
 
-    private IReadOnlyList<RolloutNode> Read() =>
-        RolloutNodeList.Read(_nodes.Select(node => node.Object), ControlPlane, Etcd.Time.GetUtcNow());
+    private IReadOnlyList<RolloutNodeState> Read() =>
+        RolloutNodeStateBuilder.Read(_nodes.Select(node => node.Object), ControlPlane, Etcd.Time.GetUtcNow());
 
     private IEnumerable<string> Unfinished() =>
         Read()
@@ -132,7 +135,7 @@ internal sealed class PairCluster(int crashAfter, int outage)
     private void Observe()
     {
         var voters = _nodes.FindAll(node => node.IsVoter);
-        var hasQuorum = voters.Count(node => node.IsUp) >= ClusterView.QuorumOf(voters.Count);
+        var hasQuorum = voters.Count(node => node.IsUp) >= EtcdClusterView.QuorumOf(voters.Count);
         var leader = (ulong)(voters.FindLast(node => node.IsUp)?.Number ?? 0);
         Etcd.View = new()
         {
@@ -159,7 +162,7 @@ internal sealed class PairCluster(int crashAfter, int outage)
     {
         var reading = await _operator.Gate.ReadAsync([], CancellationToken.None);
         var gate = await _operator.Gate.ObserveAsync(reading, [], DisruptionApiInputs.None, CancellationToken.None);
-        var turn = DisruptionPlan.Next(
+        var turn = NodeDisruptionPlanner.Next(
             new()
             {
                 Nodes = Read(),
@@ -172,7 +175,7 @@ internal sealed class PairCluster(int crashAfter, int outage)
         if ((turn.Record.Holder?.Claim == gate.Record.Holder?.Claim && !turn.ChangesNodes) || !_operator.Survives())
             return;
 
-        if (turn.Step is RolloutStep.SetTarget target)
+        if (turn.Step is RolloutStep.SetNodeTargetRevision target)
             Spec(target.Node).TargetRevision = target.Revision;
         if (turn.Approved is { } request)
             Spec(request.Node).AllowedRestart = request.Id;
@@ -197,8 +200,8 @@ internal sealed class PairCluster(int crashAfter, int outage)
             node.Object.Spec.Leave == true,
             (ulong)node.Number
         ));
-        var step = MembershipPlan.Next(Etcd.View, new([.. requests], BootstrapMayGo: false), clock);
-        if (RemovalPlanner.ClaimOf(step, Etcd.View) is { } claim)
+        var step = MembershipPlanner.Next(Etcd.View, new([.. requests], BootstrapMayGo: false), clock);
+        if (MemberRemovalPlanner.ClaimOf(step, Etcd.View) is { } claim)
             await AskAsync(_operator, claim, () => Remove(_nodes.Single(node => node.Name == claim.Node), int.MaxValue));
     }
 

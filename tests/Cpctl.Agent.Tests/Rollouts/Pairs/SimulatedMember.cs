@@ -17,7 +17,7 @@ internal sealed class SimulatedMember
     private readonly SimulatedProcess _agent;
     private readonly MachineServiceRequest _request = new();
     private AgentState _state = new() { Desired = 1, LastGood = 1 };
-    private MachineState _machine = new() { Boot = "boot" };
+    private MachineServiceState _machine = new() { Boot = "boot" };
     private long _etcdRevision = 1;
     private (int From, int Until) _outage;
 
@@ -94,7 +94,7 @@ internal sealed class SimulatedMember
 
     private Task<bool> IsGrantedAsync(string operation, string id) => IsGrantedAsync(new(operation, id, StopsEtcd: true));
 
-    private async Task<bool> IsGrantedAsync(NeededDisruptionPermit grant)
+    private async Task<bool> IsGrantedAsync(RequiredDisruptionPermit grant)
     {
         using var gate = new NodeDisruptionGate(Name, _api, _agent.Gate, () => []);
         return _agent.Runs && await gate.ObjectionAsync(grant, allowOutage: false, CancellationToken.None) is null && _agent.Survives();
@@ -116,13 +116,13 @@ internal sealed class SimulatedMember
     /// <summary>The service acts on what is on disk, whether or not the agent runs. The member answers for one more tick.</summary>
     private void RunService()
     {
-        switch (MachinePlan.Next(_machine, _request, "boot", TimeSpan.Zero, _cluster.Etcd.Time.GetUtcNow()))
+        switch (MachineStepPlanner.Next(_machine, _request, "boot", TimeSpan.Zero, _cluster.Etcd.Time.GetUtcNow()))
         {
             case MachineStep.Reboot(var id):
                 _machine = _machine with { Rebooted = id };
                 _cluster.Disrupt(this, DisruptionKinds.Reboot, delay: 1);
                 break;
-            case MachineStep.Begin(var configuration):
+            case MachineStep.BeginConfigChange(var configuration):
                 _machine = (_machine with { Target = configuration }).Committed();
                 _cluster.Disrupt(this, DisruptionKinds.MachineTrial, delay: 1);
                 break;

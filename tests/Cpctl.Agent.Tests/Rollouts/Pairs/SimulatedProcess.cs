@@ -7,7 +7,7 @@ internal sealed class SimulatedProcess(PairCluster cluster)
 {
     private int _startsAt;
 
-    public GateClient Gate { get; private set; } = new(cluster.Etcd, cluster.Etcd.Time);
+    public DisruptionGateClient Gate { get; private set; } = new(cluster.Etcd, cluster.Etcd.Time);
 
     /// <summary>The action that the gate has allowed. It follows one tick later, so that other processes run in between.</summary>
     public Action? Allowed { get; set; }

@@ -234,7 +234,7 @@ public sealed class ClusterConfigReaderTests
         Assert.Null(result.Value);
         var problem = Assert.Single(result.Problems);
         Assert.Equal(path, problem.Path);
-        Assert.Equal(new Position(line, column), problem.Position);
+        Assert.Equal(new TextPosition(line, column), problem.Position);
         Assert.Contains(words, problem.ToString(), StringComparison.Ordinal);
         Assert.StartsWith($"c.yaml:{line}:{column}: {path}", problem.ToString(), StringComparison.Ordinal);
     }
@@ -377,7 +377,7 @@ public sealed class ClusterConfigReaderTests
     {
         var problem = Assert.Single(ClusterConfigReader.Read(text, "c.yaml").Problems);
 
-        Assert.Equal(new Position(line, column), problem.Position);
+        Assert.Equal(new TextPosition(line, column), problem.Position);
     }
 
     [Fact]

@@ -43,7 +43,7 @@ internal sealed class SimulatedOperator : IDisposable
 
     public SimulatedOperator(int workers)
     {
-        var signers = SignerSet.Create(new PkiSettings { Endpoint = GeneratedCluster.Endpoint }, _time);
+        var signers = ClusterKeySet.Create(new PkiSettings { Endpoint = GeneratedCluster.Endpoint }, _time);
         signers.Save(_node.Paths);
         _identity = new NodeIdentity("cp1", "198.18.0.1", NodeRole.ControlPlane, signers.ClusterId, GeneratedCluster.Endpoint);
         _client = new KubernetesClient(
@@ -116,9 +116,17 @@ internal sealed class SimulatedOperator : IDisposable
         var loggers = NullLoggerFactory.Instance;
         var console = new CliConsole(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
         var services = new CliServices(console, _time, new FakeHost(), _node.Paths);
-        var state = new OperatorState(_identity.Name, _time);
+        var state = new OperatorProblemTracker(_identity.Name, _time);
         var metrics = new OperatorMetrics(() => true, _time);
-        var composition = new OperatorControllers(_declared, (_, work) => work(_client), metrics, state, services, _identity, loggers);
+        var composition = new OperatorControllerFactory(
+            _declared,
+            (_, work) => work(_client),
+            metrics,
+            state,
+            services,
+            _identity,
+            loggers
+        );
         var composed = composition.Compose();
         _owned.AddRange([composition, metrics]);
         _caches = composed.Caches;

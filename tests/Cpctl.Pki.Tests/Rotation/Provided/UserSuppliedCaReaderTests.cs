@@ -19,7 +19,7 @@ public sealed class UserSuppliedCaReaderTests : IDisposable
     [InlineData("front-proxy", "front-proxy-ca")]
     public void Read_ItsPair_IsFoundWhateverElseIsThere(string name, string pair)
     {
-        var authority = Authority.Create(AuthorityKind.Etcd, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(30), TimeProvider.System);
+        var authority = CaKeyPair.Create(CaKind.Etcd, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(30), TimeProvider.System);
         Write(pair, authority.CertificatePem, authority.Key.ToPem());
         Write("etcd/ca", name == "etcd" ? authority.CertificatePem : "broken", authority.Key.ToPem());
 
@@ -34,7 +34,7 @@ public sealed class UserSuppliedCaReaderTests : IDisposable
     [InlineData("etcd", "etcd/ca.crt: it contains no PEM certificate")]
     public void Read_Unfit_IsBadInputThatSaysWhy(string name, string expected)
     {
-        var authority = Authority.Create(AuthorityKind.Cluster, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(30), TimeProvider.System);
+        var authority = CaKeyPair.Create(CaKind.Cluster, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(30), TimeProvider.System);
         AtomicFile.Write(Path.Combine(_directory, "ca.crt"), authority.CertificatePem, FileModes.Public);
         Write("etcd/ca", "", authority.Key.ToPem());
 

@@ -31,10 +31,10 @@ public sealed class KmsReadinessTests
     {
         RotationStep next = step switch
         {
-            "Activate" => new RotationStep.Activate(),
-            "Drop" => new RotationStep.Drop(),
-            "Replace" => new RotationStep.Replace("1 of 2 Secrets"),
-            _ => new RotationStep.Nothing(),
+            "Activate" => new RotationStep.ActivateNextKey(),
+            "Drop" => new RotationStep.DropRetiredKey(),
+            "Replace" => new RotationStep.RewriteDataWithActiveKey("1 of 2 Secrets"),
+            _ => new RotationStep.NoRotationInProgress(),
         };
 
         Assert.Equal(expected, KmsReadiness.Objection(next, Rotation(next, from, to), () => Settings(to), Nodes));
@@ -43,10 +43,10 @@ public sealed class KmsReadinessTests
     [Fact]
     public void Objection_OtherKeysThanThatOfEncryption_None()
     {
-        var context = Rotation(new RotationStep.Activate(), "local", "kms");
-        var other = context with { Rotation = context.Rotation with { Name = RotationName.Etcd } };
+        var context = Rotation(new RotationStep.ActivateNextKey(), "local", "kms");
+        var other = context with { Rotation = context.Rotation with { Name = RotationTargetNames.Etcd } };
 
-        Assert.Null(KmsReadiness.Objection(new RotationStep.Activate(), other, () => Settings("kms"), Nodes));
+        Assert.Null(KmsReadiness.Objection(new RotationStep.ActivateNextKey(), other, () => Settings("kms"), Nodes));
     }
 
     private static ControlPlaneNode[] Nodes => [Node("cp1", null), Node("cp2", "it does not answer: Connection refused")];
@@ -55,15 +55,15 @@ public sealed class KmsReadinessTests
 
     private static RotationContext Rotation(RotationStep next, string from, string to)
     {
-        var ring = RotationStrategies.Find(RotationName.Encryption)!;
-        var signers = SignerSet.Create(Settings("local"), TimeProvider.System);
+        var ring = RotationStrategies.Find(RotationTargetNames.Encryption)!;
+        var signers = ClusterKeySet.Create(Settings("local"), TimeProvider.System);
         signers = signers.With(new EncryptionKeys { Active = EncryptionKey.CreateNext(Settings(from), TimeProvider.System) });
-        if (next is not RotationStep.Nothing)
+        if (next is not RotationStep.NoRotationInProgress)
             signers = ring.Publish(signers, Settings(to), TimeProvider.System);
-        if (next is RotationStep.Replace or RotationStep.Drop)
+        if (next is RotationStep.RewriteDataWithActiveKey or RotationStep.DropRetiredKey)
             signers = ring.Activate(signers);
-        var rotation = new KeyRotationStatus { Id = "1", Name = RotationName.Encryption };
-        var status = new ControlPlaneStatus { Rotation = next is RotationStep.Nothing ? null : rotation };
+        var rotation = new KeyRotationStatus { Id = "1", Name = RotationTargetNames.Encryption };
+        var status = new ControlPlaneStatus { Rotation = next is RotationStep.NoRotationInProgress ? null : rotation };
         return new RotationContext(new ControlPlane { Status = status }, rotation, signers, ring.Of(signers));
     }
 

@@ -77,8 +77,8 @@ public sealed class S3StoreTests(S3ServerFixture fixture) : IClassFixture<S3Serv
         var missing = await Assert.ThrowsAsync<CpctlException>(OpenAsync);
         Assert.StartsWith("no credentials were found", missing.Why, StringComparison.Ordinal);
 
-        Environment.SetEnvironmentVariable(S3Environment.AccessKeyId, S3Server.AccessKey);
-        Environment.SetEnvironmentVariable(S3Environment.SecretAccessKey, S3Server.Secret);
+        Environment.SetEnvironmentVariable(S3EnvironmentConnector.AccessKeyId, S3Server.AccessKey);
+        Environment.SetEnvironmentVariable(S3EnvironmentConnector.SecretAccessKey, S3Server.Secret);
         try
         {
             using var destination = await OpenAsync();
@@ -87,12 +87,17 @@ public sealed class S3StoreTests(S3ServerFixture fixture) : IClassFixture<S3Serv
         }
         finally
         {
-            Environment.SetEnvironmentVariable(S3Environment.AccessKeyId, null);
-            Environment.SetEnvironmentVariable(S3Environment.SecretAccessKey, null);
+            Environment.SetEnvironmentVariable(S3EnvironmentConnector.AccessKeyId, null);
+            Environment.SetEnvironmentVariable(S3EnvironmentConnector.SecretAccessKey, null);
         }
 
         Task<IBackupDestination> OpenAsync() =>
-            ConfiguredDestination.OpenAsync(new BackupDestination { S3 = bucket }, new FakeKubernetes(), TimeProvider.System, Cancellation);
+            ConfiguredDestinationOpener.OpenAsync(
+                new BackupDestination { S3 = bucket },
+                new FakeKubernetes(),
+                TimeProvider.System,
+                Cancellation
+            );
     }
 
     [Fact]
@@ -141,7 +146,7 @@ public sealed class S3StoreTests(S3ServerFixture fixture) : IClassFixture<S3Serv
             await StoredBundles.AddAsync(store, cluster, hour, Cancellation);
 
         foreach (
-            var gone in RetentionPlan.Remove(
+            var gone in BackupRetentionPlanner.Remove(
                 await store.ListAsync(Cancellation),
                 new BackupRetention { Last = 2 },
                 TimeProvider.System.GetUtcNow().AddYears(10)

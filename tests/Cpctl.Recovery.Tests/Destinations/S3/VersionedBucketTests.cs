@@ -33,7 +33,7 @@ public sealed class VersionedBucketTests
         bucket.Versions.AddRange([(Name, "null", [1]), (Name, "marker", null), (Name + ".copy", "other", [2])]);
         using var store = new BundleStore(bucket.Open());
 
-        Assert.Equal(Deletion.Done, await store.RemoveAsync(await AddAsync(store), Cancellation));
+        Assert.Equal(FileDeletionResult.Done, await store.RemoveAsync(await AddAsync(store), Cancellation));
 
         Assert.Equal(["other"], bucket.Versions.Select(version => version.Id));
     }
@@ -44,7 +44,7 @@ public sealed class VersionedBucketTests
         var bucket = new VersionedBucket { Versions = { (Name, "null", [1]) } };
         using var destination = bucket.Open();
 
-        Assert.Equal(Deletion.Done, await destination.DeleteAsync(Name, Cancellation));
+        Assert.Equal(FileDeletionResult.Done, await destination.DeleteAsync(Name, Cancellation));
 
         Assert.Empty(bucket.Versions);
     }
@@ -56,11 +56,11 @@ public sealed class VersionedBucketTests
         using var store = new BundleStore(bucket.Open());
         var bundle = await AddAsync(store);
 
-        Assert.Equal(Deletion.Locked, await store.RemoveAsync(bundle, Cancellation));
+        Assert.Equal(FileDeletionResult.Locked, await store.RemoveAsync(bundle, Cancellation));
         Assert.True(Assert.Single(await store.ListAsync(Cancellation)).IsVerified);
 
         bucket.Locked.Clear();
-        Assert.Equal(Deletion.Done, await store.RemoveAsync(bundle, Cancellation));
+        Assert.Equal(FileDeletionResult.Done, await store.RemoveAsync(bundle, Cancellation));
         Assert.Empty(bucket.Versions);
     }
 
@@ -71,7 +71,7 @@ public sealed class VersionedBucketTests
     {
         using var store = new BundleStore(new VersionedBucket { Denied = denied }.Open());
 
-        Assert.Equal(Deletion.Hidden, await store.RemoveAsync(await AddAsync(store), Cancellation));
+        Assert.Equal(FileDeletionResult.Hidden, await store.RemoveAsync(await AddAsync(store), Cancellation));
 
         Assert.Empty(await store.ListAsync(Cancellation));
     }

@@ -16,24 +16,24 @@ namespace Cpctl.Recovery.Tests.InPlace.Phases;
 public sealed class SwapEtcdDataPhaseTests : IDisposable
 {
     private readonly TemporaryNode _node = new();
-    private readonly Journal _journal;
+    private readonly PhaseJournal _journal;
     private readonly RecoveryContext _recovery;
 
     public SwapEtcdDataPhaseTests()
     {
         var node = new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.1:6443");
-        _journal = new Journal(_node.Paths.RecoveryJournal, TimeProvider.System);
+        _journal = new PhaseJournal(_node.Paths.RecoveryJournal, TimeProvider.System);
         _recovery = new RecoveryContext("new", node, _journal, _node.Paths, new FakeHost(), new FakeCri(), TimeProvider.System);
-        new InPlaceRecord("backup", "new", 5, [], "built", DateTimeOffset.UnixEpoch).Save(_node.Paths);
+        new InPlaceRestoreRecord("backup", "new", 5, [], "built", DateTimeOffset.UnixEpoch).Save(_node.Paths);
         Data(_node.Paths.EtcdDataDirectory, new RestoredMember("cp1", "https://10.0.0.1:2380", "old"));
-        TemporaryNode.Write(Path.Combine(_node.Paths.EtcdDataDirectory, DataDirectoryStamp.FileName), "{}");
+        TemporaryNode.Write(Path.Combine(_node.Paths.EtcdDataDirectory, DataDirectoryOwner.FileName), "{}");
         Data(_recovery.Files.Building, _recovery.Member);
         MemberIdentity.First("cp1", "https://10.0.0.1:2380", 4, "old").Save(_node.Paths.MembershipFile);
     }
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    private DataDirectory Present => new(_node.Paths.EtcdDataDirectory);
+    private DataDirectoryValidator Present => new(_node.Paths.EtcdDataDirectory);
 
     public void Dispose()
     {
@@ -58,8 +58,8 @@ public sealed class SwapEtcdDataPhaseTests : IDisposable
         if (done > 1)
         {
             File.Move(
-                Path.Combine(_node.Paths.EtcdDataDirectory, DataDirectoryStamp.FileName),
-                Path.Combine(leaving, DataDirectoryStamp.FileName)
+                Path.Combine(_node.Paths.EtcdDataDirectory, DataDirectoryOwner.FileName),
+                Path.Combine(leaving, DataDirectoryOwner.FileName)
             );
             Directory.Move(Path.Combine(_recovery.Files.Building, "member"), data);
         }
@@ -77,7 +77,7 @@ public sealed class SwapEtcdDataPhaseTests : IDisposable
             path.EndsWith("-etcd", StringComparison.Ordinal)
         );
         Assert.Equal(new RestoredMember("cp1", "https://10.0.0.1:2380", "old").ClusterId, WalMetadata.TryRead(archived)?.ClusterId);
-        Assert.True(File.Exists(Path.Combine(archived, DataDirectoryStamp.FileName)));
+        Assert.True(File.Exists(Path.Combine(archived, DataDirectoryOwner.FileName)));
         Assert.False(Directory.Exists(leaving));
         Assert.False(Directory.Exists(_recovery.Files.Building));
     }
@@ -87,7 +87,7 @@ public sealed class SwapEtcdDataPhaseTests : IDisposable
     {
         await new InPlaceRestoreAbort(_recovery).RunAsync(Silent, Cancellation);
 
-        Assert.Null(InPlaceRecord.TryLoad(_node.Paths));
+        Assert.Null(InPlaceRestoreRecord.TryLoad(_node.Paths));
         Assert.True(Present.HasLog);
         Assert.False(Directory.Exists(_recovery.Files.Building));
     }
@@ -112,11 +112,11 @@ public sealed class SwapEtcdDataPhaseTests : IDisposable
         var database = Path.Combine(AppContext.BaseDirectory, "Data", "snapshot.db");
         using var source = new FileByteSource(database);
         Directory.CreateDirectory(directory);
-        RestoredDirBuilder.Build(
+        RestoredDataDirectoryBuilder.Build(
             source,
             Path.Combine(directory, "x"),
             member,
-            new RevisionBump(1),
+            new RevisionBumpOptions(1),
             (_, _) => RestoreKeyAction.Keep,
             Cancellation
         );

@@ -107,8 +107,8 @@ public sealed class RealCluster : IAsyncLifetime
         {
             // The run gets a backup that is already served, so it needs no node to serve one.
             var dialog = new WrittenDialog(TextWriter.Synchronized(output));
-            await new ObjectRestoreRun(null!, Api.Connect, dialog, output, TimeProvider.System).RunAsync(
-                new ServedBackup(backup, "the backup", OtherCluster: null),
+            await new ObjectRestoreRunner(null!, Api.Connect, dialog, output, TimeProvider.System).RunAsync(
+                new BackupApiConnection(backup, "the backup", OtherCluster: null),
                 arguments,
                 Cancellation
             );

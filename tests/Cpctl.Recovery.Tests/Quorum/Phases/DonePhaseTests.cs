@@ -20,16 +20,16 @@ public sealed class DonePhaseTests : IDisposable
     [InlineData(true)]
     public async Task Run_AlsoAfterOneThatWasKilledThere_LeavesNothingForTheNextRecoveryToFind(bool wasKilled)
     {
-        var files = new RecoveryFiles(_node.Paths);
+        var files = new QuorumRecoveryFiles(_node.Paths);
         if (wasKilled)
             Directory.CreateDirectory(Path.Combine(files.Finished, "manifests"));
         var record = new SavedRecoverySettings("token", 1, ["cp2"], [], DateTimeOffset.UnixEpoch);
         record.Save(_node.Paths);
         await File.WriteAllTextAsync(files.Rebuilt, "", TestContext.Current.CancellationToken);
         var node = new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.1:6443");
-        using var journal = new Journal(_node.Paths.RecoveryJournal, TimeProvider.System);
+        using var journal = new PhaseJournal(_node.Paths.RecoveryJournal, TimeProvider.System);
 
-        await new DonePhase(
+        await new RecoveryCleanupPhase(
             new RecoveryContext(record.Token, node, journal, _node.Paths, new FakeHost(), new FakeCri(), TimeProvider.System)
         ).RunAsync(new SilentProgress(), TestContext.Current.CancellationToken);
 

@@ -249,7 +249,7 @@ public sealed class RegistryClientTests : IDisposable
 
         // The impatient clock skips the waits between tries, but would end a helper's time at once.
         var time = Has(credentials ?? "", "credHelpers") ? TimeProvider.System : new ImpatientTime(default);
-        var remote = new ReleaseHttpClient(TrustAnchors.FromPem(TestRegistry.CaBundle), file, ProxyRules.None, time);
+        var remote = new ReleaseHttpClient(TrustAnchors.FromPem(TestRegistry.CaBundle), file, ProxySelector.None, time);
         _owned.Add(remote);
         return remote;
     }

@@ -125,7 +125,7 @@ internal static class ConfigurationReference
                 { Type: "array", Items: { } items } => $"list of {items.Type}",
                 { Enum.Count: > 0 } => string.Join(", ", schema.Enum.Select(value => $"`{value}`")),
                 { Format: "date-time" } => "time",
-                { Pattern: { } pattern } => PatternDescription.Of(pattern),
+                { Pattern: { } pattern } => RegexPatternDescriber.Of(pattern),
                 { Minimum: { } low, Maximum: { } high } => $"{schema.Type}, {low} to {high}",
                 _ => schema.Type,
             }

@@ -76,7 +76,7 @@ public sealed class CrdSchemaTests
                 $"{path} takes any number"
             );
             Assert.True(
-                field.Pattern is null || PatternDescription.IsKnown(field.Pattern),
+                field.Pattern is null || RegexPatternDescriber.IsKnown(field.Pattern),
                 $"{path}: the pattern {field.Pattern} is not put in words"
             );
         });

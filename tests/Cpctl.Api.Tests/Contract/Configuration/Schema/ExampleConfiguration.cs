@@ -32,7 +32,7 @@ internal static class ExampleConfiguration
             }
             else if (property.HasDefault)
             {
-                text.Append(indent).Append(Yaml.Write(new JsonObject { [name] = property.Default?.DeepClone() }));
+                text.Append(indent).Append(YamlJsonConverter.Write(new JsonObject { [name] = property.Default?.DeepClone() }));
             }
             else
             {
@@ -59,7 +59,7 @@ internal static class ExampleConfiguration
         {
             "object" => "{}",
             "array" => "[]",
-            _ when schema.Pattern is { } pattern => PatternDescription.Of(pattern),
+            _ when schema.Pattern is { } pattern => RegexPatternDescriber.Of(pattern),
             var type => type,
         };
 }

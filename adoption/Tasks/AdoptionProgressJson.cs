@@ -1,0 +1,11 @@
+using System.Text.Json.Serialization;
+
+namespace Cpctl.Adoption.Tasks;
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    GenerationMode = JsonSourceGenerationMode.Metadata
+)]
+[JsonSerializable(typeof(AdoptionProgress))]
+internal sealed partial class AdoptionProgressJson : JsonSerializerContext;

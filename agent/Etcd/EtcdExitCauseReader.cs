@@ -1,0 +1,53 @@
+using Cpctl.Agent.Planning;
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Etcd.Consistency;
+using Cpctl.Etcd.Launch;
+using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Cri;
+
+namespace Cpctl.Agent.Etcd;
+
+/// <summary>Reads from the exit code and the log of etcd's last container why it ended.</summary>
+internal sealed class EtcdExitCauseReader(NodePaths paths, ICriClient cri, TimeProvider time)
+{
+    /// <summary>Once etcd has run for this long, the exit of the previous container is ignored.</summary>
+    private static readonly TimeSpan StableAfter = TimeSpan.FromMinutes(1);
+
+    /// <param name="lastHealthy">When the member was last healthy. Containers created before then are ignored.</param>
+    public async Task<EtcdExitDiagnosis> FindAsync(
+        IReadOnlyList<ObservedStaticPod> pods,
+        DateTimeOffset lastHealthy,
+        CancellationToken cancellationToken
+    )
+    {
+        // Ignore containers older than membership.json: they ran with an earlier version of that file, so their exits are outdated.
+        var written = File.GetLastWriteTimeUtc(paths.MembershipFile);
+        var run = pods.Where(pod =>
+                ManifestFile.ComponentOf(pod.PodName) == ComponentNames.Etcd
+                && pod.LastExit is { } last
+                && last.CreatedAt.UtcDateTime > written
+            )
+            .MaxBy(pod => pod.LastExit!.CreatedAt);
+        if (run is null || await cri.TryGetContainerAsync(run.LastExit!.ContainerId, cancellationToken) is not { } exit)
+            return EtcdExitDiagnosis.Good;
+
+        return exit.ExitCode switch
+        {
+            (int)LaunchExitCode.ForeignData => new(EtcdDataDirectoryRejection.ForeignData),
+            (int)LaunchExitCode.LostData => new(EtcdDataDirectoryRejection.LostData),
+            0 => EtcdExitDiagnosis.Good,
+            _ when lastHealthy > exit.CreatedAt || (run.RunningSince is { } since && time.GetUtcNow() - since > StableAfter) =>
+                EtcdExitDiagnosis.Good,
+            _ => OfLog(
+                ContainerLogReader.ReadLastLines(paths.At(exit.LogPath), EtcdCorruptionMessages.LinesToRead),
+                run.LastExit.ContainerId
+            ),
+        };
+    }
+
+    private static EtcdExitDiagnosis OfLog(IReadOnlyList<string> lines, string containerId) =>
+        EtcdCorruptionMessages.Find(lines) is { } damage ? new(EtcdDataDirectoryRejection.DamagedData, damage)
+        : HashMismatchLogParser.AppearIn(lines)
+            ? new(EtcdDataDirectoryRejection.InconsistentData, ContainerId: containerId, OwnHash: HashMismatchLogParser.OwnHash(lines))
+        : EtcdExitDiagnosis.Good;
+}

@@ -1,0 +1,21 @@
+using System.Globalization;
+
+namespace Cpctl.Api.Contract.Resources;
+
+/// <summary>
+/// The ControlPlane annotation with which a user commits or undoes a trial (a reversible minor upgrade). Its value includes the trial's
+/// start time, so that a leftover annotation can't end a later trial.
+/// </summary>
+public static class UpgradeTrialAnnotation
+{
+    public const string Annotation = "cpctl.dev/upgrade-trial";
+    public const string Commit = "commit";
+    public const string Undo = "undo";
+
+    /// <param name="action"><see cref="Commit"/> or <see cref="Undo"/>.</param>
+    public static string Of(string action, UpgradeTrialStatus trial) =>
+        string.Create(CultureInfo.InvariantCulture, $"{action} {trial.Version} {trial.StartedAt?.ToUnixTimeSeconds()}");
+
+    public static bool IsMade(ControlPlane controlPlane, string action, UpgradeTrialStatus trial) =>
+        controlPlane.Metadata.Annotations?.GetValueOrDefault(Annotation) == Of(action, trial);
+}

@@ -1,0 +1,51 @@
+using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient;
+using Cpctl.NodeLocal.Phases;
+
+namespace Cpctl.Bootstrap.Join.Phases;
+
+/// <summary>Waits until the node is registered and, on a control-plane node, its etcd member is a healthy voter.</summary>
+internal sealed class VerifyJoinPhase(JoinContext joining) : IPhase
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
+
+    public string Name => JoinPhaseNames.Done;
+
+    public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken) =>
+        joining
+            .Wait(ComponentNames.Agent)
+            .UntilAsync(
+                "the cluster to include this node",
+                Limit,
+                MissingAsync,
+                progress.Report,
+                "Check `cpctl status`, then run the same command again to continue.",
+                cancellationToken
+            );
+
+    private async Task<string?> MissingAsync(CancellationToken cancellationToken)
+    {
+        var name = joining.Input.Node.Name;
+        try
+        {
+            if (await joining.Api.TryGetAsync(ResourceTypes.Nodes, null, name, cancellationToken) is null)
+                return "the kubelet has not registered the node yet";
+            if (joining.IsWorker)
+                return null;
+            var controlPlane = await joining.Api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+            var member = controlPlane?.Status?.Etcd?.Members.FirstOrDefault(candidate => candidate.Name == name);
+            return member switch
+            {
+                null => "its etcd member is not in the list yet",
+                { IsLearner: true } => "its etcd member is still a learner",
+                { Healthy: false } => "its etcd member is not healthy yet",
+                _ => null,
+            };
+        }
+        catch (Exception e) when (e is KubernetesTransportException or KubernetesApiException)
+        {
+            return e.Message;
+        }
+    }
+}

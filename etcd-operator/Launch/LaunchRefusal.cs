@@ -1,4 +1,0 @@
-namespace Cpctl.Etcd.Launch;
-
-/// <summary>The exit code and message with which <c>cpctl etcd-launch</c> refuses to start etcd.</summary>
-public sealed record LaunchRefusal(LaunchExitCode Exit, string Message);
