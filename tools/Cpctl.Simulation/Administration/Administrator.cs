@@ -21,12 +21,6 @@ internal sealed class Administrator(World world)
     /// <summary>What <see cref="RotateAsync"/> accepts.</summary>
     public static IReadOnlyList<string> Keys { get; } = ["cluster", "etcd", "front-proxy", "service-account", "encryption"];
 
-    /// <summary>The machines that the administrator believes to be in the cluster, oldest first.</summary>
-    public IReadOnlyList<Machine> Members => _installer.Members;
-
-    /// <summary>The load balancer of a cluster without a virtual IP. It is no member, and faults must spare it.</summary>
-    public Machine? Balancer => _installer.Balancer;
-
     /// <summary>Creates the machines and the cluster, and waits until its status is Ready.</summary>
     /// <exception cref="InvalidOperationException">The installation failed.</exception>
     public Task InstallAsync(ClusterShape shape) => _installer.InstallAsync(shape);
@@ -44,11 +38,8 @@ internal sealed class Administrator(World world)
     public Task<string> TakeBackFatalAsync() => EditAsync("takes the fatal settings back", cluster => WithoutFatal(cluster.Spec));
 
     /// <summary>Returns one control-plane node to its previous revision.</summary>
-    public async Task<string> UndoRolloutAsync(Machine? node = null)
-    {
-        node ??= _installer.Login();
-        return (await Shell.CpctlAsync(node, "rollout", "undo")).Describe($"cpctl rollout undo on {node}");
-    }
+    public async Task<string> UndoRolloutAsync(Machine node) =>
+        (await Shell.CpctlAsync(node, "rollout", "undo")).Describe($"cpctl rollout undo on {node}");
 
     public Task<string> PauseRolloutAsync() => CpctlAsync(null, "rollout", "pause");
 
@@ -110,11 +101,11 @@ internal sealed class Administrator(World world)
 
     public Task<string> RebootAsync(Machine node) => CpctlAsync(node, "node", "reboot", node.Name, "--no-wait");
 
-    /// <summary>Publishes a new kernel for all members, and lets a pool install it. Updates that have failed are retried.</summary>
-    public async Task<string> UpdateSystemsAsync(string pool = Installer.WorkerPool)
+    /// <summary>Publishes a new kernel for all members, and lets the workers' pool install it. Failed updates are retried.</summary>
+    public async Task<string> UpdateSystemsAsync()
     {
-        var newest = Members.Max(member => (int?)member.Part<Packages>().Offered) ?? 0;
-        foreach (var member in Members)
+        var newest = _installer.Members.Max(member => (int?)member.Part<Packages>().Offered) ?? 0;
+        foreach (var member in _installer.Members)
             member.Part<Packages>().Offered = newest + 1;
 
         var patch = new JsonObject
@@ -123,9 +114,9 @@ internal sealed class Administrator(World world)
             ["spec"] = Nested("machine", Nested("updates", Nested("automatic", MachineUpdatesSpec.All))),
         };
         var outcome = await Shell.KubectlAsync(_installer.Login(), (api, token) =>
-            api.MergePatchAsync(ResourceTypes.NodePools, null, pool, patch, token)
+            api.MergePatchAsync(ResourceTypes.NodePools, null, Installer.WorkerPool, patch, token)
         );
-        return outcome.Describe($"updates the operating systems of the pool {pool}");
+        return outcome.Describe($"updates the operating systems of the pool {Installer.WorkerPool}");
     }
 
     /// <summary>Takes the fatal settings back and resumes the rollout. While the API is away, it keeps trying for ten minutes.</summary>

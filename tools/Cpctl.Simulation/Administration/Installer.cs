@@ -31,9 +31,8 @@ internal sealed class Installer(World world)
 
     private readonly Dictionary<string, int> _numbers = new(StringComparer.Ordinal);
 
+    /// <summary>The machines that the administrator believes to be in the cluster, oldest first.</summary>
     public List<Machine> Members { get; } = [];
-
-    public Machine? Balancer { get; private set; }
 
     public async Task InstallAsync(ClusterShape shape)
     {
@@ -138,7 +137,7 @@ internal sealed class Installer(World world)
     /// <summary>Starts a load balancer that prefers ready API servers, and returns its endpoint.</summary>
     private string StartBalancer()
     {
-        var balancer = Balancer = world.AddMachine("lb");
+        var balancer = world.AddMachine("lb");
         var forwarder = new Forwarder(() =>
             [
                 .. Members

@@ -10,9 +10,10 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
     private const int MostControlPlanes = 5;
 
     /// <summary>The actions that are drawn only to follow another.</summary>
-    public static IReadOnlyList<string> Sequels { get; } = ["take-back", "resume", "commit-trial", "undo-trial"];
+    private static readonly string[] Sequels = ["take-back", "resume", "commit-trial", "undo-trial"];
 
-    public static IReadOnlyList<string> Kinds { get; } =
+    /// <summary>The actions that a seed chooses from. Any change of this list changes the story of every seed.</summary>
+    public static IReadOnlyList<string> Drawn { get; } =
     [
         "set-good",
         "set-fatal",
@@ -27,8 +28,9 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
         "demote",
         "reboot",
         "update-systems",
-        .. Sequels,
     ];
+
+    public static IReadOnlyList<string> Kinds { get; } = [.. Drawn, .. Sequels];
 
     public async Task DoAsync(StoryEvent action, Machine machine)
     {

@@ -23,7 +23,8 @@ internal sealed class Faults(Truth truth)
     /// <summary>The faults that take minutes to overcome, so that a story has few of them.</summary>
     public static IReadOnlyList<string> Rare { get; } = ["no-operators", "delete"];
 
-    public static IReadOnlyList<string> Kinds { get; } =
+    /// <summary>The faults that a story has many of.</summary>
+    public static IReadOnlyList<string> Frequent { get; } =
     [
         "kill",
         "crash",
@@ -37,9 +38,9 @@ internal sealed class Faults(Truth truth)
         "slow-network",
         "wrong-clock",
         "full-disk",
-        .. Rare,
-        .. Losses,
     ];
+
+    public static IReadOnlyList<string> Kinds { get; } = [.. Frequent, .. Rare, .. Losses];
 
     /// <summary>How many faults have found a victim.</summary>
     public int Count { get; private set; }
@@ -153,7 +154,7 @@ internal sealed class Faults(Truth truth)
                 return Nothing;
             case "data-loss" when MajoritySurvives(machine) && Directory.Exists(Truth.DataOf(machine)):
                 _wiped.UnionWith(truth.EtcdCluster.Members.Where(member => member.Machine == machine));
-                Truth.Running(machine, ComponentNames.Etcd).ToList().ForEach(one => Kill(one.Process));
+                Kill(machine, ComponentNames.Etcd);
                 Directory.Delete(Truth.DataOf(machine), recursive: true);
                 return Nothing;
             case "no-start" or "no-writes" when fault.What.Length > 0 && MajoritySurvives(machine):
@@ -163,7 +164,7 @@ internal sealed class Faults(Truth truth)
             case "no-operators":
                 var all = _world.Machines.ToList();
                 all.ForEach(one => one.Broken.Add(ComponentNames.Operator));
-                all.SelectMany(one => Truth.Running(one, ComponentNames.Operator)).ToList().ForEach(one => Kill(one.Process));
+                all.ForEach(one => Kill(one, ComponentNames.Operator));
                 return () => all.ForEach(one => one.Broken.Remove(ComponentNames.Operator));
             case "delete" when new Deletions(truth).Begin(fault.What) is { } applyAgain:
                 HasErasedStatus |= fault.What != Deletions.Signers;
@@ -199,6 +200,8 @@ internal sealed class Faults(Truth truth)
         _struck.Add(process);
         process.Kill();
     }
+
+    private void Kill(Machine machine, string component) => Truth.Running(machine, component).ToList().ForEach(one => Kill(one.Process));
 
     private void Plug(Machine machine)
     {

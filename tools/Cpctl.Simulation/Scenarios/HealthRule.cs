@@ -1,4 +1,3 @@
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Simulation.Kernel;
@@ -40,6 +39,5 @@ internal sealed class HealthRule(Truth truth)
             truth.World.Violate("wrongly healthy", $"for {MostSeconds} s {defect}, and the status is Available and not Degraded");
     }
 
-    private static bool CanReport(Machine machine) =>
-        !machine.IsDiskFull && Truth.HasReadyApi(machine) && Truth.Running(machine, ComponentNames.Agent).Any();
+    private static bool CanReport(Machine machine) => !machine.IsDiskFull && Truth.HasReadyApi(machine) && Truth.HasAgent(machine);
 }

@@ -21,7 +21,7 @@ internal sealed class ProofRule(Truth truth, Faults faults)
     private readonly HashSet<(Machine Machine, string Pod)> _started = [];
 
     /// <summary>The workers of the installation. One that joins or is demoted takes the spec's settings even if they have failed.</summary>
-    private HashSet<Machine>? _steadyWorkers;
+    private readonly HashSet<Machine> _steadyWorkers = [];
     private bool _wasRetried;
 
     /// <summary>After a retry, another node may take the place of a canary that has left.</summary>
@@ -33,15 +33,18 @@ internal sealed class ProofRule(Truth truth, Faults faults)
         Reached(machine, container.FatalFlag);
     }
 
+    public void Installed()
+    {
+        truth.Watch(ResourceTypes.ControlPlanes.Plural, SeeEdit);
+        _steadyWorkers.UnionWith(truth.WithRole(NodeRoles.Worker));
+    }
+
     public void Check()
     {
-        if (_steadyWorkers is null)
-            truth.Watch(ResourceTypes.ControlPlanes.Plural, SeeEdit);
-        _steadyWorkers ??= [.. truth.WithRole(NodeRoles.Worker)];
         _steadyWorkers.IntersectWith(truth.WithRole(NodeRoles.Worker));
         foreach (var machine in truth.World.Machines.Where(one => one.IsOn))
         {
-            var good = AgentState.Load(machine.Paths).LastGood;
+            var good = Truth.LastGoodRevision(machine);
             if (good is { } number && good != _lastGood.GetValueOrDefault(machine) && Objection(machine, number) is { } objection)
                 truth.World.Violate("unproved revision", $"revision {number} is the last good one on {machine}, but {objection}");
             _lastGood[machine] = good;
@@ -60,7 +63,7 @@ internal sealed class ProofRule(Truth truth, Faults faults)
 
     private void Reached(Machine machine, string? flag)
     {
-        if (flag is not null && _steadyWorkers?.Contains(machine) == true)
+        if (flag is not null && _steadyWorkers.Contains(machine))
             truth.World.Violate("fatal change", $"{flag} has reached the worker {machine} without a proof");
         if (flag is null || faults.HasErasedStatus || !HasControlPlane(machine))
             return;

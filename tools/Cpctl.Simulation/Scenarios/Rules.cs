@@ -25,8 +25,18 @@ internal sealed class Rules(Truth truth, Faults faults, Aim aim)
 
     public TrialRule Trial { get; } = new(truth, faults);
 
+    public bool IsInstalled { get; private set; }
+
+    /// <summary>Starts the rules that hold only for an installed cluster.</summary>
+    public void Installed()
+    {
+        IsInstalled = true;
+        Proof.Installed();
+        _voters.Installed();
+    }
+
     /// <summary>Call this once a second, from the start.</summary>
-    public void Check(bool isInstalled)
+    public void Check()
     {
         for (; _watched < _world.Machines.Count; _watched++)
             Watch(_world.Machines[_watched]);
@@ -36,7 +46,7 @@ internal sealed class Rules(Truth truth, Faults faults, Aim aim)
             _world.Violate("two clusters", "two etcd clusters have a quorum");
         if (truth.AddressHolders.Skip(1).Any())
             _world.Violate("two holders", $"the virtual address is on {string.Join(" and ", truth.AddressHolders)}");
-        if (!isInstalled)
+        if (!IsInstalled)
             return;
 
         Quorum.Check();

@@ -1,4 +1,3 @@
-using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
@@ -14,6 +13,7 @@ namespace Cpctl.Simulation.Scenarios;
 /// </summary>
 internal sealed class Settling(Truth truth, Faults faults, Administrator administrator, TrialRule trial)
 {
+    private const string MajorityLost = "a majority is lost for good";
     private const int MostRemedies = 8;
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(150);
     private static readonly TimeSpan BetweenRemedies = TimeSpan.FromSeconds(60);
@@ -36,6 +36,12 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
         ConditionTypes.RolloutsComplete,
     ];
 
+    private string _progress = "";
+    private TimeSpan _progressedAt;
+    private TimeSpan _quietSince;
+    private string _lastWrite = "";
+    private int _writesSeen;
+
     private ControlPlaneStatus Status => truth.ControlPlane.Status ?? new();
 
     private IEnumerable<Condition> Complaints =>
@@ -43,9 +49,7 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
             Explaining.Contains(one.Type, StringComparer.Ordinal) && one.Reason is not (ConditionReasons.AsExpected or null)
         );
 
-    private bool IsCurrent =>
-        Status.ObservedGeneration == truth.ControlPlane.Metadata.Generation
-        && truth.World.Clock.GetUtcNow() - Status.RenewedAt < TimeSpan.FromSeconds(30);
+    private bool IsCurrent => Status.ObservedGeneration == truth.ControlPlane.Metadata.Generation && truth.IsStatusFresh;
 
     private bool SaysWhy =>
         IsCurrent
@@ -68,42 +72,32 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
     public async Task<string> RunAsync(CancellationToken cancellationToken)
     {
         if (!faults.MajoritySurvives())
-            return "a majority is lost for good";
+            return MajorityLost;
 
         await administrator.RepairAsync();
-        var writes = truth.World.Part<ApiRequests>().Writes;
-        var (began, moved, calm, remedied, remedies, progress, read) = (truth.Now, truth.Now, truth.Now, truth.Now, 0, "", writes.Count);
-        var lastWrite = "";
+        var (began, remedied, remedies) = (truth.Now, truth.Now, 0);
+        _writesSeen = truth.World.Part<ApiRequests>().Writes.Count;
         while (true)
         {
             await truth.World.DelayAsync(5, cancellationToken);
             var missing = Missing().FirstOrDefault();
             var obstacle = missing is null ? null : Obstacle();
             var isSettled = missing is null || (obstacle is not null && SaysWhy && !trial.IsCounting);
-            if (Progress is var now && now != progress)
-                (progress, moved, calm, lastWrite) = (now, truth.Now, truth.Now, $"a change to {now}");
-
-            // Work that waits for an obstacle may repeat its Events.
-            foreach (var write in writes.Skip(read).Where(one => !Beating.Contains(one.Plural, StringComparer.Ordinal)))
-            {
-                if (!write.User.StartsWith("system:node:", StringComparison.Ordinal) && (obstacle is null || write.Plural != "events"))
-                    (calm, lastWrite) = (write.At, $"{write.User}: {write.Verb} {write.Plural} {write.Name}");
-            }
-
-            (read, calm) = (writes.Count, isSettled ? calm : truth.Now);
-            if (truth.Now - calm >= Quiet)
+            SeeActivity(mayRepeatEvents: obstacle is not null);
+            if (!isSettled)
+                _quietSince = truth.Now;
+            if (truth.Now - _quietSince >= Quiet)
                 return obstacle ?? "the spec is reached";
             if (!faults.MajoritySurvives())
-                return "a majority is lost for good";
+                return MajorityLost;
 
-            if (truth.Now - moved > LongestStandstill || truth.Now - began > Limit)
+            if (truth.Now - _progressedAt > LongestStandstill || truth.Now - began > Limit)
             {
                 var status = string.Concat(Complaints.Select(one => $"\n  {one.Type}={one.Status} {one.Reason}: {one.Message}"));
-                var rule =
-                    isSettled ? "never quiet"
-                    : obstacle is null ? "spec not reached"
-                    : "no reason given";
-                truth.World.Violate(rule, (isSettled ? $"the last write was {lastWrite}" : missing) + status);
+                if (isSettled)
+                    truth.World.Violate("never quiet", $"the last write was {_lastWrite}{status}");
+                else
+                    truth.World.Violate(obstacle is null ? "spec not reached" : "no reason given", missing + status);
                 return "";
             }
 
@@ -113,6 +107,23 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
                 (remedied, remedies) = (truth.Now, remedies + 1);
             }
         }
+    }
+
+    /// <summary>Records the progress and the writes since the last call. Either ends the quiet.</summary>
+    /// <param name="mayRepeatEvents">Whether work waits for an obstacle.</param>
+    private void SeeActivity(bool mayRepeatEvents)
+    {
+        if (Progress is var now && now != _progress)
+            (_progress, _progressedAt, _quietSince, _lastWrite) = (now, truth.Now, truth.Now, $"a change to {now}");
+
+        var writes = truth.World.Part<ApiRequests>().Writes;
+        foreach (var write in writes.Skip(_writesSeen).Where(one => !Beating.Contains(one.Plural, StringComparer.Ordinal)))
+        {
+            if (!write.User.StartsWith("system:node:", StringComparison.Ordinal) && !(mayRepeatEvents && write.Plural == "events"))
+                (_quietSince, _lastWrite) = (write.At, $"{write.User}: {write.Verb} {write.Plural} {write.Name}");
+        }
+
+        _writesSeen = writes.Count;
     }
 
     /// <summary>Returns what still separates the cluster from its spec.</summary>
@@ -140,14 +151,14 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
                 yield return $"{machine} is still to leave, change its role or reboot";
             if (isWorker)
             {
-                if (!Truth.Running(machine, ComponentNames.Agent).Any())
+                if (!Truth.HasAgent(machine))
                     yield return $"{machine} has no agent";
                 continue;
             }
 
             foreach (var defect in truth.Defects(machine))
                 yield return defect;
-            if (AgentState.Load(machine.Paths).LastGood != Status.LatestRevision)
+            if (Truth.LastGoodRevision(machine) != Status.LatestRevision)
                 yield return $"{machine} has not committed revision {Status.LatestRevision}";
             if (Truth.Running(machine, ComponentNames.ApiServer).Any(one => one.Container.Version != version))
                 yield return $"{machine} runs an API server that is not {version}";
@@ -179,8 +190,8 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
         var halfJoined = truth.Nodes.FirstOrDefault(one =>
             one.Node.Spec is { Leave: not true, DesiredRole: null }
             && one.Machine.IsOn
-            && AgentState.Load(one.Machine.Paths).LastGood is null
-            && !Truth.Running(one.Machine, ComponentNames.Agent).Any()
+            && Truth.LastGoodRevision(one.Machine) is null
+            && !Truth.HasAgent(one.Machine)
         );
         if (halfJoined.Machine is { } machine)
             return () => administrator.RemoveAsync(machine);

@@ -18,6 +18,15 @@ internal sealed class StoryDraw(int seed)
         ComponentNames.Kubelet,
     ];
 
+    private static readonly string[] Unstartable =
+    [
+        ComponentNames.Operator,
+        ComponentNames.Etcd,
+        ComponentNames.ApiServer,
+        ComponentNames.ControllerManager,
+        ComponentNames.Scheduler,
+    ];
+
     /// <summary>The agent's own folder is missing here, because without it the manual promises no fallback.</summary>
     private static readonly string[] Folders = ["/etc/kubernetes/manifests", "/etc/kubernetes/pki", "/var/lib/kubelet"];
 
@@ -32,7 +41,7 @@ internal sealed class StoryDraw(int seed)
         List<StoryEvent> events = [];
 
         // Work must be under way for faults to meet it, so the first action comes early.
-        string[] actions = [.. Some(Actions.Kinds.Except(Actions.Sequels, StringComparer.Ordinal), 0.35), "set-good"];
+        string[] actions = [.. Some(Actions.Drawn, 0.35), "set-good"];
         var (moments, aimed) = (Some(Aim.Moments, 0.6), OneOf(0, 0.2, 0.5));
         for (var count = _random.Next(3, 9); count > 0; count--)
         {
@@ -40,7 +49,7 @@ internal sealed class StoryDraw(int seed)
             events.AddRange(DrawAction(OneOf(actions), Between(0, events.Count == 0 ? 20 : seconds * 0.8), after));
         }
 
-        var faults = Some(Faults.Kinds.Except([.. Faults.Losses, .. Faults.Rare], StringComparer.Ordinal), 0.5);
+        var faults = Some(Faults.Frequent, 0.5);
         var programs = Some(Programs, 0.6);
         for (var count = _random.Next(20, OneOf(60, 150, 250)); count > 0; count--)
         {
@@ -111,7 +120,7 @@ internal sealed class StoryDraw(int seed)
         {
             "kill" => fault with { What = program, For = 0 },
             "crash" => fault with { What = OneOf(Programs[0], Programs[1], program), For = 60, Amount = _random.Next(1, OneOf(5, 30)) },
-            "no-start" => Lasting(OneOf(Programs[1], Programs[2], Programs[3], ComponentNames.ControllerManager, ComponentNames.Scheduler)),
+            "no-start" => Lasting(OneOf(Unstartable)),
             "no-writes" => Lasting(OneOf(Folders)),
             "no-operators" => fault with { For = Between(90, 420) },
             "delete" => fault with { What = OneOf<string>([.. Deletions.Targets]) },

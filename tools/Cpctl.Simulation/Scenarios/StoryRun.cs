@@ -15,7 +15,6 @@ internal sealed class StoryRun
     private readonly Aim _aim;
     private readonly Faults _faults;
     private readonly Rules _rules;
-    private bool _isInstalled;
 
     private StoryRun(World world)
     {
@@ -55,7 +54,7 @@ internal sealed class StoryRun
         {
             while (!telling.IsCompleted && _world.Violations.Count == 0)
             {
-                _rules.Check(_isInstalled);
+                _rules.Check();
                 await _world.DelayAsync(1, over.Token);
             }
         });
@@ -71,7 +70,7 @@ internal sealed class StoryRun
     {
         await _administrator.InstallAsync(story.Shape);
         _world.Say("story", "the cluster is installed");
-        _isInstalled = true;
+        _rules.Installed();
         if (idle is { } seconds)
         {
             await _world.DelayAsync(seconds, cancellationToken);
@@ -113,7 +112,7 @@ internal sealed class StoryRun
         }
         catch (Exception e)
         {
-            _world.Violate(_isInstalled ? "simulation failed" : "installation failed", e.ToString());
+            _world.Violate(_rules.IsInstalled ? "simulation failed" : "installation failed", e.ToString());
         }
     }
 }

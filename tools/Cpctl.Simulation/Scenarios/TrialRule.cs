@@ -20,7 +20,7 @@ internal sealed class TrialRule(Truth truth, Faults faults)
 
     private bool NothingToWaitFor =>
         faults.IsCalm
-        && truth.World.Clock.GetUtcNow() - truth.ControlPlane.Status?.RenewedAt < TimeSpan.FromSeconds(30)
+        && truth.IsStatusFresh
         && truth.EtcdCluster is { Members.Count: not 2 } cluster
         && cluster.Members.All(member => member.Running is { Serves: true });
 

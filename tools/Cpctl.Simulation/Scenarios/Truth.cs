@@ -2,6 +2,7 @@ using System.Net;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Membership;
@@ -31,6 +32,9 @@ internal sealed class Truth(World world)
             ? (ControlPlane)_parsed.GetValue(item, one => one.Deserialize(ApiJson.Default.ControlPlane)!)
             : new();
 
+    /// <summary>Whether an operator has renewed the status recently.</summary>
+    public bool IsStatusFresh => world.Clock.GetUtcNow() - ControlPlane.Status?.RenewedAt < TimeSpan.FromSeconds(30);
+
     /// <summary>The machines that have a ControlPlaneNode, by name.</summary>
     public IEnumerable<(Machine Machine, ControlPlaneNode Node)> Nodes =>
         from item in Objects.List(ResourceTypes.ControlPlaneNodes.Plural)
@@ -57,6 +61,10 @@ internal sealed class Truth(World world)
 
     public static bool HasReadyApi(Machine machine) => ApiServers(machine).Any(server => server.IsReady);
 
+    public static bool HasAgent(Machine machine) => Running(machine, ComponentNames.Agent).Any();
+
+    public static long? LastGoodRevision(Machine machine) => AgentState.Load(machine.Paths).LastGood;
+
     public static string DataOf(Machine machine) => Path.Combine(machine.Paths.EtcdDataDirectory, "member");
 
     /// <summary>Tells of each later write to one of cpctl's resources, however soon another follows.</summary>
@@ -72,9 +80,8 @@ internal sealed class Truth(World world)
 
     public IEnumerable<Machine> WithRole(string role) => Nodes.Where(one => one.Node.Spec.Role == role).Select(one => one.Machine);
 
-    public Condition? ConditionOf(string type) => ControlPlane.Status?.Conditions.FirstOrDefault(condition => condition.Type == type);
-
-    public bool Says(string type, string status) => ConditionOf(type)?.Status == status;
+    public bool Says(string type, string status) =>
+        ControlPlane.Status?.Conditions.Any(one => one.Type == type && one.Status == status) == true;
 
     /// <summary>Returns what does not work on a control-plane node.</summary>
     public IEnumerable<string> Defects(Machine machine)
@@ -83,7 +90,7 @@ internal sealed class Truth(World world)
             yield return $"{machine} has no etcd voter that serves";
         if (!HasReadyApi(machine))
             yield return $"{machine} has no ready API server";
-        if (!Running(machine, ComponentNames.Agent).Any())
+        if (!HasAgent(machine))
             yield return $"{machine} has no agent";
     }
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Membership;
 using Cpctl.Simulation.Etcd;
@@ -8,23 +9,21 @@ namespace Cpctl.Simulation.Scenarios;
 internal sealed class VoterRule(Truth truth, Faults faults)
 {
     private readonly HashSet<MemberEntry> _mayGo = [];
-    private List<MemberEntry>? _voters;
+    private List<MemberEntry> _voters = [];
+
+    public void Installed() => truth.Watch(ResourceTypes.ControlPlaneNodes.Plural, SeeNode);
 
     public void Check()
     {
-        if (_voters is null)
-        {
-            truth.Watch(ResourceTypes.ControlPlaneNodes.Plural, node =>
-            {
-                if ((bool?)node["spec"]?["leave"] == true || (string?)node["spec"]?["role"] == NodeRoles.Worker)
-                    _mayGo.UnionWith(truth.EtcdCluster.Members.Where(one => one.Machine?.Name == (string?)node["metadata"]!["name"]));
-            });
-        }
-
-        _voters ??= [];
         _mayGo.UnionWith(_voters.Where(one => faults.HasWiped(one) || !Directory.Exists(Truth.DataOf(one.Machine!))));
         foreach (var gone in _voters.Except(truth.EtcdCluster.Members).Except(_mayGo))
             truth.World.Violate("voter removed", $"the voter on {gone.Machine} has its data, and its node was not told to leave");
         _voters = [.. truth.EtcdCluster.Voters.Where(one => one.Name != MembershipRequests.BootstrapName)];
+    }
+
+    private void SeeNode(JsonObject node)
+    {
+        if ((bool?)node["spec"]?["leave"] == true || (string?)node["spec"]?["role"] == NodeRoles.Worker)
+            _mayGo.UnionWith(truth.EtcdCluster.Members.Where(one => one.Machine?.Name == (string?)node["metadata"]!["name"]));
     }
 }
