@@ -55,6 +55,11 @@ public sealed class SimulationTests
         var output = await PassAsync([.. files.SelectMany(file => new[] { "--story", file })]);
 
         Assert.Contains($"total: {files.Count} stories, 0 failed", output, StringComparison.Ordinal);
+
+        // An obstacle would excuse unfinished work. Only a single node that gets a second one may be left with any.
+        Assert.All(output.Split('\n').Where(line => line.Split(' ') is ["seed", _, not "control-planes=1", ..]), line =>
+            Assert.EndsWith("ok: the spec is reached", line, StringComparison.Ordinal)
+        );
     }
 
     internal static async Task<string> PassAsync(params string[] arguments)

@@ -8,7 +8,7 @@ namespace Cpctl.Simulation.Administration;
 
 /// <summary>
 /// A person who runs the real commands on the machines, and edits the cluster's objects as with kubectl. Each action returns one line for
-/// a story. A refusal or a failure is a normal outcome. A join ends within eleven minutes, and every other action within three.
+/// a story. A refusal or a failure is a normal outcome, unless the action says otherwise.
 /// </summary>
 internal sealed class Administrator(World world)
 {
@@ -101,6 +101,17 @@ internal sealed class Administrator(World world)
 
     public Task<string> RebootAsync(Machine node) => CpctlAsync(node, "node", "reboot", node.Name, "--no-wait");
 
+    public Task<string> RestartEtcdAsync(Machine node) => CpctlAsync(node, "node", "restart", node.Name, "etcd", "--no-wait");
+
+    /// <summary>Moves a node into the pool that <see cref="UpdateSystemsAsync"/> updates.</summary>
+    public Task<string> AssignPoolAsync(Machine node) => CpctlAsync(node, "node", "pool", node.Name, Installer.WorkerPool);
+
+    /// <inheritdoc cref="RetryUntilDoneAsync" path="/exception"/>
+    public Task<string> DefragmentAsync(Machine node) => RetryUntilDoneAsync(node, "etcd", "defrag", node.Name);
+
+    /// <inheritdoc cref="RetryUntilDoneAsync" path="/exception"/>
+    public Task<string> RepairEtcdAsync(Machine diverged) => RetryUntilDoneAsync(diverged, "etcd", "repair", "--no-wait");
+
     /// <summary>Publishes a new kernel for all members, and lets the workers' pool install it. Failed updates are retried.</summary>
     public async Task<string> UpdateSystemsAsync()
     {
@@ -170,6 +181,21 @@ internal sealed class Administrator(World world)
 
     private async Task<string> CpctlAsync(Machine? target, params string[] arguments) =>
         (await Shell.CpctlAsync(_installer.Login(target), arguments)).Describe($"cpctl {string.Join(' ', arguments)}");
+
+    /// <summary>Repeats a command that does its work itself, and so leaves it undone if it is refused or killed.</summary>
+    /// <exception cref="InvalidOperationException">The command still fails after 15 minutes.</exception>
+    private async Task<string> RetryUntilDoneAsync(Machine target, params string[] arguments)
+    {
+        var (action, end) = ($"cpctl {string.Join(' ', arguments)}", world.Clock.Elapsed + TimeSpan.FromMinutes(15));
+        while (await Shell.CpctlAsync(_installer.Login(target), arguments) is { IsDone: false } failure)
+        {
+            if (world.Clock.Elapsed > end)
+                failure.Require(action);
+            await world.DelayAsync(5);
+        }
+
+        return action;
+    }
 }
 
 internal enum UpgradeKind

@@ -256,6 +256,9 @@ internal sealed class MemberEntry(EtcdCluster cluster, ulong id)
 
     public bool IsLearner { get; set; }
 
+    /// <summary>Whether the member's hash differs from the others'. It still serves the cluster's keys.</summary>
+    public bool HasDiverged { get; set; }
+
     public EtcdMember? Running { get; set; }
 
     public Machine? Machine { get; set; }

@@ -16,6 +16,7 @@ namespace Cpctl.Simulation.Etcd;
 internal sealed class EtcdMember(SimulatedProcess process, EtcdSettings settings, MemberEntry entry, EtcdDisk disk) : Server
 {
     private const long EmptyDatabaseBytes = 20 << 10;
+    private const int DefragmentSeconds = 6;
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(7);
 
     private readonly TaskCompletionSource<int> _exited = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -45,6 +46,9 @@ internal sealed class EtcdMember(SimulatedProcess process, EtcdSettings settings
 
     /// <summary>Whether this is a voter that has a leader with a quorum now.</summary>
     public bool Serves => HasLeader && !entry.IsLearner && !_isStopping;
+
+    /// <summary>A real member would serve nothing meanwhile. This one does.</summary>
+    public bool IsDefragmenting { get; private set; }
 
     public RaftState Applied =>
         Follows ? Cluster.Committed
@@ -175,8 +179,9 @@ internal sealed class EtcdMember(SimulatedProcess process, EtcdSettings settings
             case RangeRequest { Serializable: true } or HashKVRequest:
                 return KeyRequests.Answer(this, request);
             case DefragmentRequest:
-                await World.DelayAsync(0.2, process.Gone);
-                _fileBytes = 0;
+                IsDefragmenting = true;
+                await World.DelayAsync(DefragmentSeconds, process.Gone);
+                (_fileBytes, IsDefragmenting) = (0, false);
                 return new DefragmentResponse();
             case MoveLeaderRequest move:
                 return await MemberRequests.MoveLeaderAsync(this, move.TargetID, process.Gone);

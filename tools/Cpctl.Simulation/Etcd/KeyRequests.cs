@@ -69,13 +69,13 @@ internal static class KeyRequests
                 store.Compact(Readable(member, compaction.Revision));
                 return new CompactionResponse { Header = member.Header };
             case HashKVRequest hash:
-                // Members never diverge, so the hash needs only to depend on the revisions that it covers.
+                // All members share one store, so the hash needs only to depend on the revisions that it covers.
                 var sum = unchecked((uint)((Readable(member, hash.Revision) * 1_000_003) + store.Compacted));
                 var since = store.Compacted > 0 ? store.Compacted : -1;
                 return new HashKVResponse
                 {
                     Header = member.Header,
-                    Hash = sum,
+                    Hash = member.Entry.HasDiverged ? ~sum : sum,
                     CompactRevision = since,
                 };
             default:

@@ -12,6 +12,9 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
     /// <summary>The actions that are drawn only to follow another.</summary>
     private static readonly string[] Sequels = ["take-back", "resume", "commit-trial", "undo-trial"];
 
+    /// <summary>The actions that only written stories have.</summary>
+    private static readonly string[] NeverDrawn = ["restart-etcd", "defragment", "repair-etcd", "assign-pool"];
+
     /// <summary>The actions that a seed chooses from. Any change of this list changes the story of every seed.</summary>
     public static IReadOnlyList<string> Drawn { get; } =
     [
@@ -30,7 +33,7 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
         "update-systems",
     ];
 
-    public static IReadOnlyList<string> Kinds { get; } = [.. Drawn, .. Sequels];
+    public static IReadOnlyList<string> Kinds { get; } = [.. Drawn, .. Sequels, .. NeverDrawn];
 
     public async Task DoAsync(StoryEvent action, Machine machine)
     {
@@ -56,6 +59,10 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
             "demote" when !isLast => administrator.DemoteAsync(machine),
             "reboot" => administrator.RebootAsync(machine),
             "update-systems" => administrator.UpdateSystemsAsync(),
+            "restart-etcd" => administrator.RestartEtcdAsync(machine),
+            "defragment" => administrator.DefragmentAsync(machine),
+            "repair-etcd" => DivergeAndRepairAsync(machine),
+            "assign-pool" => administrator.AssignPoolAsync(machine),
             _ => Task.FromResult($"leaves {action.Kind} out"),
         };
         truth.World.Say("administrator", await doing);
@@ -65,5 +72,12 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
     {
         proof.AllowRetry();
         return administrator.RetryRolloutAsync();
+    }
+
+    private Task<string> DivergeAndRepairAsync(Machine machine)
+    {
+        foreach (var voter in truth.EtcdCluster.Voters.Where(one => one.Machine == machine))
+            voter.HasDiverged = true;
+        return administrator.RepairEtcdAsync(machine);
     }
 }

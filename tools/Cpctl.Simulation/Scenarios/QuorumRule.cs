@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Status;
+using Cpctl.Etcd.Membership;
 using Cpctl.Simulation.Etcd;
 using Cpctl.Simulation.Kernel;
 
@@ -8,6 +9,7 @@ namespace Cpctl.Simulation.Scenarios;
 /// <summary>
 /// cpctl never costs a quorum that would have held. When it stops a serving voter or changes the voters, and no quorum is left, it is to
 /// blame unless a majority could have looked healthy when it decided. A voter that cpctl itself has stopped never counts as healthy.
+/// Nor does cpctl disrupt two voters at once, even if a quorum is left.
 /// </summary>
 internal sealed class QuorumRule(Truth truth, Faults faults, Aim aim)
 {
@@ -23,6 +25,7 @@ internal sealed class QuorumRule(Truth truth, Faults faults, Aim aim)
     private readonly Dictionary<MemberEntry, Sighting> _seen = [];
     private List<MemberEntry> _voters = [];
     private List<MemberEntry> _members = [];
+    private List<MemberEntry> _disrupted = [];
 
     public void Check()
     {
@@ -32,6 +35,7 @@ internal sealed class QuorumRule(Truth truth, Faults faults, Aim aim)
         List<MemberEntry> voters = [.. cluster.Voters];
         if (_voters.Count > 0 && !voters.SequenceEqual(_voters))
             Judge($"the voters changed from {Names(_voters)} to {Names(voters)}", truth.Now - JustNow);
+        CheckOverlap([.. _voters.Except(voters)]);
         if (cluster.Members.Except(_members).Concat(_members.Except(cluster.Members)).FirstOrDefault() is { } changed)
             aim.Announce(Aim.MemberChange, changed.Machine);
         (_voters, _members) = (voters, [.. cluster.Members]);
@@ -84,6 +88,26 @@ internal sealed class QuorumRule(Truth truth, Faults faults, Aim aim)
         var mayReboot = !process.Machine.IsOn || grant?.Operation is DisruptionKinds.Reboot or DisruptionKinds.MachineTrial;
         var holder = grant is null ? "nobody holds the grant" : $"{grant.Node} holds the grant for {grant.Reason}";
         Judge($"etcd was stopped on {process.Machine} while {holder}", mayReboot ? seen.Wanted - BeforeReboot : seen.Wanted);
+        CheckOverlap(removed: []);
+    }
+
+    /// <summary>A voter that stays down for longer than a grant lasts counts as broken, and other work may go on beside it.</summary>
+    private bool IsDisrupted(MemberEntry voter) =>
+        voter.Running is { IsDefragmenting: true }
+        || (_seen.TryGetValue(voter, out var seen) && seen.IsStopped && truth.Now - seen.Healthy < DisruptionQueueEntry.Lifetime);
+
+    /// <param name="removed">The voters that have gone since the last check.</param>
+    private void CheckOverlap(List<MemberEntry> removed)
+    {
+        List<MemberEntry> disrupted = [.. truth.EtcdCluster.Voters.Where(IsDisrupted)];
+        if (disrupted.Count > 1)
+            truth.World.Violate("overlap", $"cpctl disrupts these voters at once: {Names(disrupted)}");
+
+        // Removing a member that is down needs no grant, and under a fault a healthy one may seem to be down.
+        var healthy = removed.FindAll(voter => !_seen[voter].IsStopped && truth.Now - _seen[voter].Healthy <= JustNow);
+        if (faults.IsCalm && healthy.Count > 0 && disrupted.Exists(_disrupted.Contains))
+            truth.World.Violate("overlap", $"the healthy voter on {Names(healthy)} was removed while cpctl disrupted {Names(disrupted)}");
+        _disrupted = disrupted;
     }
 
     private void Judge(string act, TimeSpan decided)

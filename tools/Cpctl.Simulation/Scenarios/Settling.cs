@@ -156,6 +156,8 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
                 continue;
             }
 
+            if (node.Spec.Restart is { } restart && restart.Id != node.Status?.Restarted)
+                yield return $"{machine} is still to restart";
             foreach (var defect in truth.Defects(machine))
                 yield return defect;
             if (Truth.LastGoodRevision(machine) != Status.LatestRevision)

@@ -5,7 +5,7 @@ using Cpctl.Simulation.Etcd;
 
 namespace Cpctl.Simulation.Scenarios;
 
-/// <summary>No voter is removed unless its node left, was demoted or replaced, or lost its data.</summary>
+/// <summary>No voter is removed unless its node left, was demoted or replaced, or its data was lost or has diverged.</summary>
 internal sealed class VoterRule(Truth truth, Faults faults)
 {
     private readonly HashSet<MemberEntry> _mayGo = [];
@@ -15,7 +15,7 @@ internal sealed class VoterRule(Truth truth, Faults faults)
 
     public void Check()
     {
-        _mayGo.UnionWith(_voters.Where(one => faults.HasWiped(one) || !Directory.Exists(Truth.DataOf(one.Machine!))));
+        _mayGo.UnionWith(_voters.Where(one => one.HasDiverged || faults.HasWiped(one) || !Directory.Exists(Truth.DataOf(one.Machine!))));
         foreach (var gone in _voters.Except(truth.EtcdCluster.Members).Except(_mayGo))
             truth.World.Violate("voter removed", $"the voter on {gone.Machine} has its data, and its node was not told to leave");
         _voters = [.. truth.EtcdCluster.Voters.Where(one => one.Name != MembershipRequests.BootstrapName)];
