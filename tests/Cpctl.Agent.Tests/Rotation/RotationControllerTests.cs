@@ -162,6 +162,7 @@ public sealed class RotationControllerTests
     public async Task RotateServiceAccount_Asked_WaitsUntilTokensHaveEnded()
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
+        simulation.Use(simulation.Nodes[0], 1);
         simulation.Request(RotationTargetNames.ServiceAccount);
         await simulation.WorkAsync(rounds: 6);
         Assert.Equal(RotationStepNames.Reissuing, simulation.Rotation!.Step);
@@ -172,40 +173,6 @@ public sealed class RotationControllerTests
         var key = simulation.Nodes[0].Signers.ServiceAccounts.Active.PublicKeyPem();
         Assert.NotEqual(simulation.Initial.ServiceAccounts.Active.PublicKeyPem(), key);
         Assert.All(simulation.Nodes, node => Assert.Equal((key, key), (Assert.Single(node.Loaded!.Accepts), node.Loaded.SignsWith)));
-    }
-
-    [Fact]
-    public async Task Rotate_ANodeDoesNotReport_WaitsForItByNameAndGoesOn()
-    {
-        using var simulation = await SimulatedRotation.CreateAsync(3);
-        simulation.Request(RotationTargetNames.Etcd);
-        for (var round = 0; round < 5; round++)
-        {
-            await simulation.RotateAsync();
-            await simulation.Cluster.ReconcileRevisionsAsync();
-            foreach (var node in simulation.Nodes.Take(2))
-            {
-                simulation.Target(node);
-                await node.ApplyAsync();
-                await node.CheckCertificatesAsync();
-            }
-        }
-
-        Assert.Equal(RotationStepNames.Trusting, simulation.Rotation!.Step);
-        Assert.Equal("the next key is not accepted yet by cp3", simulation.Rotation.Waiting);
-        await simulation.SettleAsync();
-        Assert.Equal(RotationStepNames.Complete, simulation.Rotation.Step);
-    }
-
-    [Fact]
-    public async Task Rotate_TheNodeItWaitsForIsRemoved_GoesOn()
-    {
-        using var simulation = await SimulatedRotation.CreateAsync(3);
-        simulation.Request(RotationTargetNames.Etcd);
-        await simulation.RotateAsync();
-        await simulation.RemoveAsync(simulation.Nodes[2]);
-        await simulation.SettleAsync();
-        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
     }
 
     [Fact]

@@ -23,7 +23,6 @@ internal sealed class SimulatedRotation : IDisposable
 {
     private readonly List<RotatingNode> _nodes = [];
     private readonly List<RotatingNode> _gone = [];
-    private int _names;
     private int _requests;
 
     private SimulatedRotation(string version)
@@ -61,7 +60,7 @@ internal sealed class SimulatedRotation : IDisposable
         await simulation.Cluster.ReconcileRevisionsAsync();
         for (var i = 0; i < nodes; i++)
         {
-            await simulation.JoinAsync(simulation.Initial);
+            await simulation.JoinAsync($"cp{i + 1}");
             await simulation._nodes[^1].ApplyAsync();
         }
 
@@ -160,9 +159,6 @@ internal sealed class SimulatedRotation : IDisposable
         Cluster.Kubernetes.AfterPatch = Wrote;
     }
 
-    /// <summary>A node joins with the signers that the leader has on its disk, if these are the ones published.</summary>
-    public Task<bool> JoinAsync() => JoinAsync(_nodes[0].Signers);
-
     public async Task RemoveAsync(RotatingNode node)
     {
         _nodes.Remove(node);
@@ -221,7 +217,7 @@ internal sealed class SimulatedRotation : IDisposable
         await PatchSignersAsync(new JsonObject { ["data"] = boxes });
     }
 
-    public void Target(RotatingNode node)
+    private void Target(RotatingNode node)
     {
         var stored = Cluster.Node(node.Name);
         Cluster.Kubernetes.Put(
@@ -332,18 +328,12 @@ internal sealed class SimulatedRotation : IDisposable
         Values.Write(path, running[path.Length % running.Count]);
     }
 
-    private async Task<bool> JoinAsync(ClusterKeySet signers)
+    private async Task JoinAsync(string name)
     {
-        var node = new RotatingNode(Cluster, $"cp{++_names}", signers.ClusterId);
-        using var key = node.Key;
-        if (!await new SignersSecretStore(Cluster.Kubernetes).PutAsync(signers, node.Name, key.PublicKey, default))
-        {
-            node.Dispose();
-            return false;
-        }
-
-        await node.JoinAsync(Cluster.Revisions()[^1].Number);
+        var node = new RotatingNode(Cluster, name, Initial.ClusterId);
         _nodes.Add(node);
-        return true;
+        using var key = node.Key;
+        Assert.True(await new SignersSecretStore(Cluster.Kubernetes).PutAsync(Initial, name, key.PublicKey, default));
+        await node.JoinAsync(Cluster.Revisions()[^1].Number);
     }
 }

@@ -49,6 +49,8 @@ internal sealed class ApiServer : Server
 
     private World World => _process.World;
 
+    public bool AcceptsTokensOf(ApiServer issuer) => _authenticator.AcceptsTokensOf(issuer._authenticator);
+
     /// <summary>Returns the etcd member that serves this server now. Certificates are checked only when the member changes.</summary>
     public EtcdMember? Connect()
     {

@@ -48,6 +48,8 @@ internal sealed class Authenticator(Container container, TimeProvider time)
 
     public string Issue(string ns, string account, DateTimeOffset end) => $"{_signer}/{ns}/{account}/{end.ToUnixTimeSeconds()}";
 
+    public bool AcceptsTokensOf(Authenticator issuer) => _accepted.Contains(issuer._signer);
+
     public ApiUser? OfToken(string token, ApiObjects objects)
     {
         if (token.Split('/') is [var key, var ns, var account, var end])

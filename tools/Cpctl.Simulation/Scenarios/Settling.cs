@@ -160,6 +160,8 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
                 yield return $"{machine} is still to restart";
             foreach (var defect in truth.Defects(machine))
                 yield return defect;
+            if (KeyRule.TrustsSeveralCas(machine))
+                yield return $"{machine} trusts a CA that is not active";
             if (Truth.LastGoodRevision(machine) != Status.LatestRevision)
                 yield return $"{machine} has not committed revision {Status.LatestRevision}";
             if (Truth.Running(machine, ComponentNames.ApiServer).Any(one => one.Container.Version != version))
