@@ -27,6 +27,7 @@ internal sealed class RotatingNode : IDisposable
     private readonly FakeCluster _cluster;
     private readonly NodeIdentity _identity;
     private readonly NodeCredentialsPreparer _preparation;
+    private readonly LocalClusterKeySetCache _signers;
     private readonly string _root = TemporaryFolder.CreateInMemory().FullName;
     private readonly Dictionary<string, long> _started = [];
     private readonly Dictionary<string, long> _clusterStarted = [];
@@ -37,6 +38,7 @@ internal sealed class RotatingNode : IDisposable
     {
         _cluster = cluster;
         Paths = new NodePaths(_root);
+        _signers = new LocalClusterKeySetCache(Paths);
         _identity = new NodeIdentity(name, $"10.0.0.{name[2..]}", NodeRole.ControlPlane, clusterId, TestEndpoint);
         var follower = new SigningKeysFetcher(
             cluster.Kubernetes,
@@ -61,7 +63,7 @@ internal sealed class RotatingNode : IDisposable
 
     public bool Runs => _started.Count > 0;
 
-    public ClusterKeySet Signers => ClusterKeySet.TryLoad(Paths)!;
+    public ClusterKeySet Signers => _signers.Required();
 
     /// <summary>What etcd and the API server trust of etcd, as they read it when they started.</summary>
     public IReadOnlyList<string> EtcdTrust { get; private set; } = [];
@@ -145,14 +147,18 @@ internal sealed class RotatingNode : IDisposable
         return true;
     }
 
-    /// <summary>Runs the agent's check of the node's certificates.</summary>
+    /// <summary>
+    /// Runs the agent's check of the node's certificates, and reports. The check parses every key, which is slow, and no certificate
+    /// expires in these tests. So it runs only if the agent would fetch keys.
+    /// </summary>
     public async Task CheckCertificatesAsync()
     {
-        if (Runs)
-        {
+        if (!Runs)
+            return;
+
+        if (!Signers.IsAuthenticated || Signers.Generation < _cluster.ControlPlane.Status?.Keys?.Generation)
             await _preparation.RenewCertificatesAsync(asked: null, default);
-            Report();
-        }
+        Report();
     }
 
     /// <summary>Its API server dies and is started again by the kubelet, with what lies on the disk now.</summary>
