@@ -83,6 +83,9 @@ internal sealed class KeyRule(Truth truth)
 
     private IEnumerable<(string Holder, string Pem)> InUse(Machine machine, string bundle, string[] readers)
     {
+        if (!File.Exists(PathOf(machine, bundle)))
+            yield break;
+
         var pem = File.ReadAllText(PathOf(machine, bundle));
         yield return (machine.Name, pem);
         foreach (var process in machine.Processes.Where(one => !one.Stopping.IsCancellationRequested))
