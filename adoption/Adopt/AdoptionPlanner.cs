@@ -63,9 +63,11 @@ public sealed class AdoptionPlanner(NodeCommandDependencies services, AdoptionOp
         try
         {
             if (Expired() is [_, ..] expired)
+            {
                 return Refused([
                     $"{NameListFormatter.Of(expired)} have expired: run `cpctl certs renew --kubeadm` on each control-plane node",
                 ]);
+            }
 
             using var cluster = await ClusterAdminAccess.OpenAsync(services, [], cancellationToken);
             var view = await cluster.ObserveAsync(cancellationToken);

@@ -48,7 +48,9 @@ internal sealed record NodeComponentSettings(Dictionary<string, string> Values, 
         foreach (
             var flag in flags.Where(flag => !Ignored.Contains(Key(component, NodeSettingDifference.Flag, flag.Key), StringComparer.Ordinal))
         )
+        {
             Values[Key(component, NodeSettingDifference.Flag, flag.Key)] = string.Join(' ', flag);
+        }
     }
 
     public void AddNames(string component, string kind, IEnumerable<string> names)

@@ -53,10 +53,12 @@ internal static class NodeSettingsPredictor
         var isWorker = node.Role == NodeRole.Worker;
         var facts = new ClusterRenderInputs(node.ClusterId, node.Endpoint, spec.Images.Cpctl ?? "");
         if (pool is not null)
+        {
             facts = facts with
             {
                 PoolKubelets = new Dictionary<string, NodePoolKubeletOverrides>(StringComparer.Ordinal) { [node.Name] = pool },
             };
+        }
         var content = isWorker ? RevisionRenderer.RenderWorker(spec, facts, pool) : RevisionRenderer.Render(spec, facts);
         var files = NodePlaceholders.Fill(Revision.After(null, content), node, ApiServerPortSwitch.First);
         return Of(

@@ -117,7 +117,9 @@ internal sealed class EtcdDataDirectoryAdopter(NodePaths node)
             && RealPathResolver.IsLink(OwnMember)
             && RealPathResolver.TryExchange(OwnMember, Path.Combine(data, Member))
         )
+        {
             File.Delete(Path.Combine(data, Member));
+        }
     }
 
     /// <summary>Moves the current etcd data back to its original path, and restores its owners. cpctl's etcd must have stopped.</summary>

@@ -238,7 +238,9 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
                     && YamlJsonConverter.Read(text) is JsonObject fields
                     && fields.Remove("anonymous")
                 )
+                {
                     text = YamlJsonConverter.Write(fields);
+                }
                 AtomicFile.Write(Path.Combine(tree.At(target), Path.GetFileName(file)), text, FileModes.Secret);
             }
         }

@@ -131,10 +131,12 @@ internal static class KubeletSteps
     private static ApplyStep Proving(NodeObservation node)
     {
         if (node.KubeletRestartIsPending)
+        {
             return ConditionWaitTimerKeys.ForComponent(
                 ComponentNames.Kubelet,
                 "the kubelet has not restarted with its new configuration yet"
             );
+        }
 
         if (IsOtherProgram(node))
         {

@@ -46,10 +46,12 @@ internal static class AdoptionPlanFormatter
         void Section(string title, IEnumerable<string> lines)
         {
             if (lines.Any())
+            {
                 text.Append(title)
                     .Append(":\n")
                     .AppendJoin("", lines.Select(line => $"  {EscapedTerminalLine.Of($"{line}")}\n"))
                     .Append('\n');
+            }
         }
     }
 

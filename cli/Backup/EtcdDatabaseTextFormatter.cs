@@ -73,12 +73,14 @@ internal static class EtcdDatabaseTextFormatter
 
         var table = new TextTable("MEMBER", "ID", "ROLE", "PEER");
         foreach (var member in members.OrderBy(member => member.Display, StringComparer.Ordinal))
+        {
             table.Add(
                 member.Name,
                 EtcdIdFormatter.ToText(member.Id),
                 member.IsLearner ? "learner" : "voter",
                 string.Join(",", member.PeerUrls)
             );
+        }
         table.WriteSection(output);
     }
 

@@ -48,6 +48,7 @@ internal static class EtcdUsageFormatter
     {
         var table = new TextTable(heading, "OBJECTS", "MB", "OLD MB", "REWRITES");
         foreach (var row in rows.Take(Shown))
+        {
             table.Add(
                 row.Name,
                 Number(row.Objects),
@@ -55,6 +56,7 @@ internal static class EtcdUsageFormatter
                 MegabyteFormatter.Of(row.OldBytes),
                 Number(row.Rewrites)
             );
+        }
         table.WriteSection(output);
     }
 

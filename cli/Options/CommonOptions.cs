@@ -57,7 +57,9 @@ internal static class CommonOptions
             foreach (
                 var objection in result.Tokens.Select(token => PreflightCheckCatalog.ValidateIgnoredName(token.Value)).OfType<string>()
             )
+            {
                 result.AddError(objection);
+            }
         });
         return option;
     }

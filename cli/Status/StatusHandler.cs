@@ -26,11 +26,13 @@ internal sealed class StatusHandler(CliServices services, KubeconfigSelection ku
             cancellationToken
         );
         if ((await local)?.Etcd?.Alarms.Any(alarm => alarm.Kind is nameof(EtcdAlarmKind.NoSpace)) == true)
+        {
             report = report with
             {
                 Health = ClusterHealthState.Degraded,
                 Problems = [await WriterAsync(cancellationToken), .. report.Problems],
             };
+        }
         if (format == OutputFormat.Table)
             StatusReportWriter.Write(services.Console.Out, report);
         else

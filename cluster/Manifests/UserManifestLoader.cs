@@ -34,10 +34,12 @@ internal static class UserManifestLoader
         if (map is null)
             return Unreadable(entry, $"{where} does not exist; create it, or remove the set from spec.manifests");
         if (map.Data?.Values.Contains(ManifestConfigMapStore.Placeholder, StringComparer.Ordinal) == true)
+        {
             return Unreadable(
                 entry,
                 $"Secret {ManifestConfigMapStore.SecretOf(entry.ConfigMap)} lacks a file of {where}; run `cpctl apply`"
             );
+        }
         try
         {
             // `kubectl create configmap --from-file` puts a file that is not UTF-8, as PowerShell writes them, into binaryData.

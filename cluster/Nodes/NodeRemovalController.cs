@@ -106,7 +106,9 @@ public sealed partial class NodeRemovalController : KeyedController<string>
             _caches.Nodes.Get(null, name) is not { } node
             || !NodeRemovalPlanner.Concerns(node, _caches.KubeNodes.Get(null, name) is not null)
         )
+        {
             return ReconcileResult.Done;
+        }
 
         var all = _caches.Nodes.List();
         var view = await _observe(KnownEtcdEndpoints.Of(all, _caches.ControlPlanes.Get(null, ControlPlane.OnlyName)), cancellationToken);

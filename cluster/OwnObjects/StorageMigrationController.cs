@@ -86,7 +86,9 @@ public sealed partial class StorageMigrationController(
                 PendingCrdStorageMigration.Of(await client.TryGetAsync(CrdRbacManifests.Definition(name), cancellationToken)) is
                 { } migration
             )
+            {
                 due.Add(migration);
+            }
             else
                 _settled[name] = version;
         }

@@ -123,14 +123,20 @@ internal static class NodeChangePlanner
         {
             var staged = StagedKubelet.NameOn(node.Metadata) is var name && name == pool.Machine.Configuration.StagedKubelet ? name : null;
             if (IsTurnOf(node, pool.MachineStep))
+            {
                 yield return (new NodeChange.AssignMachineConfig(node, pool.Machine), package ?? ReleaseVersion.TryParse(staged));
+            }
             else if (pool.Machine.NeedsSealing(node))
+            {
                 yield return (new NodeChange.AssignMachineConfig(node, pool.Machine), null);
+            }
             else if (IsTurnOf(node, pool.Step) && (!pool.AreMachinesChanging || NodePoolKubeletOverrides.IsPending(node)))
+            {
                 yield return (
                     new NodeChange.AssignKubeletSettings(node, pool.Kubelet),
                     NodePoolKubeletOverrides.Read(pool.Kubelet)?.Program?.Version ?? package
                 );
+            }
         }
     }
 

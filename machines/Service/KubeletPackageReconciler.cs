@@ -51,9 +51,11 @@ internal sealed class KubeletPackageReconciler(NodePaths paths, MachineChangeLog
     {
         var started = KubeletServiceControl.RecordedProgram(paths) ?? Packaged;
         if (RealPathResolver.Real(paths.At(started)) != RealPathResolver.Real(paths.At(Packaged)))
+        {
             throw new MachineConfigException(
                 $"the package would not replace {started}: move that file to {Packaged}, and leave a link to it"
             );
+        }
 
         // Tolerate a failed refresh: one unreachable source fails it, although another may have the package.
         var refresh = await programs.TryAsync(Commands.Refresh, cancellationToken);

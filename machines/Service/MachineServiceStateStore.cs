@@ -49,7 +49,9 @@ public static class MachineServiceStateStore
             && reboot != state.Rebooted
             && reboot != state.Rebooting
         )
+        {
             state = state with { Doubted = reboot };
+        }
 
         Rewrite(paths, repair, state);
         Save(paths, state);
@@ -60,10 +62,12 @@ public static class MachineServiceStateStore
     internal static void Rewrite(NodePaths paths, NodeFileRepairer repair, MachineServiceState state)
     {
         if (NodeFileRepairer.TryLoad(() => LoadState(paths)) is null)
+        {
             repair.Restore(
                 paths.MachineStateFile,
                 JsonSerializer.SerializeToUtf8Bytes(state, MachineServiceJson.Default.MachineServiceState)
             );
+        }
     }
 
     /// <summary>

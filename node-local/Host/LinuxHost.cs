@@ -47,9 +47,11 @@ public sealed class LinuxHost : IHost
             {
                 var arguments = File.ReadAllText(Path.Combine(process, "cmdline")).Split('\0', StringSplitOptions.RemoveEmptyEntries);
                 if (arguments.Length > 0 && Path.GetFileName(arguments[0]) == name)
+                {
                     found.Add(
                         new RunningProcess(id, arguments, CgroupControllerReader.ServiceOf(File.ReadLines(Path.Combine(process, "cgroup"))))
                     );
+                }
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {

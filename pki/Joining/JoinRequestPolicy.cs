@@ -145,7 +145,9 @@ internal static class JoinRequestPolicy
             HostNameValidator.IsWithin(terms.Node, "svc")
             || HostNameValidator.IsWithin(terms.Node, $"svc.{facts.Spec?.Networking.DnsDomain}")
         )
+        {
             return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: Services have such names");
+        }
 
         if (facts.ControlPlaneNode is { Spec.Role: NodeRoles.ControlPlane })
         {

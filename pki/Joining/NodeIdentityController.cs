@@ -120,7 +120,9 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
             || CsrApproverAndSigner.Has(request, CsrApproverAndSigner.Denied)
             || CsrApproverAndSigner.Has(request, CsrApproverAndSigner.Failed)
         )
+        {
             return ReconcileResult.Done;
+        }
 
         if (request.Status?.Certificate is { Length: > 0 })
         {

@@ -52,7 +52,9 @@ internal sealed record DecryptedFilePrefix((string Stanza, byte[] Bytes)? Key, b
         if (
             UnsupportedFileFormat.Of(Plain.AsSpan(0, Math.Min(Plain.Length, UnsupportedFileFormat.HeadBytes))) != UnsupportedFileFormat.Zstd
         )
+        {
             return Plain;
+        }
 
         try
         {

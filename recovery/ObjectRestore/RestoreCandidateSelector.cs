@@ -83,7 +83,9 @@ internal sealed class RestoreCandidateSelector
                 var next in Known(ObjectDependencyGraph.Foundations(one.Past))
                     .Concat(Known(one.Needs).Where(n => followsNeeds && IsGone(n)))
             )
+            {
                 open.Push(next);
+            }
         }
 
         return reached;

@@ -46,9 +46,11 @@ internal sealed class RestoreVerifier(KubernetesClient client, TimeProvider time
         {
             var (live, problem) = read[step.Past.Name];
             if (live is not { IsBeingDeleted: false })
+            {
                 return problem is null && RestoredObjectComparer.IsRemade(step.Past)
                     ? []
                     : [problem ?? "it was deleted again after the restore"];
+            }
 
             // If an interrupted run or somebody else wrote the object, the API server's response to that write is unknown. Use the backup's
             // object in its place, so that every difference counts as a change after the write.

@@ -214,7 +214,9 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
                 live is null
                 || (step.Live is { } planned && !JsonNode.DeepEquals(ObjectYamlDiffer.Content(planned), ObjectYamlDiffer.Content(live)))
             )
+            {
                 return step.Refused("it has changed since the plan was made");
+            }
             try
             {
                 return await SendAsync(step, HttpMethod.Put, live.Path, RestoreRequestBody.ToReplace(step.Past, live), cancellationToken);

@@ -74,9 +74,11 @@ internal sealed record SelectedBackupObjects(
             var owned = index < dependents || ObjectDependencyGraph.IsFoundation(obj) ? [] : graph.Owned(obj);
             List<ObjectName> needs = why is null ? [.. graph.Needs(obj), .. owned] : [];
             if (why is null)
+            {
                 await FetchAsync(
                     needs.Concat(ObjectDependencyGraph.Foundations(obj).Where(name => !isCopied || name.Kind != ObjectKind.Volumes))
                 );
+            }
             candidates.Add(
                 new(target, index < selected, why)
                 {

@@ -36,7 +36,9 @@ public sealed class QuorumRecovery(NodeCommandDependencies services, IUserDialog
             RecoveryAbortMarkerFile.Objection(new QuorumRecoveryFiles(services.Paths), "the recovery", "cpctl recover quorum --abort") is
             { } givenUp
         )
+        {
             throw givenUp;
+        }
         var reader = new QuorumObserver(services.Paths, node, etcd.Pool, services.Time);
         var acts = arguments is { Yes: true, DryRun: false };
         if (record is not null && !acts)

@@ -150,6 +150,7 @@ internal sealed class RestoreRequestResolver(IHost host, ICriClient cri, NodePat
         {
             // Avoid the image of a legacy release: its agent does not recognize this program's temporary etcd, and would never replace it.
             if (LegacyOperatorCheck.Manages(restored))
+            {
                 return await CpctlImageSelector.FindOtherAsync(
                     cri,
                     BuildInfo.Version,
@@ -157,6 +158,7 @@ internal sealed class RestoreRequestResolver(IHost host, ICriClient cri, NodePat
                     old,
                     cancellationToken
                 );
+            }
             var images = await cri.ListImagesAsync(cancellationToken);
             return old is not null && images.Any(image => image.Tags.Contains(old, StringComparer.Ordinal))
                 ? old

@@ -135,9 +135,11 @@ internal static class RolloutPlanner
         // A node that is applying an older revision is redirected to the latest one; no other node may start meanwhile.
         var underWay = able.Where(node => node.IsBusy).ToArray();
         if (underWay.Length > 1)
+        {
             return new RolloutStep.RevisionRolloutWaiting(
                 $"{Names(underWay)} are applying older revisions; one of them was unreachable before"
             );
+        }
 
         RolloutStep.RevisionRolloutWaiting? refusal = null;
         foreach (var node in underWay.Length > 0 ? underWay : able)

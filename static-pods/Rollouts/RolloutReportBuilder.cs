@@ -37,7 +37,9 @@ public static class RolloutReportBuilder
             isRehearsed
             && UpgradeRehearsalGate.Of(controlPlane, controlPlane.Spec.BinaryVersion, nodes, "", now)?.Reason == progressing!.Reason
         )
+        {
             phase = RolloutPhase.Failed;
+        }
 
         if (
             phase == RolloutPhase.Complete

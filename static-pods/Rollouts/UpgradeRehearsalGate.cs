@@ -145,9 +145,11 @@ public static class UpgradeRehearsalGate
 
         // The spec now has another version, whose revision comes later, or never if it is invalid. The outdated revision must still wait.
         if (version != controlPlane.Spec.BinaryVersion)
+        {
             return isAsked || rehearsed == version
                 ? new RolloutStep.RevisionRolloutWaiting($"the spec no longer asks for {version}")
                 : null;
+        }
 
         var otherwise = $"to cancel it, set spec.version to {running[0]}; meanwhile, rotations and other changes of the control plane wait";
         if (!isAsked || Of(controlPlane, version, nodes, otherwise, now) is not { } hold)

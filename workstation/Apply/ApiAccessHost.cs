@@ -195,7 +195,9 @@ internal sealed class ApiAccessHost(RemoteHost host, TimeProvider time)
         {
             // Run `cpctl verify` with a timeout that is long enough for nodes to pull the DNS images.
             result = await RunAsync(RemoteScript.Cpctl("verify", "--timeout=3m"), token);
-            return result.ExitCode == 0 ? null : "verifying the cluster again, because its components may still be starting or reconnecting";
+            return result.ExitCode == 0
+                ? null
+                : "verifying the cluster again, because its components may still be starting or reconnecting";
         }
     }
 

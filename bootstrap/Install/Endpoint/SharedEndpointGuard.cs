@@ -63,7 +63,9 @@ public sealed class SharedEndpointGuard(InstallContext installation, IApiServerP
                 || CaPublicKeyPin.Of(theirs) == CaPublicKeyPin.Of(ours)
                 || EndpointConflictResolver.HasPrecedence(ours, theirs)
             )
+            {
                 continue;
+            }
             var stop = new StaticPodStopper(installation.Cri, installation.Node.Name, installation.Polling);
             await new EndpointConflictAborter(installation.Paths, slots, stop, installation.Archive).RunAsync(report, cancellationToken);
             throw Lost(theirs);

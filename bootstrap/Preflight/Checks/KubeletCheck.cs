@@ -29,10 +29,12 @@ internal static class KubeletCheck
         }
         var installed = await KubeletVersionReader.ReadAsync(machine.Host, token);
         if (installed is null)
+        {
             return
             [
                 CheckFinding.Error($"{kubelet} --version does not print a version", "Install a kubelet that is built for this machine."),
             ];
+        }
         return
             ReleaseVersion.TryParse(installed) is { } has
             && ReleaseVersion.TryParse(subject.KubernetesVersion) is { } server

@@ -37,6 +37,7 @@ internal sealed class ClusterCaRotationHooks(IKubernetesClient client, TimeProvi
             cancellationToken
         );
         if (ClusterInfoConfigMap.Patch(info, context.Signers.Cluster.Bundle) is { } patch)
+        {
             await client.MergePatchAsync(
                 ResourceTypes.ConfigMaps,
                 ClusterInfoConfigMap.Namespace,
@@ -44,6 +45,7 @@ internal sealed class ClusterCaRotationHooks(IKubernetesClient client, TimeProvi
                 patch,
                 cancellationToken
             );
+        }
     }
 
     public async Task<IReadOnlyList<NodeTrustState>> OthersAsync(RotationContext context, CancellationToken cancellationToken) =>

@@ -155,8 +155,8 @@ public sealed class AutomaticUpdateTests(FreshNodes fresh)
         return updates?["target"]?["verified"] is null ? 0 : revisions.Count(node => node.Target == newest);
     }
 
-    private static Task KillOperatorsAsync(UpdatedCluster cluster) =>
-        Task.WhenAll(cluster.ControlPlane.Select(node => node.BashAsync("pkill -KILL -f 'cpctl operato[r]' || true")));
+    private static async Task KillOperatorsAsync(UpdatedCluster cluster) =>
+        await Task.WhenAll(cluster.ControlPlane.Select(node => node.BashAsync("pkill -KILL -f 'cpctl operato[r]' || true")));
 
     private static Task<KubernetesRelease> ReleaseAsync(string version) =>
         KubernetesRelease.OfVersionAsync(version, Log.Progress, Cancellation);

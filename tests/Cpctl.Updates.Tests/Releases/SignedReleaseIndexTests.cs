@@ -5,7 +5,7 @@ using Cpctl.Updates.Releases;
 namespace Cpctl.Updates.Tests.Releases;
 
 [Trait("Category", "Unit")]
-public sealed class SignedIndexTests
+public sealed class SignedReleaseIndexTests
 {
     /// <summary>A public key made by minisign 0.11, like both test signatures.</summary>
     private const string Key = "RWSknsp4FkvhB3883oWjgvEhztGO1mfQnYXXbIH2vr1WZhqfrEkFkCyC";

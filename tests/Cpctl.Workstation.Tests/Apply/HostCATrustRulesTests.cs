@@ -52,6 +52,7 @@ public sealed class HostCATrustRulesTests : IDisposable
     {
         var files = Files(shows.StartsWith("another CA", StringComparison.Ordinal) ? Other : Ours, "w1");
         if (shows == "a worker's identity")
+        {
             DemotedNodeCredentialCleaner.Issue(
                 Ours,
                 Settings,
@@ -63,6 +64,7 @@ public sealed class HostCATrustRulesTests : IDisposable
                 files,
                 TimeProvider.System
             );
+        }
         var facts = shows switch
         {
             "nothing" => "agent-certificate=?\nagent-key=",

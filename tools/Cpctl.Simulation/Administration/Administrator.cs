@@ -38,7 +38,7 @@ internal sealed class Administrator(World world)
     public Task<string> TakeBackFatalAsync() => EditAsync("takes the fatal settings back", cluster => WithoutFatal(cluster.Spec));
 
     /// <summary>Returns one control-plane node to its previous revision.</summary>
-    public async Task<string> UndoRolloutAsync(Machine node) =>
+    public static async Task<string> UndoRolloutAsync(Machine node) =>
         (await Shell.CpctlAsync(node, "rollout", "undo")).Describe($"cpctl rollout undo on {node}");
 
     public Task<string> PauseRolloutAsync() => CpctlAsync(null, "rollout", "pause");

@@ -45,7 +45,7 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
             "set-good" => administrator.SetGoodAsync(action.What),
             "set-fatal" => administrator.SetFatalAsync(action.What),
             "take-back" => administrator.TakeBackFatalAsync(),
-            "undo-rollout" => administrator.UndoRolloutAsync(machine),
+            "undo-rollout" => Administrator.UndoRolloutAsync(machine),
             "pause" => administrator.PauseRolloutAsync(),
             "resume" => administrator.ResumeRolloutAsync(),
             "retry" => RetryAsync(),
