@@ -73,7 +73,8 @@ public static class NodeAgent
 
         var servers = new ApiServerListFile(options.Paths);
         var discovery = new ApiServerDiscovery(ComponentPorts.ServerAnnouncements, probe.IsReadyAsync, options.Time, logger);
-        // On a removed node, proxy to no API server. Read this only at startup, so that the kubelet can first see its pods deleted.
+        // On a removed node, the local proxy gets no backends. The marker file is read only at startup: until the agent restarts, the
+        // kubelet needs the proxy to learn that its pods were deleted.
         var hasLeft = StoredNodeStateReader.HasLeft(options.Paths);
         using var endpoint = new LocalApiProxy(
             ComponentPorts.LocalEndpoint,

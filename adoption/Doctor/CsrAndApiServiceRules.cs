@@ -39,7 +39,8 @@ internal static class CsrAndApiServiceRules
             nodes.Key.IsOld ? FindingSeverity.Warning : FindingSeverity.Notice,
             null,
             nodes.Key.IsServing
-                ? $"the kubelet's request for a serving certificate is pending on {NameListFormatter.Of(nodes)}; logs and exec need that certificate"
+                ? "the kubelet's request for a serving certificate is pending on "
+                    + $"{NameListFormatter.Of(nodes)}; logs and exec need that certificate"
                 : $"the kubelet's request for a client certificate is pending on {NameListFormatter.Of(nodes)}",
             facts.Remedy(
                 "Check the request with `kubectl describe csr`, and run `kubectl certificate approve NAME`. "

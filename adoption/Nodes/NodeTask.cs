@@ -26,7 +26,7 @@ internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget N
     /// <summary>The settings that the node's kubelet reports at /configz; null if it does not answer.</summary>
     public JsonObject? RunningKubelet { get; init; }
 
-    /// <summary>The settings of the node's pool, as in <see cref="ControlPlaneNodeSpec.PoolKubelet"/>; null for none.</summary>
+    /// <summary>The kubelet settings of the node's pool, as JSON; null for none.</summary>
     public string? PoolKubelet { get; init; }
 
     /// <summary>

@@ -30,7 +30,8 @@ internal sealed class WorkerCaProvider(IKubernetesClient client, NodePaths paths
         return ClusterInfoConfigMap.AuthoritiesOf(info) is { } published && IsFor(wanted, published)
             ? published
             : throw new KeysPendingException(
-                $"this revision needs other CAs than ConfigMap {ClusterInfoConfigMap.Namespace}/{ClusterInfoConfigMap.Name} currently contains"
+                "this revision needs other CAs than ConfigMap "
+                    + $"{ClusterInfoConfigMap.Namespace}/{ClusterInfoConfigMap.Name} currently contains"
             );
     }
 

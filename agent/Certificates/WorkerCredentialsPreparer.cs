@@ -54,7 +54,7 @@ internal sealed class WorkerCredentialsPreparer(
         foreach (var file in files.Written)
             AgentLog.CredentialWritten(logger, file);
 
-        var leaves = await new WorkerCertificateManager(client, paths, time).EnsureAllAsync(
+        var leaves = await new WorkerCertificateRenewer(client, paths, time).EnsureAllAsync(
             node,
             CaBundleParser.Read(bundle),
             settings.KeyAlgorithm,

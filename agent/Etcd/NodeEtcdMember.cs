@@ -175,7 +175,8 @@ internal sealed class NodeEtcdMember : INodeEtcdMember, IDisposable
                 "keeping etcd within its quota",
                 Invariant($"`cpctl etcd make-room` has raised it from {quota >> 20} to {running >> 20} MiB"),
                 Invariant(
-                    $"It returns by itself after --keep, when the data is below {TemporaryQuotaState.DataPercent} %. See `cpctl etcd usage`."
+                    "It returns by itself after --keep, when the data is below "
+                        + $"{TemporaryQuotaState.DataPercent} %. See `cpctl etcd usage`."
                 )
             );
         }

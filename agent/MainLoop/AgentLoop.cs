@@ -310,8 +310,7 @@ internal sealed class AgentLoop(
     }
 
     /// <summary>
-    /// A text that names the newest published generation of the cluster's CA and signing keys; null if this node already has that
-    /// generation.
+    /// A string that identifies the newest published generation of the cluster's keys; null if this node already has them.
     /// </summary>
     private string? PublishedKeys =>
         api.ControlPlane?.Status?.Keys?.Generation is { } published && published > (parts.Preparation.Keys?.Generation ?? 0)

@@ -29,7 +29,8 @@ internal sealed class MissingImageFinder(ICriClient cri)
         var remounted = node.Target.Pods.Where(pod => node.StaleMounts.Contains(pod.PodName, StringComparer.Ordinal));
         var missing = await AbsentAsync(unwritten.Concat(remounted).SelectMany(pod => pod.Images).Concat(proof), cancellationToken);
 
-        // Pre-pull the pause image only for a replaced pod or the kubelet's test pod. For other pods, a late pull causes no downtime.
+        // Pre-pull the pause image only before a pod is replaced or a restarted kubelet is tested. Otherwise a late pull causes no
+        // downtime.
         var replaces = node.LastGood is not null && unwritten.Exists(pod => node.ManifestsOf(pod.Component).Any());
         if ((replaces || needsProof) && await MissingSandboxAsync(node.Target.Number, cancellationToken) is { } sandbox)
             missing.Add(sandbox);

@@ -77,7 +77,8 @@ public sealed record StarterConfigGenerator(string? Version, IReadOnlyList<strin
     private string HostsDocument =>
         Hosts is null
             ? ""
-            : $"---\napiVersion: {CpctlApiGroup.Current}\nkind: Hosts\n{YamlJsonConverter.Write(new JsonObject { ["spec"] = Hosts.DeepClone() })}";
+            : $"---\napiVersion: {CpctlApiGroup.Current}\nkind: Hosts\n"
+                + $"{YamlJsonConverter.Write(new JsonObject { ["spec"] = Hosts.DeepClone() })}";
 
     /// <summary>Renders the configuration file as YAML that passes <c>cpctl config validate</c>.</summary>
     /// <exception cref="CpctlException">Exit code 2: the settings are invalid. The error lists every problem.</exception>

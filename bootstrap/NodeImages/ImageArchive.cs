@@ -30,7 +30,7 @@ public sealed class ImageArchive(IHost host, ICriClient cri, NodePaths paths)
 
     /// <param name="images">The images to save; each must be present on this node.</param>
     /// <param name="file">The archive. It appears only when complete, and replaces an existing file.</param>
-    /// <exception cref="CpctlException">Failed (1): an image or ctr is missing, or ctr failed.</exception>
+    /// <exception cref="CpctlException">Exit code 1: an image or ctr is missing, or ctr failed.</exception>
     public async Task SaveAsync(IReadOnlyList<NeededImage> images, string file, CancellationToken cancellationToken)
     {
         AirGapHostPackages.Check(With);
@@ -66,7 +66,7 @@ public sealed class ImageArchive(IHost host, ICriClient cri, NodePaths paths)
     }
 
     /// <returns>The names of the loaded images.</returns>
-    /// <exception cref="CpctlException">Bad input (2): the file is not an image archive. Failed (1): ctr is missing or failed.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the file is not an image archive. Failed (1): ctr is missing or failed.</exception>
     public async Task<IReadOnlyList<string>> LoadAsync(string file, CancellationToken cancellationToken)
     {
         var images = ImagesIn(file);
@@ -86,7 +86,7 @@ public sealed class ImageArchive(IHost host, ICriClient cri, NodePaths paths)
         return [.. images.Select(image => image.Name)];
     }
 
-    /// <exception cref="CpctlException">Bad input (2): the file can't be read, or is not an archive of named images.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the file can't be read, or is not an archive of named images.</exception>
     public static IReadOnlyList<(string Name, string? Digest)> ImagesIn(string file)
     {
         try

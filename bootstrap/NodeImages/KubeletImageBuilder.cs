@@ -17,7 +17,7 @@ public static class KubeletImageBuilder
     /// <param name="program">The path of the kubelet binary.</param>
     /// <param name="image">The image's name; null for the one that a cluster with the default repository looks for.</param>
     /// <param name="file">The archive. It appears only when complete, and replaces an existing file.</param>
-    /// <exception cref="CpctlException">Bad input (2): the program is not a kubelet, or its version differs from the tag. Failed (1): the
+    /// <exception cref="CpctlException">Exit code 2: the program is not a kubelet, or its version differs from the tag. Failed (1): the
     /// archive can't be written.</exception>
     public static async Task<(string Name, string Digest)> BuildAsync(
         string program,
@@ -55,7 +55,7 @@ public static class KubeletImageBuilder
     }
 
     /// <summary>Checks the program, and returns the name that its image gets. Writes nothing.</summary>
-    /// <exception cref="CpctlException">Bad input (2), as for <see cref="BuildAsync"/>.</exception>
+    /// <exception cref="CpctlException">Exit code 2, as for <see cref="BuildAsync"/>.</exception>
     public static async Task<string> CheckAsync(string program, string? image, CancellationToken cancellationToken) =>
         (await IdentifyAsync(program, image, cancellationToken)).Name;
 
@@ -74,7 +74,7 @@ public static class KubeletImageBuilder
     /// <param name="program">The kubelet's path, for error messages.</param>
     /// <param name="image">The requested name; null for the default.</param>
     /// <param name="version">The kubelet's version, such as v1.20.2; null when it is built for another architecture.</param>
-    /// <exception cref="CpctlException">Bad input (2).</exception>
+    /// <exception cref="CpctlException">Exit code 2: bad input.</exception>
     internal static string Name(string program, string? image, string? version)
     {
         var name = image

@@ -14,7 +14,7 @@ public sealed class NeededImages(IHost host, ICriClient cri, NodePaths paths)
 {
     /// <param name="configuration">The cluster's configuration. A missing cpctl image is determined as in bootstrap.</param>
     /// <param name="further">Additional images that the configuration does not name, such as a network plugin's.</param>
-    /// <exception cref="CpctlException">Bad input (2): the image of the agent and the operator can't be determined.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the image of the agent and the operator can't be determined.</exception>
     public async Task<IReadOnlyList<NeededImage>> ListAsync(
         ControlPlane configuration,
         IReadOnlyList<string> further,

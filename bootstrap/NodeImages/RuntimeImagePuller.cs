@@ -9,7 +9,7 @@ public sealed class RuntimeImagePuller(ImagePuller puller)
 {
     /// <param name="images">The images to pull; those already present are skipped.</param>
     /// <param name="report">Receives one progress line per image.</param>
-    /// <exception cref="CpctlException">Failed (1): at least one image can't be pulled. The others have been pulled.</exception>
+    /// <exception cref="CpctlException">Exit code 1: at least one image can't be pulled. The others have been pulled.</exception>
     public async Task PullAsync(IReadOnlyList<NeededImage> images, Action<string> report, CancellationToken cancellationToken)
     {
         var failures = new List<string>();

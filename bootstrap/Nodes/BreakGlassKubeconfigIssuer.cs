@@ -34,7 +34,7 @@ public sealed class BreakGlassKubeconfigIssuer(NodeCommandDependencies services,
     /// <param name="validFor">A duration in Kubernetes' format, such as 1h30m.</param>
     /// <param name="server">The server URL to put in the kubeconfig; null for the cluster's endpoint.</param>
     /// <returns>The closing message for the user.</returns>
-    /// <exception cref="CpctlException">Bad input (2); failed (1): the CA can't sign.</exception>
+    /// <exception cref="CpctlException">Exit code 2 for bad input, or 1 if the CA can't sign.</exception>
     public async Task<string> IssueAsync(string? file, string validFor, string? server, CancellationToken cancellationToken)
     {
         if (!GoDuration.TryParse(validFor, out var life) || life <= TimeSpan.Zero || life > Longest)

@@ -12,7 +12,7 @@ public static class CpctlImageSelector
 {
     /// <param name="version">The version of this cpctl.</param>
     /// <param name="released">This version's image in its registry; null in a build that is no release.</param>
-    /// <exception cref="CpctlException">Bad input (2): there is no matching image, or there are several.</exception>
+    /// <exception cref="CpctlException">Exit code 2: there is no matching image, or there are several.</exception>
     public static Task<string> FindAsync(ICriClient cri, string version, string? released, CancellationToken cancellationToken) =>
         FindOtherAsync(cri, version, released, unwanted: null, cancellationToken);
 
@@ -41,7 +41,7 @@ public static class CpctlImageSelector
     /// <param name="version">The version of this cpctl.</param>
     /// <param name="released">As for <see cref="FindAsync"/>.</param>
     /// <returns>Null for a control-plane node when the cluster reports no image; the node's revision then names it.</returns>
-    /// <exception cref="CpctlException">Bad input (2): as for <see cref="FindAsync"/>.</exception>
+    /// <exception cref="CpctlException">Exit code 2: as for <see cref="FindAsync"/>.</exception>
     internal static async Task<string?> OfClusterAsync(
         ControlPlane cluster,
         bool isWorker,

@@ -8,7 +8,7 @@ namespace Cpctl.Bootstrap.Nodes;
 public static class EndpointParser
 {
     /// <summary>Normalizes the text to host:port, the format of the spec.</summary>
-    /// <exception cref="CpctlException">Bad input (2): the text is no endpoint.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the text is no endpoint.</exception>
     public static string Complete(string text) =>
         TryParse(text, out var host, out var port)
             ? string.Create(CultureInfo.InvariantCulture, $"{(host.Contains(':', StringComparison.Ordinal) ? $"[{host}]" : host)}:{port}")

@@ -7,7 +7,7 @@ public static class KubeconfigOutputCheck
 {
     /// <param name="file">Null or - for standard output.</param>
     /// <param name="server">Null for the default server.</param>
-    /// <exception cref="CpctlException">Bad input (2): the file exists, or the server is not an https:// URL.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the file exists, or the server is not an https:// URL.</exception>
     public static void Check(string? file, string? server)
     {
         if (file is not (null or "-") && Path.Exists(file))

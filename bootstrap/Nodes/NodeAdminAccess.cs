@@ -13,7 +13,7 @@ internal static class NodeAdminAccess
 {
     private static readonly TimeSpan Lifetime = TimeSpan.FromHours(1);
 
-    /// <exception cref="Api.Contract.CpctlException">Bad input (2): admin.conf can't be used.</exception>
+    /// <exception cref="Api.Contract.CpctlException">Exit code 2: admin.conf can't be used.</exception>
     /// <exception cref="System.Security.Cryptography.CryptographicException">The CA keys can't be read, or the CA has expired.</exception>
     public static ClusterConnectionConfig Access(NodePaths paths, TimeProvider time)
     {

@@ -15,7 +15,7 @@ public sealed class NodeReset(NodeCommandDependencies services, KubernetesClient
     /// <param name="dryRun">Only describes the plan.</param>
     /// <param name="cancellationToken">Interrupts the reset; running it again resumes.</param>
     /// <returns>The closing message for the user.</returns>
-    /// <exception cref="CpctlException">Bad input (2), refused (3), or a phase failed (1).</exception>
+    /// <exception cref="CpctlException">Exit code 2 for bad input, 3 for a refusal, 1 for a failed phase.</exception>
     public Task<string> RunAsync(bool yes, bool dryRun, CancellationToken cancellationToken) =>
         ResetAsync(yes, dryRun, abandons: false, cancellationToken);
 

@@ -66,7 +66,7 @@ internal sealed class ResetSequence(NodeCommandDependencies services, Kubernetes
     /// <param name="situation">The observations that the plan is based on.</param>
     /// <param name="destroyKeys">Another node holds the cluster's keys: this node's copies are destroyed instead of archived.</param>
     /// <param name="cancellationToken">Interrupts the reset; running it again resumes.</param>
-    /// <exception cref="CpctlException">Refused (3): the situation has changed since the plan was made. Errors of the phases pass
+    /// <exception cref="CpctlException">Exit code 3: the situation has changed since the plan was made. Errors of the phases pass
     /// through.</exception>
     /// <returns>What the user should know about the machine, as a sentence; null when there is nothing to say.</returns>
     public async Task<string?> RunAsync(

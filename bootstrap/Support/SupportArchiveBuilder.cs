@@ -27,7 +27,7 @@ public sealed class SupportArchiveBuilder(
     /// <param name="logMegabytes">How much of the end of each file to keep, in MiB.</param>
     /// <param name="cancellationToken">Cancels the collection and leaves no file.</param>
     /// <returns>The file's full path, and one line for each item that could not be collected.</returns>
-    /// <exception cref="CpctlException">Refused (3): the file exists. Unreachable (4): nothing could be collected.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the file exists. Unreachable (4): nothing could be collected.</exception>
     public async Task<(string File, IReadOnlyList<string> Missing)> SaveAsync(
         string? file,
         bool thisNode,
@@ -53,7 +53,7 @@ public sealed class SupportArchiveBuilder(
     /// <param name="thisNode">As for <see cref="SaveAsync"/>.</param>
     /// <param name="logMegabytes">As for <see cref="SaveAsync"/>.</param>
     /// <returns>One line for each item that could not be collected, with the reason.</returns>
-    /// <exception cref="CpctlException">Unreachable (4): nothing could be collected.</exception>
+    /// <exception cref="CpctlException">Exit code 4: nothing could be collected.</exception>
     public async Task<IReadOnlyList<string>> WriteAsync(Stream output, bool thisNode, int logMegabytes, CancellationToken cancellationToken)
     {
         var identity = services.Host.IsRoot ? NodeIdentity.TryLoad(services.Paths) : null;

@@ -13,7 +13,7 @@ internal sealed class BackupKeygenHandler(CliServices services)
 
     /// <param name="file">The key file to create, with mode 0600. It must not exist.</param>
     /// <returns>Exit code 0. Standard output holds only the recipient (the public key).</returns>
-    /// <exception cref="CpctlException">Refused (3): the file exists. Replacing a key would make the backups encrypted to it
+    /// <exception cref="CpctlException">Exit code 3: the file exists. Replacing a key would make the backups encrypted to it
     /// unreadable.</exception>
     public async Task<int> RunAsync(string file)
     {

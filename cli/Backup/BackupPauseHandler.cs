@@ -9,7 +9,7 @@ namespace Cpctl.Cli.Backup;
 /// <summary><c>cpctl backup pause</c> and <c>resume</c>: stop and continue scheduled backups and test restores.</summary>
 internal sealed class BackupPauseHandler(IKubernetesClient api, CliConsole console)
 {
-    /// <exception cref="CpctlException">Bad input (2): no backups are configured, so there is no schedule to pause.</exception>
+    /// <exception cref="CpctlException">Exit code 2: no backups are configured, so there is no schedule to pause.</exception>
     public async Task<int> SetAsync(bool paused, bool dryRun, CancellationToken cancellationToken)
     {
         var controlPlane = await new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken);

@@ -49,7 +49,8 @@ internal sealed class CertificateInspectHandler(CliServices services)
             if (certificate.Names.Count > 0)
                 output.WriteLine($"    names       {string.Join(", ", certificate.Names)}");
             output.WriteLine(
-                $"    valid       {ReadableTimeFormatter.Seconds(certificate.NotBefore)} to {ReadableTimeFormatter.Seconds(certificate.NotAfter)}, "
+                $"    valid       {ReadableTimeFormatter.Seconds(certificate.NotBefore)} to "
+                    + $"{ReadableTimeFormatter.Seconds(certificate.NotAfter)}, "
                     + $"{CompactDurationFormatter.Text(certificate.NotAfter - now)} left"
             );
             var privateKey = found.HasItsKey switch

@@ -15,7 +15,7 @@ internal sealed class KeyRotationWatcher(IKubernetesClient api, TimeProvider tim
     /// <summary>The steps of a key rotation before Complete, which the progress display shows as phases.</summary>
     public static IReadOnlyList<string> Phases { get; } = [.. RotationStepNames.All.Where(step => step != RotationStepNames.Complete)];
 
-    /// <exception cref="CpctlException">Refused (3): the operator can't use the CA that the user provided.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the operator can't use the CA that the user provided.</exception>
     public async Task<KeyRotationStatus> FollowAsync(string id, IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var shown = -1;

@@ -15,7 +15,7 @@ internal static class JoinTokenReader
     /// <param name="token">The value of --token; null when the option is absent.</param>
     /// <param name="file">The value of --token-file ("-" for standard input); null when the option is absent.</param>
     /// <returns>The token without white space around it; its form is not checked.</returns>
-    /// <exception cref="CpctlException">Bad input (2): none or both given, or the file can't be read or holds no single line.</exception>
+    /// <exception cref="CpctlException">Exit code 2: none or both given, or the file can't be read or holds no single line.</exception>
     public static async Task<string> ReadAsync(string? token, string? file, CliConsole console, CancellationToken cancellationToken)
     {
         if ((token is null) == (file is null))

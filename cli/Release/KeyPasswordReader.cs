@@ -10,7 +10,7 @@ internal static class KeyPasswordReader
     public const string Variable = "CPCTL_KEY_PASSWORD";
 
     /// <param name="file">A file whose first line is the password; null falls back to the environment variable, then to a prompt.</param>
-    /// <exception cref="CpctlException">Bad input (2): no password is given, and there is no terminal to prompt on.</exception>
+    /// <exception cref="CpctlException">Exit code 2: no password is given, and there is no terminal to prompt on.</exception>
     public static string Read(CliServices services, string? file)
     {
         if (file is not null)

@@ -161,7 +161,7 @@ internal sealed class NodeTargetOptions
         }
     }
 
-    /// <exception cref="CpctlException">Bad input (2): the command writes, and $KUBECONFIG and the cluster file disagree.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the command writes, and $KUBECONFIG and the cluster file disagree.</exception>
     private string? FileOfVariable(Command command)
     {
         if (_services.Host.Variable(FileVariable) is not { Length: > 0 } file)

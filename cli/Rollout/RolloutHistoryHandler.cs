@@ -45,7 +45,7 @@ internal sealed class RolloutHistoryHandler(IKubernetesClient api, CliConsole co
     /// <param name="from">The number of a stored revision.</param>
     /// <param name="to">The revision to compare with; null for the latest.</param>
     /// <param name="format">The table format prints the plain diff, which patch tools can read.</param>
-    /// <exception cref="CpctlException">Bad input (2): there is no such revision (any more).</exception>
+    /// <exception cref="CpctlException">Exit code 2: there is no such revision (any more).</exception>
     public async Task<int> DiffAsync(long from, long? to, OutputFormat format, CancellationToken cancellationToken)
     {
         var kept = await new RolloutObjectReader(api).RevisionsAsync(cancellationToken);

@@ -21,7 +21,7 @@ internal static class ClusterConnection
 
     private static readonly TimeSpan PluginTimeout = TimeSpan.FromMinutes(5);
 
-    /// <exception cref="CpctlException">Bad input (2): there is no kubeconfig, or it can't be used.</exception>
+    /// <exception cref="CpctlException">Exit code 2: there is no kubeconfig, or it can't be used.</exception>
     public static KubernetesClient Open(CliServices services, KubeconfigSelection cluster) =>
         OpenWith(services, cluster, AccessOf(services, cluster));
 
@@ -56,7 +56,7 @@ internal static class ClusterConnection
     }
 
     /// <summary>Reads the chosen kubeconfig. For a command that changes something, it also prints the target cluster.</summary>
-    /// <exception cref="CpctlException">Bad input (2): there is no kubeconfig, or it can't be used.</exception>
+    /// <exception cref="CpctlException">Exit code 2: there is no kubeconfig, or it can't be used.</exception>
     public static ClusterConnectionConfig AccessOf(CliServices services, KubeconfigSelection cluster)
     {
         var access = Read(services, cluster);

@@ -8,7 +8,7 @@ internal static class ConfirmationPrompt
     /// <param name="command">The command's name, such as "reset".</param>
     /// <param name="plan">A description of what the command will do.</param>
     /// <param name="answer">The text that the user must type.</param>
-    /// <exception cref="CpctlException">Bad input (2): standard input is not a terminal, or the answer does not match.</exception>
+    /// <exception cref="CpctlException">Exit code 2: standard input is not a terminal, or the answer does not match.</exception>
     public static void Ask(CliConsole console, string command, string plan, string answer)
     {
         if (!console.InIsTerminal)

@@ -7,14 +7,14 @@ namespace Cpctl.Cli.Terminal;
 /// <summary>Helpers for a file that a command creates for the user, and that must not replace an existing file.</summary>
 internal static class NoOverwriteFile
 {
-    /// <exception cref="CpctlException">Refused (3): the path exists.</exception>
+    /// <exception cref="CpctlException">Exit code 3: the path exists.</exception>
     public static void RequireAbsent(string file, string why, string remedy)
     {
         if (Path.Exists(file))
             throw new CpctlException(ExitCode.Refused, $"{file} is not overwritten", why, remedy);
     }
 
-    /// <exception cref="CpctlException">Bad input (2): the file can't be written there.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the file can't be written there.</exception>
     public static void Write(string file, string text, UnixFileMode mode)
     {
         try

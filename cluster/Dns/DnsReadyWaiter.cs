@@ -19,7 +19,7 @@ public sealed class DnsReadyWaiter(IKubernetesClient api, TimeProvider time, Tex
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Waits until DNS pods serve on the remaining nodes. Returns at once if the cluster has no DNS pods.</summary>
-    /// <exception cref="CpctlException">Failed (1): DNS does not serve at the time limit.</exception>
+    /// <exception cref="CpctlException">Exit code 1: DNS does not serve at the time limit.</exception>
     public Task RunAsync(CancellationToken cancellationToken) =>
         new ClusterStateWaiter(time, progress, Interval).UntilAsync(
             "the cluster's DNS",

@@ -17,7 +17,7 @@ public sealed class NodeRemovalDrainer(IKubernetesClient api, TimeProvider time,
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns when the pods are gone, or as soon as the node is not ready: pods on a dead machine never terminate.</summary>
-    /// <exception cref="CpctlException">Failed (1): pods remain at the time limit. The node stays cordoned.</exception>
+    /// <exception cref="CpctlException">Exit code 1: pods remain at the time limit. The node stays cordoned.</exception>
     public Task RunAsync(string name, CancellationToken cancellationToken)
     {
         var drain = new NodeDrainProgress();

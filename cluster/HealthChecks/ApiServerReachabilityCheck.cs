@@ -11,8 +11,8 @@ namespace Cpctl.Cluster.HealthChecks;
 internal static class ApiServerReachabilityCheck
 {
     /// <summary>
-    /// How long an API server must be unreachable before that is reported. After a server comes back, the other nodes need less than this
-    /// to stop listing it as unreachable.
+    /// How long an API server must be unreachable before that is reported. This is longer than other nodes take to notice that a server is
+    /// back, so their outdated reports raise no alarm.
     /// </summary>
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(20);
 

@@ -63,9 +63,7 @@ internal sealed class ManifestSetApplier(IKubernetesClient client, IDynamicClien
             if (evidence == PruneIntent.InDoubt && sets.All(one => one.Name != set || one.Set is not null))
                 _waiting.Add(reference.ToString());
             if (evidence is PruneIntent.GivenUp or PruneIntent.Unknown && await IsGoneAsync(set, reference, evidence, cancellationToken))
-            {
                 gone.Add(reference);
-            }
         }
 
         await WriteAsync(

@@ -90,7 +90,9 @@ public sealed partial class StorageMigrationController(
                 due.Add(migration);
             }
             else
+            {
                 _settled[name] = version;
+            }
         }
 
         return due;

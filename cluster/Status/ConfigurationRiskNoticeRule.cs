@@ -32,7 +32,8 @@ public sealed class ConfigurationRiskNoticeRule(Func<IReadOnlyList<KubeNode>> li
         var writer = growth.Writer.Length > 0 ? $": {growth.Writer} writes most, to {growth.Resource}{place}" : "";
         yield return (
             NoticeReasons.EtcdFillingUp,
-            $"etcd's database has grown at a rate that fills its quota by {ReadableTimeFormatter.Minutes(fullAt)}{UntrustedTextEscaper.OfLine(writer)} "
+            $"etcd's database has grown at a rate that fills its quota by {ReadableTimeFormatter.Minutes(fullAt)}"
+                + $"{UntrustedTextEscaper.OfLine(writer)} "
                 + "(run `cpctl etcd usage`, and stop the writer)"
         );
     }

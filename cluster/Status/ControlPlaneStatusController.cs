@@ -22,7 +22,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
     /// <summary>Coalesces a burst of changes into one status write.</summary>
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>How often the status is recomputed: it must be renewed, and an agent's silence produces no watch event.</summary>
+    /// <summary>How often the status is recomputed without a watch event, to renew its heartbeat and to notice silent agents.</summary>
     private static readonly TimeSpan PollInterval = StatusHeartbeatPolicy.Every;
 
     private readonly IKubernetesClient _client;

@@ -170,7 +170,8 @@ internal static class NodeProblemRules
         select (
             ConditionReasons.ComponentNotReady,
             $"{component.Name} on {node.Name} is not "
-                + $"ready{(component.Message is { Length: > 0 } message ? $": {message}" : "")}{LeaseRenewalFailureHint.Note(component.Name, cause)}"
+                + $"ready{(component.Message is { Length: > 0 } message ? $": {message}" : "")}"
+                + $"{LeaseRenewalFailureHint.Note(component.Name, cause)}"
         );
 
     /// <summary>

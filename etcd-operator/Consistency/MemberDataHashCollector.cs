@@ -5,7 +5,7 @@ using Cpctl.KubeClient.Resilience;
 
 namespace Cpctl.Etcd.Consistency;
 
-/// <summary>Asks etcd's voters to hash their keys up to the same revision, so that they can be compared during writes.</summary>
+/// <summary>Asks each etcd voter for a hash of its data at one revision, so that hashes are comparable while writes continue.</summary>
 public sealed class MemberDataHashCollector(EtcdClientPool pool)
 {
     /// <summary>Compares the hashes of the voters that answer. Data is correct only if a majority of all voters has it.</summary>

@@ -55,7 +55,7 @@ public static class LeafCatalog
         ];
 
     /// <summary>
-    /// The leaf certificates of a worker. It has no CA keys and requests them from the operator (<c>WorkerCertificateManager</c>).
+    /// The leaf certificates of a worker. It has no CA keys and requests them from the operator (<c>WorkerCertificateRenewer</c>).
     /// </summary>
     public static IReadOnlyList<LeafSpec> ForWorker(NodeIdentity node, NodePaths paths) => [Agent(node, paths), .. Kubelet(node, paths)];
 

@@ -12,14 +12,13 @@ public static class RotationDryRun
     {
         List<string> lines =
         [
-            $"would rotate the {RotationTargetNames.Title(name)}: {Names(nodes, NodeRoles.ControlPlane)} accept a new one beside the old one, "
+            $"would rotate the {RotationTargetNames.Title(name)}: {Names(nodes, NodeRoles.ControlPlane)} "
+                + "accept a new one beside the old one, "
                 + "then use it instead, then stop accepting the old one",
             $"  restarts, one node at a time: {Restarts(name)}",
         ];
         if (name == RotationTargetNames.Cluster && nodes.Any(node => node.Spec.Role == NodeRoles.Worker))
-        {
             lines.Add($"  certificates of workers are issued again, and their kubelets may restart: {Names(nodes, NodeRoles.Worker)}");
-        }
 
         if (ByHand(name) is { } byHand)
             lines.Add($"  what you must do: {byHand}");

@@ -15,7 +15,7 @@ public sealed class UserAccessRevoker(IKubernetesClient client, TimeProvider tim
         var certificates = (await new IssuedKubeconfigStore(client, time).ListAsync(cancellationToken))
             .Where(issued => issued.User == user)
             .ToList();
-        var bindings = new UserRoleBindingManager(client);
+        var bindings = new UserRoleBinder(client);
         var found = await bindings.ListAsync(
             user,
             certificates.SelectMany(issued => issued.Groups).ToHashSet(StringComparer.Ordinal),

@@ -26,7 +26,7 @@ public sealed class UserKubeconfigIssuer(IKubernetesClient client, TimeProvider 
     )
     {
         var address = await PrepareAsync(user, own, server, cancellationToken);
-        var (bindings, issued) = (new UserRoleBindingManager(client), new IssuedKubeconfigStore(client, time));
+        var (bindings, issued) = (new UserRoleBinder(client), new IssuedKubeconfigStore(client, time));
         var authority = own.AuthorityPem
             ?? ClusterInfoConfigMap.AuthoritiesOf(
                 await client.TryGetAsync(
@@ -82,7 +82,7 @@ public sealed class UserKubeconfigIssuer(IKubernetesClient client, TimeProvider 
         var address = await PrepareAsync(user, own, server, cancellationToken);
         await new UserCertificateRequester(client, time).SubmitAsync(user, PrivateKey.Create(KeyAlgorithm.EcdsaP256), cancellationToken);
         if (user.ClusterRole is { } role)
-            await new UserRoleBindingManager(client).GiveAsync(user.Name, role, cancellationToken);
+            await new UserRoleBinder(client).GiveAsync(user.Name, role, cancellationToken);
         return address;
     }
 
@@ -99,7 +99,7 @@ public sealed class UserKubeconfigIssuer(IKubernetesClient client, TimeProvider 
 
         var address = server ?? AddressOf(own);
         if (user.ClusterRole is { } needed)
-            await new UserRoleBindingManager(client).RequireRoleAsync(needed, cancellationToken);
+            await new UserRoleBinder(client).RequireRoleAsync(needed, cancellationToken);
 
         await new IssuedKubeconfigStore(client, time).PrepareAsync(cancellationToken);
         return address;

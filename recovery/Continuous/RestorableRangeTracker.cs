@@ -33,8 +33,8 @@ internal static class RestorableRangeTracker
                 }
             );
 
-            // Each node writes to its own directory. A node that takes over the continuous backup dates the changes that it missed at the
-            // time of the takeover, so a new restorable range starts at that time.
+            // Each node writes to its own directory, so a new writer lacks the previous writer's segments. It stamps the changes that it
+            // missed with the time at which it took over, so a new restorable range starts then.
             if (last is not null && last.Node != node && !BundleStoreOpener.IsBucket(earlier!.Location))
             {
                 if (until > last.Until && until >= from)

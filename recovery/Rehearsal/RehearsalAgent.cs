@@ -82,7 +82,7 @@ public sealed class RehearsalAgent(
     }
 
     /// <summary>
-    /// Returns the spec whose upgrade waits for a rehearsal; null if there is none, it has a result, or a node is rehearsing it.
+    /// Returns the spec to rehearse; null if no upgrade needs a rehearsal, or if its rehearsal is running or has finished.
     /// </summary>
     private static ControlPlaneSpec? Due(ControlPlane controlPlane, DateTimeOffset now)
     {

@@ -57,7 +57,7 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
             RefuseTakeOver(arguments);
             var snapshot = await ExternalClusterSnapshot.OfBundleAsync(arguments.File, bundle, kubeadm, cancellationToken);
 
-            // With --yes, no restore plan is shown, so print its notes on what the restored cluster lacks as warnings.
+            // --yes skips the plan, which would say what the restored cluster will lack. Print that as warnings instead.
             foreach (var note in arguments is { Yes: true, DryRun: false } ? snapshot.Notes : [])
                 dialog.Warn(note);
             return await RunForeignAsync(arguments, kubeadm.ControlPlane, snapshot, cri, cancellationToken);

@@ -28,15 +28,15 @@ public sealed partial class LoopTests
         // These record their failures themselves.
         "agent/MainLoop/AgentLoop.cs",
         "agent/NodeAgent.cs",
-        "cli/Operator/SignersLeaseGuard.cs",
+        "cli/Operator/LeaderSigningKeyGuard.cs",
         // These wait within one step, request or command.
-        "agent/Endpoint/LocalEndpoint.cs",
+        "agent/Endpoint/LocalApiProxy.cs",
         "agent/Failover/EtcdFailover.cs",
         "agent/Failover/EtcdRelay.cs",
         "agent/Scraping/ConnectionLimiter.cs",
-        "agent/Scraping/ScrapeListener.cs",
-        "cluster/Nodes/Requests/EvictionRotationWatcher.cs",
-        "etcd-operator/Membership/GateClient.cs",
+        "agent/Scraping/MetricsPortListener.cs",
+        "cluster/Nodes/Requests/PostEvictionKeyRotationWatcher.cs",
+        "etcd-operator/Membership/DisruptionGateClient.cs",
     ];
 
     /// <summary>Classes that a host runs but that reconcile nothing: caches, queues, servers and the leader election.</summary>

@@ -104,7 +104,7 @@ public sealed class ShapeTests
     [Fact]
     public void AllCaches_AreKnownOnlyToTheComposition() =>
         Assert.Equal(
-            ["ClusterCaches.cs", "ComposedOperator.cs", "OperatorControllers.cs"],
+            ["ClusterCaches.cs", "OperatorComponents.cs", "OperatorControllerFactory.cs"],
             Product
                 .Sources(Product.Folders)
                 .Where(file => File.ReadAllText(file).Contains("ClusterCaches", StringComparison.Ordinal))

@@ -43,7 +43,9 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     /// <summary>The public key hash of the cluster's CA, as given by the user; null if none was given.</summary>
     public string? GivenPin { get; init; }
 
-    /// <summary>How long a failed verification is retried, because the cluster's components may still be starting or reconnecting.</summary>
+    /// <summary>
+    /// How long a failed verification is retried, because the cluster's components may still be starting or reconnecting.
+    /// </summary>
     public TimeSpan ReconnectLimit { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>Waits for the rollout before the cluster is verified, so that the verification tests the new settings.</summary>

@@ -223,7 +223,9 @@ public static class ClusterConfigReader
             var point = Rune.TryGetRuneAt(text, index, out var rune) ? rune.Value : text[index];
             return $", and there is U+{point:X4} "
                 + $"{(index == 0 ? "at its beginning" : $"after \"{text[Math.Max(0, index - QuotedLength)..index]}\"")}, which is "
-                + $"{(UntrustedTextEscaper.TryFindHidden(text, out _, out var hidden) && hidden == index ? "invisible" : "not an ASCII letter")}";
+                + (
+                    UntrustedTextEscaper.TryFindHidden(text, out _, out var hidden) && hidden == index ? "invisible" : "not an ASCII letter"
+                );
         }
     }
 }

@@ -25,7 +25,7 @@ internal sealed class CertificatesPhase(JoinContext joining) : IPhase
         progress.Report("requesting the kubelet's certificates from the operator");
         var bundle = await AuthoritiesAsync(cancellationToken);
         NodeCredentialWriter.EnsureWorkerFiles(bundle, settings, joining.Identity, joining.Paths);
-        await new WorkerCertificateManager(joining.Api, joining.Paths, joining.Time).EnsureAllAsync(
+        await new WorkerCertificateRenewer(joining.Api, joining.Paths, joining.Time).EnsureAllAsync(
             joining.Identity,
             CaBundleParser.Read(bundle),
             settings.KeyAlgorithm,

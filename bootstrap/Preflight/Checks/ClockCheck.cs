@@ -44,7 +44,8 @@ internal static class ClockCheck
             ?
             [
                 CheckFinding.Error(
-                    $"the clock of this machine shows {ReadableTimeFormatter.Seconds(now)}, that of the cluster {ReadableTimeFormatter.Seconds(theirs)}",
+                    $"the clock of this machine shows {ReadableTimeFormatter.Seconds(now)}, that "
+                        + $"of the cluster {ReadableTimeFormatter.Seconds(theirs)}",
                     Remedy
                 ),
             ]

@@ -24,7 +24,8 @@ public sealed class UserSuppliedCaReader(IKubernetesClient api)
                 ExitCode.BadInput,
                 $"--pki does not work for {name}",
                 "it provides a CA, "
-                    + $"and the CAs are {string.Join(", ", RotationTargetNames.All.Where(other => RotationTargetNames.Authority(other) is not null))}",
+                    + "and the CAs are "
+                    + $"{string.Join(", ", RotationTargetNames.All.Where(other => RotationTargetNames.Authority(other) is not null))}",
                 "cpctl generates service-account keys and encryption keys: rotate them without --pki."
             );
         }

@@ -262,7 +262,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         var node = await _api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "w1", Token);
         Assert.Equal("gpu", node.Spec.Pool);
         RequestAs("cpctl:agent:w1", LeafCatalog.WorkersGroup, $"cpctl:node:{node.Metadata.Uid}");
-        var worker = new WorkerCertificateManager(_api, _node.Paths, _node.Time);
+        var worker = new WorkerCertificateRenewer(_api, _node.Paths, _node.Time);
         X509Certificate2Collection trusted = [_node.Signers.Cluster.Active.Certificate];
         var leaves = await worker.EnsureAllAsync(identity, trusted, KeyAlgorithm.EcdsaP256, null, Token);
         Assert.Equal([LeafDefect.None, LeafDefect.Missing, LeafDefect.Missing], leaves.Select(leaf => leaf.Found));

@@ -19,9 +19,7 @@ public sealed class IntermediateLeafTests : IDisposable
         _root = OwnAuthority.Root(now);
         var policy = _root.Intermediate(now, "Example policy");
         foreach (var kind in Enum.GetValues<CaKind>())
-        {
             _node.Signers = _node.Signers.With(kind, new CaKeyRing { Active = policy.Intermediate(now, $"Example {kind}").Authority });
-        }
     }
 
     public void Dispose() => _node.Dispose();

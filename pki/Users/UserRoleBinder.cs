@@ -6,7 +6,7 @@ using Cpctl.KubeClient;
 namespace Cpctl.Pki.Users;
 
 /// <summary>Manages users' role bindings: creates and removes cpctl's own, and lists those that others created.</summary>
-internal sealed class UserRoleBindingManager(IKubernetesClient client)
+internal sealed class UserRoleBinder(IKubernetesClient client)
 {
     /// <summary>
     /// The label on every ClusterRoleBinding that cpctl creates for a user. Its value is empty, because a user name may not be a valid

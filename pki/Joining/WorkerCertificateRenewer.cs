@@ -11,7 +11,7 @@ namespace Cpctl.Pki.Joining;
 /// Maintains a worker's leaf certificates. They are checked like a control-plane node's, but the operator signs them because a worker has
 /// no CA keys.
 /// </summary>
-public sealed class WorkerCertificateManager(IKubernetesClient client, NodePaths paths, TimeProvider time)
+public sealed class WorkerCertificateRenewer(IKubernetesClient client, NodePaths paths, TimeProvider time)
 {
     /// <summary>
     /// Requests the certificates that are missing, wrong or due for renewal. The agent's own certificate must still be valid.
