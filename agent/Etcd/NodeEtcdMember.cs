@@ -174,10 +174,7 @@ internal sealed class NodeEtcdMember : INodeEtcdMember, IDisposable
             Notice(
                 "keeping etcd within its quota",
                 Invariant($"`cpctl etcd make-room` has raised it from {quota >> 20} to {running >> 20} MiB"),
-                Invariant(
-                    "It returns by itself after --keep, when the data is below "
-                        + $"{TemporaryQuotaState.DataPercent} %. See `cpctl etcd usage`."
-                )
+                Invariant($"It returns after --keep, when the data is below {TemporaryQuotaState.DataPercent} %. See `cpctl etcd usage`.")
             );
         }
         else if (running == quota && recorded is not null && (recorded <= quota || room.Request is null))
