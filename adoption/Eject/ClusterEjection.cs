@@ -117,9 +117,8 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
     private static string Text(AdoptionProgress record) =>
         "These end, because kubeadm can't express them or does not do them:\n"
         + string.Concat(record.Kubeadm!.LeftOut.Select(line => $"  {line}\n"))
-        + $"{NameListFormatter.Of(record.Changed.Select(node => node.Name))} get kubeadm's "
-        + "files, workers in batches. cpctl's objects are deleted, "
-        + $"with NodePools and everything in namespace {WellKnownNames.SystemNamespace}.\n";
+        + $"{NameListFormatter.Of(record.Changed.Select(node => node.Name))} get kubeadm's files, workers in batches. "
+        + $"cpctl's objects are deleted, with NodePools and everything in namespace {WellKnownNames.SystemNamespace}.\n";
 
     private async Task<AdoptionProgress> PlanAsync(
         ClusterAdminAccess cluster,

@@ -88,8 +88,10 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         {
             string[] files = [.. node.Manifests.Where(file => file.Pod?.Component == component).Select(file => file.FileName)];
             if (!files.SequenceEqual([$"{component}.yaml"], StringComparer.Ordinal))
+            {
                 yield return $"{component} must have one manifest, {component}.yaml, but has "
                     + $"{NameListFormatter.Of(files.DefaultIfEmpty("none"))}";
+            }
         }
 
         if (node is not { ApiServer: { } server, Etcd: not null })

@@ -72,8 +72,8 @@ internal sealed class InPlacePhaseSequence(NodeCommandDependencies services, ICr
             {(
                 missing.Count == 0
                     ? "Every control-plane node is a member of etcd again."
-                    : $"Not yet a member of etcd again: {string.Join(", ", missing)}. They "
-+ "join when they are up; `cpctl etcd members` shows them."
+                    : $"Not yet a member of etcd again: {string.Join(", ", missing)}. "
+                        + "They join when they are up; `cpctl etcd members` shows them."
             )}
 
             """
