@@ -17,6 +17,9 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
     /// </summary>
     private const string Waiting = "Cpctl.Etcd.Tests";
 
+    /// <summary>The longest CPU-bound program. It starts first, so that no core is idle while it ends.</summary>
+    private const string Longest = "Cpctl.Simulation.Tests";
+
     /// <summary>The number of CPU-bound programs that run in parallel: one for each core of the reference machine.</summary>
     private const int ComputingAtOnce = 2;
 
@@ -70,9 +73,8 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
     {
         var ended = new ConcurrentBag<EndedProgram>();
         var options = new ParallelOptions { MaxDegreeOfParallelism = ComputingAtOnce, CancellationToken = cancellationToken };
-        await Parallel.ForEachAsync(Projects().Except([EndToEnd, Waiting], StringComparer.Ordinal), options, async (name, token) =>
-            ended.Add(await RunAsync(Program(name), environment, token))
-        );
+        var names = Projects().Except([EndToEnd, Waiting], StringComparer.Ordinal).OrderBy(name => name != Longest);
+        await Parallel.ForEachAsync(names, options, async (name, token) => ended.Add(await RunAsync(Program(name), environment, token)));
         return [.. ended.OrderBy(one => one.Program.Name, StringComparer.Ordinal)];
     }
 
